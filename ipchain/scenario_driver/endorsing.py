@@ -1,8 +1,9 @@
 """Collect other offices' endorsements (signatures) for a request, before the client submits it to its own office.
 
 The client asks all other offices over its own office's links, and stops as soon as that office reports that the next
-block needs no more. Each answer takes the round trip of the link. A new round begins every second while too few have
-answered; later requests of that office for the same act then wait until this one is endorsed.
+block needs no more. Each answer takes the round trip of the link, and waits while the link is clogged. A new round
+begins every second while too few have answered; later requests of that office for the same act then wait until this one
+is endorsed.
 """
 
 from collections.abc import Callable
@@ -99,8 +100,10 @@ class EndorsementCollector:
             self._on_query(self._office, endorser)
             outbound = self._world.get_link(self._office, endorser)
             inbound = self._world.get_link(endorser, self._office)
-            if outbound.is_open and inbound.is_open:
-                self._world.at(now + outbound.delay_us + inbound.delay_us, partial(self._ask, endorser))
+            if outbound.can_deliver and inbound.can_deliver:
+                asked_at = outbound.hold_back(now, now + outbound.delay_us)
+                answered_at = inbound.hold_back(asked_at, asked_at + inbound.delay_us)
+                self._world.at(answered_at, partial(self._ask, endorser))
 
     def _ask(self, endorser: OfficeId, now: Micros) -> None:
         if self._can_ask(endorser):

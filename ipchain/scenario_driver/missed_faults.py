@@ -49,6 +49,14 @@ def _needs_running_office(fault: Fault) -> bool:
     return fault.effect == "pauses" or fault.component == "clock"
 
 
+def _holds_up_endorsements(fault: Fault) -> bool:
+    return fault.effect == "cuts-off" or fault.kind in {"partition", "slow", "broker"}
+
+
+def _drops_messages(fault: Fault) -> bool:
+    return fault.kind in {"partition", "lose"}
+
+
 class _LinkWatch(NamedTuple):
     kind: str
     pairs: frozenset[Pair]
@@ -83,10 +91,10 @@ class MissedFaultDetector:
                 self._world.record(now, FaultMissed(fault.id))
 
     def observe_endorsement_query(self, office: OfficeId, endorser: OfficeId) -> None:
-        """Credit the faults that block or delay this query. It is never lost, duplicated or reordered."""
+        """Credit the faults that block or delay this query. It is never lost by chance, duplicated or reordered."""
         if self._without_hit:
             self._world.trace.flush()
-            self._credit_link_faults(office, endorser, frozenset({"partition", "slow", "broker"}))
+            self._credit_link_faults(office, endorser, _holds_up_endorsements)
 
     def _read(self, records: Sequence[tuple[Micros, Event]]) -> None:
         if not self._without_hit:
@@ -148,7 +156,7 @@ class MissedFaultDetector:
                 self._stopped.discard(event.office)
                 self._credit_office_faults(frozenset({event.office}), _needs_running_office)
                 for silent_peer in event.peers if isinstance(event, PeersAwaited) else ():
-                    self._credit_link_faults(event.office, silent_peer, frozenset({"partition", "lose"}))
+                    self._credit_link_faults(event.office, silent_peer, _drops_messages)
             case OfficePaused():
                 self._paused.add(event.office)
             case OfficeResumed():
@@ -184,12 +192,12 @@ class MissedFaultDetector:
             return targets <= self._stopped | self._paused
         return fault.component == "disk"
 
-    def _credit_link_faults(self, office: OfficeId, peer: OfficeId, kinds: frozenset[str]) -> None:
-        """Credit the faults of these kinds on either direction of a query, for which the trace has no `Sent`."""
+    def _credit_link_faults(self, office: OfficeId, peer: OfficeId, is_hit: Callable[[Fault], bool]) -> None:
+        """Credit such faults on either direction of a query, for which the trace has no `Sent`."""
         if peer in self._stopped:
             return
         for fault_id, watch in tuple(self._link_watches.items()):
-            if watch.kind in kinds and not watch.pairs.isdisjoint({(office, peer), (peer, office)}):
+            if is_hit(self._faults[fault_id]) and not watch.pairs.isdisjoint({(office, peer), (peer, office)}):
                 self._credit(fault_id)
 
     def _credit_office_faults(self, offices: frozenset[OfficeId], is_hit: Callable[[Fault], bool]) -> None:

@@ -120,6 +120,18 @@ class DirectedLink:
             offsets_us=self.offsets_us,
         )
 
+    def hold_back(self, sent_at: Micros, arrival: Micros) -> Micros:
+        """Return when a message arrives despite a clog, and count it if the link was clogged when it was sent."""
+        if sent_at >= self.held_until:
+            return arrival
+        self.held_back_count += 1
+        return max(arrival, self.held_until)
+
+    @property
+    def can_deliver(self) -> bool:
+        """Whether the link is open, and neither loses nor garbles every message."""
+        return self.is_open and max(self.loss, self.garble) < PROBABILITY_SCALE
+
     @property
     def delay_us(self) -> Micros:
         """The mean delay, including faults."""
@@ -439,9 +451,8 @@ class Network:
 
         if link.tail_delay_us:
             arrival += self._draw_tail_delay(link.tail_delay_us)
-        if now < link.held_until:
-            link.held_back_count += 1
-            arrival = max(arrival, link.held_until)
+        if link.held_until:
+            arrival = link.hold_back(now, arrival)
         if link.reorder and stream.one32() < link.reorder:
             arrival += stream.below(link.disorder_us + 1)
         return arrival

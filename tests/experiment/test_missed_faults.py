@@ -15,6 +15,7 @@ from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.facts.missed_faults import list_missed_faults
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.names import SECOND
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import Sent
@@ -178,12 +179,28 @@ def test_a_fault_that_is_too_rare_or_too_short_misses(fault):
     [
         ("partition: {from: KR, to: [JP]}", ()),
         ("slow: {link: [JP, KR], delay: +200 ms}", ()),
-        ("lose: {link: [JP, KR], share: 100 %}", ("cut",)),
+        ("clog: {link: [JP, KR]}", ()),
+        ("lose: {link: [JP, KR], share: 100 %}", ()),
+        ("lose: {link: [JP, KR], share: 50 %}", ("cut",)),
     ],
 )
 def test_a_fault_hits_if_it_holds_up_an_endorsement(fault, missed):
     text = f"{HUB.replace('at_office: EM', 'at_office: JP')}governance: {{endorse: {{register: 3}}}}\n"
     assert list_missed(run_faults(f"{{id: cut, at: 2 s, for: 1 ms, {fault}}}", text=text)) == missed
+
+
+@pytest.mark.parametrize(
+    "fault",
+    [
+        "partition: {isolate: KR}",
+        "clog: {office: KR}",
+        "lose: {office: KR, share: 100 %}",
+        "garble: {office: KR, share: 100 %}",
+    ],
+)
+def test_an_office_that_is_cut_off_endorses_only_after_the_fault(fault):
+    result = run_faults(f"{{at: 1 s, until: 5 s, {fault}}}", text=f"{HUB}governance: {{endorse: {{register: 3}}}}\n")
+    assert RunFacts(result).step_results["file"].decided_us > 5 * SECOND
 
 
 def test_a_partition_hits_if_it_holds_up_a_restart():
