@@ -10,6 +10,7 @@ from operator import attrgetter
 from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
+from msgspec.structs import replace
 
 from ipchain.experiment.facts.records import FaultSpan
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -22,6 +23,7 @@ from ipchain.metrics.requests import RequestTimeline
 from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros, OfficeId
 from ipchain.report.request_counts import describe_request_counts
 from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.sections.faults import Crash
 from ipchain.sentences.amounts import format_measured_rate, format_rounded_percentage
 from ipchain.sentences.clauses import join_clauses, join_with_and, round_duration
 from ipchain.sentences.localized import LocalizedText
@@ -163,11 +165,24 @@ def _measure_longest_unsampled_outage(run: RunFacts) -> Micros:
     for span in run.faults:
         if not span.fault.interrupts_process and span.fault.effect != "cuts-off":
             continue
+        outage = _find_outage(run, span)
+        if outage is None:
+            continue
         stopped_offices = span.targets if span.fault.interrupts_process else ()
         running_offices = (office for office in open_requests if office not in stopped_offices)
-        if not any(open_requests[office].overlap(span) for office in running_offices):
-            longest_us = max(longest_us, run.clock.measure(span.from_us, span.until_us))
+        if not any(open_requests[office].overlap(outage) for office in running_offices):
+            longest_us = max(longest_us, run.clock.measure(outage.from_us, outage.until_us))
     return longest_us
+
+
+def _find_outage(run: RunFacts, span: FaultSpan) -> FaultSpan | None:
+    """Find the part of a fault after it struck. A crash with `when` waits for its moment; None if that never came."""
+    details = span.fault.what
+    if not isinstance(details, Crash) or details.at is None:
+        return span
+    stop_times = (since_us for office in span.targets for since_us, _ in run.downtimes.get(office, ()))
+    struck_us = min(filter(span.is_active_at, stop_times), default=None)
+    return None if struck_us is None else replace(span, from_us=struck_us)
 
 
 class _OpenRequests:

@@ -112,3 +112,9 @@ def test_motions_are_counted_and_a_changed_constitution_is_marked():
 def test_an_unanswered_act_is_counted_beside_the_share_that_ignores_it():
     lines = [line.text.en for line in describe_measures(RunFacts(run("stolen-signers")))]
     assert any("acts recognised 100 % of 1 answered; 1 act unanswered; " in line for line in lines)
+
+
+def test_a_crash_that_waits_for_its_moment_is_an_outage_only_from_then():
+    fault = "{at: 0 s, for: 3 s, crash: {office: EM, when: after-persist}}"
+    line = lines_of(f"{ONE_FILING.replace('hub', 'pbft')}faults: [{fault}]\n")["consensus"]
+    assert line.split("; ")[2] == UNOBSERVED
