@@ -701,7 +701,7 @@ def describe_comparison(plan: ComparisonPlan) -> Iterator[str]:
         yield f"The others are compared with {plan.baseline.name}."
 
     metrics = join_with_and([metric.name for metric in plan.figures])
-    yield f"Metrics: {metrics}, with {format_exact_share(plan.confidence)} intervals over the runs."
+    yield f"Metrics: {metrics}, with {format_exact_share(plan.confidence)} intervals where there are enough runs."
     if plan.warm_up_us is None:
         yield "If every option begins with 50 s of undisturbed load, its first tenth is left out of the metrics."
     elif plan.warm_up_us:
