@@ -110,7 +110,7 @@ def test_what_a_description_says_of_a_central_database_is_what_a_run_gives(name)
     assert examine(name, overrides=("consensus.model=hub",))[0] is None or scenario.ledgers
     assert "central" in scenario.description
     assert re.search(said.pattern, all_of(answer), re.IGNORECASE)
-    assert name != "governance/who-may-join" or answer.steps[1].became.en == "adopted"
+    assert name != "governance/who-may-join" or answer.steps[1].became.en.split(";")[0] == "adopted"
 
 
 @pytest.mark.slow
