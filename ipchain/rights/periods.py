@@ -151,16 +151,22 @@ def cite_longest_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds
 
 def cite_end_of_part(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Build the grounds for the end of a part, with its last day of protection if it ever had any."""
+    _, ended_on = right.find_ending(part)
+    last_protected_day = find_last_protected_day(part, ended_on) if ended_on else None
+    return replace(_cite_cause_of_end(right, part, law), last_day=last_protected_day)
+
+
+def _cite_cause_of_end(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
+    """Build the grounds for the end of a part. The fuzzer's numbered generators depend on their `nominal_last_day`."""
     kind = right.kind
     cause, ended_on = right.find_ending(part)
-    last_day = find_last_protected_day(part, ended_on) if ended_on else None
+    last_day = ended_on and day_before(ended_on)
     if cause is clauses.LAPSE and part.lapse is not None:
         path = f"registers.KIND.duties.{part.lapse.duty}"
         return law.build_grounds(cause, kind, f"{path}.due", f"{path}.grace", f"{path}.counts_from", last_day=last_day)
     if cause is clauses.TERM:
         is_longest = part.expires_on == part.ends_on
-        term = cite_longest_term(kind, part, law) if is_longest else cite_paid_term(kind, part, law)
-        return replace(term, last_day=last_day)
+        return cite_longest_term(kind, part, law) if is_longest else cite_paid_term(kind, part, law)
     if cause is clauses.REVOCATION:
         paths = (
             f"registers.KIND.challenges.{challenge.ground}.counts_from"
