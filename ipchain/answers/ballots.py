@@ -7,8 +7,7 @@ from ipchain.names import OfficeId
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.scenario_driver.clients import TAKEN, WAITING
-from ipchain.sentences.clauses import answer_clause, as_clause, describe_reason_code, join_clauses
-from ipchain.sentences.reasons import VOTE_REASONS
+from ipchain.sentences.clauses import answer_clause, describe_reason_code, join_clauses
 from ipchain.sentences.sentence import Sentence
 
 BallotOutcomes = Mapping[OfficeId, str]
@@ -38,10 +37,9 @@ def keep_counted_ballots(vote: Vote, outcomes: BallotOutcomes) -> Vote:
 def add_uncounted_ballots(line: Sentence, step_outcome: str, outcomes: BallotOutcomes, names: RunNames) -> Sentence:
     """Add the ballots that were not counted to the line on a step's outcome."""
     uncounted = _describe_uncounted_ballots(outcomes, names)
-    if not uncounted:
+    has_one_reason = step_outcome == "refused" and len(set(outcomes.values())) == 1
+    if not uncounted or has_one_reason:
         return line
-    if step_outcome == "refused":
-        return join_clauses(uncounted)  # the line has the reason for only one of the ballots
     return join_clauses((line, *uncounted))
 
 
@@ -58,10 +56,5 @@ def _describe_uncounted_ballots(outcomes: BallotOutcomes, names: RunNames) -> li
         if outcome == WAITING:
             clauses.append(answer_clause("ballots-missing", **facts))
         else:
-            clauses.append(answer_clause("ballots-refused", reason=_describe_reason(outcome), **facts))
+            clauses.append(answer_clause("ballots-refused", reason=describe_reason_code(outcome, "vote"), **facts))
     return clauses
-
-
-def _describe_reason(code: str) -> Sentence:
-    """Prefer the wording for votes, since packets between ledgers share some of their reason codes."""
-    return as_clause(VOTE_REASONS[code]) if code in VOTE_REASONS else describe_reason_code(code)

@@ -106,10 +106,7 @@ def test_a_second_ballot_is_not_shown_as_cast():
 def test_late_ballots_are_not_shown_as_cast():
     motion = SUSPENSION.replace("office: US", "office: US, open_for: 5 s")
     text = find_step_row(play(motion, vote("EM: yes, GB: yes, JP: yes", "at: 20 s,")), "ballots").en
-    assert text == (
-        "The offices vote on the motion to suspend USPTO: "
-        "the ballots of EUIPO, UKIPO and JPO were refused (the vote on this motion has ended)."
-    )
+    assert text == "The offices vote on the motion to suspend USPTO: refused (the vote on this motion has ended)."
 
 
 @pytest.mark.slow
