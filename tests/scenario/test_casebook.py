@@ -51,8 +51,13 @@ def refusals(result):
 
 
 def without_grounds(lines):
-    """Those that do not name their rule, or their day where the reason is one of time."""
-    return [one for one in lines if "rule: " not in one or (OF_TIME.search(one) and not TOLD_DAY.search(one))]
+    """Those that do not name their rule, or their day where the reason is one of time.
+
+    A right that was void from the outset has no last day.
+    """
+    needs_day = (line for line in lines if OF_TIME.search(line) and "from the outset" not in line)
+    undated = {line for line in needs_day if not TOLD_DAY.search(line)}
+    return [line for line in lines if "rule: " not in line or line in undated]
 
 
 def played(text, folder):

@@ -75,7 +75,7 @@ def problem(check):
             "settles: {right: aurora-mark, days: {RU: 0, EM: 90}, open_at: [AU]}",
             required(
                 "settles",
-                right="aurora-mark",
+                right='"aurora-mark"',
                 facts=join_clauses(
                     required("settles-at-once", office="Rospatent"),
                     required("settles-after", office="EUIPO", days=90),
