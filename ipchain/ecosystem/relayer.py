@@ -173,15 +173,16 @@ class Relayer:
     # ---- reading ---------------------------------------------------------------------------------
 
     def _poll(self, now: Micros) -> None:
-        # Skipped polls count too, so that the times and offices are the same as in a run that skips no idle time.
+        # Skipped and silent polls count too, so that later polls reach the same offices as in a run without them.
         polls = 1 + max(0, now - self._next_poll_at) // POLL_INTERVAL_US
         self._next_poll_at += polls * POLL_INTERVAL_US
         self._schedule(self._next_poll_at, RecurringAction(self._poll))
+        for side in self._sides:
+            side.poll_count += polls
         if self._has_fault("silent"):
             return
 
         for side, peer in (self._sides, self._sides[::-1]):
-            side.poll_count += polls
             if office := side.end.pick_free_office(side.poll_count + self._number):
                 question = LinkQuery(self._link, side.read_counts.get(office, 0))
                 self._query(now, side, office, question, partial(self._on_link_view, side, peer, office, now))

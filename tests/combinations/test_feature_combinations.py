@@ -6,6 +6,7 @@ import pytest
 from combination_judge import RULES, find_contradictions, judge_seed
 from feature_pairs import PAIRS, draw_combination, find_covered_pairs
 from planted_output_bugs import BASE_FEATURES, PLANTED_BUGS
+from result_rules import check_faults_without_effect, list_claims_of_no_effect
 from run_outputs import RunOutputs
 
 
@@ -38,6 +39,15 @@ def test_a_rule_is_silent_without_its_planted_bug_and_finds_it(name, run_without
     contradictions = find_contradictions(RunOutputs(BASE_FEATURES | bug.features, tmp_path / "run"), [bug.rule])
 
     assert {rule for rule, _ in contradictions} == {bug.rule.__name__}
+
+
+@pytest.mark.slow
+def test_a_silent_relayer_with_nothing_to_carry_changes_nothing_afterwards(tmp_path):
+    features = {"protocol": "raft", "question": "settles", "fault": "relay", "kind": "patent", "shape": "two-ledgers"}
+    outputs = RunOutputs(BASE_FEATURES | features | {"seed": 8175}, tmp_path / "run")
+
+    assert list_claims_of_no_effect(outputs)
+    assert find_contradictions(outputs, [check_faults_without_effect]) == []
 
 
 def test_every_rule_has_a_planted_bug():
