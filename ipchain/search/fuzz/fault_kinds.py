@@ -177,8 +177,10 @@ _FUZZER_GENERATORS: Final[Mapping[FaultKind, Callable[[RandomStream, FaultTarget
 }
 """Kinds that are drawn differently than in written scenarios: harsher, or ending in time."""
 
-FAULT_KINDS: Final = tuple(FAULT_DRAWERS)
-"""Every kind of fault that can be drawn."""
+FAULT_KINDS: Final[tuple[FaultKind, ...]] = (
+    "partition", "crash", "pause", "slow", "lose", "duplicate", "reorder", "clog", "busy", "skew", "disk",
+)  # fmt: skip
+"""The kinds that the fuzzer draws. They are pinned, because a further kind would change every released schedule."""
 
 
 def _draw_details(kind: FaultKind, rng: RandomStream, fault_targets: FaultTargets) -> FaultDetails:
