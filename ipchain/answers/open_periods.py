@@ -7,6 +7,7 @@ from ipchain.answers.rights import find_refusing_offices
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.calendar import day_before
 from ipchain.rights.right import Right
 from ipchain.scenario.completing.assumption_names import assumed_clause
@@ -70,7 +71,8 @@ def _list_deciding_facts(run: RunFacts, step: Step, right: Right) -> Iterator[tu
     if office not in run.profiles:
         return
 
-    if step.verb == "renew" and result.outcome == "final" and not _was_in_grace(run, step):
+    is_renewal = get_act_kind(step.verb).maintenance == "renewal"
+    if is_renewal and result.outcome == "final" and not _was_in_grace(run, step):
         yield office, "registers.KIND.protection.renewal_opens"
 
     part = right.find_part(office, run.end_date)

@@ -24,7 +24,8 @@ from ipchain.metrics.legal_calendar import LegalCalendar
 from ipchain.metrics.replayed_registers import RegisterReplay
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import Micros, OfficeId, PartyId, RightId
-from ipchain.rights.actions import Action, Answer, Oppose, Register, Renew
+from ipchain.rights.actions import VERB_OF, Action, Answer, Oppose, Register, Renew
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.calendar import add_term, is_ordinal
 from ipchain.rights.clauses import LEDGER_DAY
 from ipchain.rights.entry_reader import find_effective_date
@@ -221,14 +222,20 @@ def keep_entries_for_claims(run: RegisterReplay, steps: Iterable[Step]) -> None:
     right_ids: set[str] = set()
     for step in steps:
         priority_of = getattr(step.act, "priority_of", "")
-        if step.verb in {"oppose", "renew"} or priority_of:
+        if step.verb == "oppose" or _is_renewal(step.verb) or priority_of:
             right_ids.update(right_id for right_id in (step.right, priority_of) if right_id)
     run.keep_only(right_ids, _is_claim)
 
 
+def _is_renewal(verb: str) -> bool:
+    return get_act_kind(verb).maintenance == "renewal"
+
+
 def _is_claim(action: Action) -> bool:
     match action:
-        case Oppose() | Renew() | Answer(accept=False):
+        case Oppose() | Answer(accept=False):
+            return True
+        case _ if _is_renewal(VERB_OF[type(action)]):
             return True
         case _:
             return type(action) is Register and bool(action.priority_of)
@@ -243,8 +250,10 @@ def _find_deadline(
     match action:
         case Register():
             return _find_priority_deadline(registers, action.priority_of, action.kind, laws[office])
-        case Oppose() | Renew():
+        case Oppose():
             return _find_part_deadline(action, office, registers)
+        case _ if _is_renewal(VERB_OF[type(action)]):
+            return _find_part_deadline(Renew(action.right), office, registers)
         case Answer() if not action.accept:
             return _find_refusal_deadline(action, office, registers, laws[office])
         case _:
@@ -296,6 +305,6 @@ def _find_step_deadline(step: Step, registers: Registers, law: OfficeLaw) -> _De
         return _find_priority_deadline(registers, act.priority_of, act.kind.value, law)
     if isinstance(act, acts.Simple) and step.verb == "oppose":
         return _find_part_deadline(Oppose(act.right, PartyId(""), ""), act.at_office, registers)
-    if isinstance(act, acts.Simple) and step.verb == "renew":
+    if isinstance(act, acts.Simple) and _is_renewal(step.verb):
         return _find_part_deadline(Renew(act.right), act.at_office, registers)
     return None

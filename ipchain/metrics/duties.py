@@ -20,6 +20,7 @@ from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import Digest, Height, Micros, OfficeId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, Renew
+from ipchain.rights.acts import list_verbs_where
 from ipchain.rights.calendar import add_term
 from ipchain.rights.items import ROYALTY
 from ipchain.rights.judge import judge
@@ -34,7 +35,7 @@ from ipchain.scenario.parts import build_neighbours
 from ipchain.scenario.sections.steps import STEP_VERBS, Pay, Step
 from ipchain.trace import CalendarJumped, DutyShown, EntryExecuted, Event, Requested, RunEnded
 
-_MAINTENANCE_VERBS: Final = frozenset({"renew", "pay"})
+_MAINTENANCE_VERBS: Final = frozenset(list_verbs_where(lambda kind: kind.maintenance is not None))
 
 
 class MaintenanceRequests(BulkFold):

@@ -54,6 +54,8 @@ class ActKind(Struct, frozen=True):
     """Another ledger can recognise its entry."""
     outdates_other_ledgers: bool
     """The act is a change of which a ledger that the right has crossed to should be told."""
+    maintenance: Literal["renewal", "fee"] | None
+    """How the act keeps a right in force, if it does. An office may date such a payment by the day of its receipt."""
 
     requires: Literal["nothing", "right", "part"] = "part"
     required_fields: tuple[str, ...] = ()
