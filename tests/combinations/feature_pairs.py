@@ -110,8 +110,9 @@ def draw_combination(seed):
         for factor in rng.sample(list(OPTIONAL_FACTORS), rng.randint(1, MAX_EXTRA_OPTIONS)):
             combination[factor] = rng.choice(OPTIONAL_FACTORS[factor][1:])
 
-        combination.update(PAIRS[seed % len(PAIRS)])
-        if combination["fault"] == "relay":
+        pair = dict(PAIRS[seed % len(PAIRS)])
+        combination.update(pair)
+        if combination["fault"] == "relay" and "shape" not in pair:
             combination["shape"] = "two-ledgers"
         if is_allowed(combination):
             return combination
