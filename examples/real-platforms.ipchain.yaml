@@ -14,10 +14,10 @@ variants:
   trial:
     indy:
       offices: 4
-      consensus: {model: pbft, first_leader: QM, block_interval: 3 s, view_change_timeout: 60 s}
+      consensus: {protocol: pbft, first_leader: QM, block_interval: 3 s, view_change_timeout: 60 s}
     etcd:
       offices: 3
-      consensus: {model: raft, first_leader: QM, block_interval: 1 ms, heartbeat: 500 ms, election_timeout: [5 s, 10 s]}
+      consensus: {protocol: raft, first_leader: QM, block_interval: 1 ms, heartbeat_interval: 500 ms, election_timeout: [5 s, 10 s]}
   faults:
     none: []
     killed: [{id: leader-fails, at: 20 s, crash: leader}]
@@ -29,10 +29,10 @@ compare:
   labels:
     trial: {indy: timers of Indy, etcd: timers of Fabric's Raft}
   seeds: 1-10
-  metrics: [time_to_final.median, time_to_final.max]
+  metrics: [commit_latency.median, commit_latency.max]
 
 load:
-  - {id: requests, register: {kind: trade-mark}, rate: 1 / s, model: evenly-spaced, at_offices: [QN], until: 100 s}
+  - {id: requests, register: {kind: trade-mark}, rate: 1 / s, arrivals: evenly-spaced, at_offices: [QN], until: 100 s}
 
 expect:
-  - always: same-ledger
+  - always: agreement

@@ -21,4 +21,4 @@ steps:
     assign: {right: nova, at_office: QP, from: lumen, to: umbra, share: 1/2, ordered: yes}
 expect:
   - outcome: {step: sale, is: refused, because: consent-missing}
-  - outcome: {step: order, is: final}
+  - outcome: {step: order, is: committed}

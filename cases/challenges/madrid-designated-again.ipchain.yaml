@@ -23,5 +23,5 @@ steps:
 expect:
   - outcome: {step: first, is: refused}
   - {id: designated-again, outcome: {step: again, is: accepted}}
-  - ranks_from: {right: nova, at_office: JP, day: 2028-06-01}
+  - priority_date: {right: nova, at_office: JP, day: 2028-06-01}
 answers: designated-again

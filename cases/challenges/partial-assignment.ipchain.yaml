@@ -18,6 +18,6 @@ steps:
   - id: licence
     license: {right: nova, at_office: DE, from: lumen, to: umbra, territory: [DE], part_of: [25]}
 expect:
-  - outcome: {step: sale, is: final}
+  - outcome: {step: sale, is: committed}
   - outcome: {step: licence, is: refused}
   - at_end: {right: nova, owner: lumen, classes: [9]}

@@ -23,5 +23,5 @@ steps:
 expect:
   - outcome: {step: unasked, is: refused, because: not-due-for-release}
   - outcome: {step: by-a-rival, is: refused, because: not-owner}
-  - outcome: {step: asked, is: final}
+  - outcome: {step: asked, is: committed}
   - confidential: {of: drawing, read_by: [CH, DE]}

@@ -15,5 +15,5 @@ steps:
   - jump: 1 day  # Thursday 2027-01-14
   - register: {right: late, kind: variety, at_office: CH, owner: ada, priority_of: first}
 expect:
-  - ranks_from: {right: in-time, day: 2026-01-13}
-  - ranks_from: {right: late, day: 2027-01-14}
+  - priority_date: {right: in-time, day: 2026-01-13}
+  - priority_date: {right: late, day: 2027-01-14}

@@ -14,5 +14,5 @@ steps:
   - id: sale
     assign: {right: novel, at_office: CH, from: ada, to: lumen}
 expect:
-  - outcome: {step: sale, is: final}
+  - outcome: {step: sale, is: committed}
   - at_end: {right: novel, owner: lumen}

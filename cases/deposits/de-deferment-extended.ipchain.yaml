@@ -20,6 +20,6 @@ steps:
   - jump: 1 day  # Friday 2028-07-14
 expect:
   - outcome: {step: unasked, is: refused, because: not-due-for-release}
-  - outcome: {step: fee, is: final}
+  - outcome: {step: fee, is: committed}
   - at_end: {right: lamp, status: registered}
   - confidential: {of: drawing, read_by: [DE, CH]}

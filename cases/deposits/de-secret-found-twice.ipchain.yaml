@@ -17,6 +17,6 @@ steps:
   - id: licence
     license: {right: second, at_office: DE, from: umbra, to: lumen, territory: [DE]}
 expect:
-  - outcome: {step: licence, is: final}
+  - outcome: {step: licence, is: committed}
   - at_end: {right: first, status: in-force}
   - at_end: {right: second, status: in-force}

@@ -18,6 +18,6 @@ steps:
   - id: sale
     assign: {right: novel, at_office: DE, from: lumen, to: umbra}
 expect:
-  - outcome: {step: heir, is: final}
+  - outcome: {step: heir, is: committed}
   - outcome: {step: sale, is: refused, because: not-transferable}
   - at_end: {right: novel, owner: lumen}

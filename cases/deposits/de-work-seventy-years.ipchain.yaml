@@ -26,6 +26,6 @@ steps:
     license: {right: novel, at_office: DE, from: ada, to: umbra, territory: [DE]}
 expect:
   - outcome: {step: sale, is: refused, because: not-transferable}
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: too-late, is: refused, because: life-cycle}
   - at_end: {right: novel, status: ceased}

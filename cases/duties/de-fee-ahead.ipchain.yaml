@@ -20,5 +20,5 @@ steps:
     pay: {right: drill, at_office: DE, by: lumen, for: annual-fee}
 expect:
   - outcome: {step: early, is: refused, because: too-early}
-  - outcome: {step: in-time, is: final}
+  - outcome: {step: in-time, is: committed}
   - outcome: {step: next-year, is: refused, because: too-early}

@@ -17,5 +17,5 @@ steps:
     pay: {right: nova, at_office: DE, by: lumen, for: renewal-fee, amount: 1110 EUR}
 expect:
   - outcome: {step: short, is: refused, because: amount-short}
-  - outcome: {step: in-full, is: final}
+  - outcome: {step: in-full, is: committed}
   - at_end: {right: nova, status: registered}

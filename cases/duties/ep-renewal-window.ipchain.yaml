@@ -20,6 +20,6 @@ steps:
   - id: fourth-year
     pay: {right: drill, at_office: EP, by: lumen, for: annual-fee}
 expect:
-  - outcome: {step: third-year, is: final}
+  - outcome: {step: third-year, is: committed}
   - outcome: {step: fourth-early, is: refused, because: too-early}
-  - outcome: {step: fourth-year, is: final}
+  - outcome: {step: fourth-year, is: committed}

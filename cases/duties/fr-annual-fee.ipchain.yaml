@@ -19,7 +19,7 @@ steps:
   - id: day-after
     pay: {right: saw, at_office: FR, by: lumen, for: annual-fee}
 expect:
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: life-cycle}
   - at_end: {right: drill, status: examination}
   - at_end: {right: saw, status: discontinued}

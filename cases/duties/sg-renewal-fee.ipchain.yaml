@@ -26,7 +26,7 @@ steps:
     pay: {right: saw, at_office: SG, by: lumen, for: annual-fee}
 expect:
   - outcome: {step: early, is: refused, because: too-early}
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: life-cycle}
   - at_end: {right: drill, status: in-force}
   - at_end: {right: saw, status: ceased}

@@ -25,6 +25,6 @@ steps:
 expect:
   - outcome: {step: fifth-year, is: refused, because: too-early}
   - outcome: {step: stranger, is: refused, because: not-owner}
-  - outcome: {step: in-grace, is: final}
+  - outcome: {step: in-grace, is: committed}
   - at_end: {right: nova, status: registered}
   - at_end: {right: orbit, status: cancelled}

@@ -30,7 +30,7 @@ steps:
 expect:
   - outcome: {step: early, is: refused, because: too-early}
   - outcome: {step: without-surcharge, is: refused, because: amount-short}
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: life-cycle}
   - at_end: {right: drill, status: in-force}
   - at_end: {right: saw, status: ceased}

@@ -24,5 +24,5 @@ steps:
     assign: {right: drill, at_office: CH, from: borealis, to: vesta, share: 1/2}
 expect:
   - outcome: {step: licence-alone, is: refused, because: consent-missing}
-  - outcome: {step: licence-agreed, is: final}
-  - outcome: {step: sale, is: final}
+  - outcome: {step: licence-agreed, is: committed}
+  - outcome: {step: sale, is: committed}

@@ -21,4 +21,4 @@ steps:
     license: {right: drill, at_office: CN, from: borealis, to: umbra, territory: [CN], exclusive: yes, consent: [lumen]}
 expect:
   - outcome: {step: licence-alone, is: refused, because: consent-missing}
-  - outcome: {step: licence-agreed, is: final}
+  - outcome: {step: licence-agreed, is: committed}

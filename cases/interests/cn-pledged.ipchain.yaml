@@ -24,5 +24,5 @@ steps:
 expect:
   - outcome: {step: licence, is: refused, because: consent-missing}
   - outcome: {step: sale, is: refused, because: consent-missing}
-  - outcome: {step: agreed, is: final}
+  - outcome: {step: agreed, is: committed}
   - at_end: {right: nova, owner: borealis}

@@ -14,7 +14,7 @@ steps:
   - register: {right: nova, kind: trade-mark, at_office: CN, owner: alder, words: NOVA, nice_classes: [9]}
   - jump: 2024-06-04
   - id: second
-    license: {right: nova, at_office: CN, from: alder, to: cedar, territory: [CN], exclusive: yes, knew_of: first}
+    license: {right: nova, at_office: CN, from: alder, to: cedar, territory: [CN], exclusive: yes, notice_of: first}
   - jump: 2024-09-03
   - id: first
     license: {right: nova, at_office: CN, from: alder, to: birch, territory: [CN], exclusive: yes, signed: 2022-06-07}

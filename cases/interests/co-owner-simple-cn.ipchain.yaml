@@ -18,5 +18,5 @@ steps:
   - id: licence
     license: {right: drill, at_office: CN, from: borealis, to: umbra, territory: [CN]}
 expect:
-  - outcome: {step: licence, is: final}
+  - outcome: {step: licence, is: committed}
   - at_end: {right: drill, licensees: [umbra]}

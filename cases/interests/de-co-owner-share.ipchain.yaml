@@ -17,4 +17,4 @@ steps:
   - id: sale
     assign: {right: nova, at_office: DE, from: borealis, to: vesta, share: 1/2}
 expect:
-  - outcome: {step: sale, is: final}
+  - outcome: {step: sale, is: committed}

@@ -19,5 +19,5 @@ steps:
     surrender: {right: nova, at_office: DE, part_of: [25], consent: [vesta]}
 expect:
   - outcome: {step: alone, is: refused, because: consent-missing}
-  - outcome: {step: agreed, is: final}
+  - outcome: {step: agreed, is: committed}
   - at_end: {right: nova, classes: [9]}

@@ -18,5 +18,5 @@ steps:
   - id: surrender
     surrender: {right: nova, at_office: DE}
 expect:
-  - outcome: {step: surrender, is: final}
+  - outcome: {step: surrender, is: committed}
   - at_end: {right: nova, status: surrendered}

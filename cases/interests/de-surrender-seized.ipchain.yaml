@@ -19,4 +19,4 @@ steps:
     surrender: {right: nova, at_office: DE, consent: [umbra]}
 expect:
   - outcome: {step: alone, is: refused}
-  - outcome: {step: agreed, is: final}
+  - outcome: {step: agreed, is: committed}

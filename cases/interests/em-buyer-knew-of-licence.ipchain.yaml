@@ -13,7 +13,7 @@ parties:
 steps:
   - register: {right: nova, kind: trade-mark, at_office: EM, owner: lumen, words: NOVA, nice_classes: [9]}
   - jump: 231 days  # Tuesday 2026-09-01
-  - assign: {right: nova, at_office: EM, from: lumen, to: borealis, knew_of: licence}
+  - assign: {right: nova, at_office: EM, from: lumen, to: borealis, notice_of: licence}
   - id: licence
     license: {right: nova, at_office: EM, from: lumen, to: umbra, territory: [EM], signed: 2026-06-01}
 expect:

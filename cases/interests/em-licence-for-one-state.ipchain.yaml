@@ -17,8 +17,8 @@ steps:
   - id: french
     license: {right: nova, at_office: EM, from: alder, to: cedar, territory: [FR], exclusive: yes}
 expect:
-  - outcome: {step: german, is: final}
-  - outcome: {step: french, is: final}
+  - outcome: {step: german, is: committed}
+  - outcome: {step: french, is: committed}
   - legal_effect: {of: german, in: [DE]}
   - legal_effect: {of: french, in: [FR]}
 ask:

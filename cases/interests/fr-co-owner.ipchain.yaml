@@ -22,6 +22,6 @@ steps:
   - id: exclusive-agreed
     license: {right: drill, at_office: FR, from: borealis, to: umbra, territory: [FR], exclusive: yes, consent: [lumen]}
 expect:
-  - outcome: {step: simple, is: final}
+  - outcome: {step: simple, is: committed}
   - outcome: {step: exclusive-alone, is: refused, because: consent-missing}
-  - outcome: {step: exclusive-agreed, is: final}
+  - outcome: {step: exclusive-agreed, is: committed}

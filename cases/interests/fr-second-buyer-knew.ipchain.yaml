@@ -15,7 +15,7 @@ steps:
   - grant: {right: drill, at_office: FR}
   - jump: 231 days  # Tuesday 2026-09-01
   - id: second
-    assign: {right: drill, at_office: FR, from: lumen, to: umbra, knew_of: first}
+    assign: {right: drill, at_office: FR, from: lumen, to: umbra, notice_of: first}
   - jump: 30 days  # Thursday 2026-10-01
   - id: first
     assign: {right: drill, at_office: FR, from: lumen, to: borealis, signed: 2026-08-03}

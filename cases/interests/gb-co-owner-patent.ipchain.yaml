@@ -26,6 +26,6 @@ steps:
     assign: {right: drill, at_office: GB, from: borealis, to: vesta, share: 1/2, consent: [lumen]}
 expect:
   - outcome: {step: mortgage-alone, is: refused, because: consent-missing}
-  - outcome: {step: mortgage-agreed, is: final}
+  - outcome: {step: mortgage-agreed, is: committed}
   - outcome: {step: sale-alone, is: refused, because: consent-missing}
-  - outcome: {step: sale-agreed, is: final}
+  - outcome: {step: sale-agreed, is: committed}

@@ -17,7 +17,7 @@ steps:
   - id: heir
     assign: {right: drill, at_office: JP, from: alder, to: cedar, share: 50 %, inherited: yes, signed: 2029-03-06}
 expect:
-  - outcome: {step: heir, is: final}
+  - outcome: {step: heir, is: committed}
   - legal_effect: {of: heir, in: [JP], gap_days: {JP: 0}}
 ask:
   - legal_effect: heir

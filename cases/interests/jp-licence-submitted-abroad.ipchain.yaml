@@ -20,7 +20,7 @@ steps:
   - assign: {right: drill, at_office: CH, from: alder, to: cedar}
   - record: {right: drill, at_office: JP}
 expect:
-  - outcome: {step: licence, is: final}
+  - outcome: {step: licence, is: committed}
   - legal_effect: {of: licence, in: [JP]}
 ask:
   - legal_effect: licence

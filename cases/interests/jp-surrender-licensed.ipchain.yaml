@@ -21,4 +21,4 @@ steps:
     surrender: {right: drill, at_office: JP, consent: [vesta]}
 expect:
   - outcome: {step: alone, is: refused, because: consent-missing}
-  - outcome: {step: agreed, is: final}
+  - outcome: {step: agreed, is: committed}

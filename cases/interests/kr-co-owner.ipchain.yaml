@@ -25,6 +25,6 @@ steps:
     assign: {right: nova, at_office: KR, from: borealis, to: vesta, share: 1/2, consent: [lumen]}
 expect:
   - outcome: {step: licence-alone, is: refused, because: consent-missing}
-  - outcome: {step: licence-agreed, is: final}
+  - outcome: {step: licence-agreed, is: committed}
   - outcome: {step: sale-alone, is: refused, because: consent-missing}
-  - outcome: {step: sale-agreed, is: final}
+  - outcome: {step: sale-agreed, is: committed}

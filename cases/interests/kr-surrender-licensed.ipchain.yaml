@@ -20,4 +20,4 @@ steps:
     surrender: {right: nova, at_office: KR, consent: [vesta]}
 expect:
   - outcome: {step: alone, is: refused, because: consent-missing}
-  - outcome: {step: agreed, is: final}
+  - outcome: {step: agreed, is: committed}

@@ -14,7 +14,7 @@ steps:
   - register: {right: nova, kind: trade-mark, at_office: NO, owner: lumen, words: NOVA, nice_classes: [9]}
   - jump: 231 days  # Tuesday 2026-09-01
   - id: second
-    pledge: {right: nova, at_office: NO, from: lumen, to: umbra, knew_of: first}
+    pledge: {right: nova, at_office: NO, from: lumen, to: umbra, notice_of: first}
   - jump: 30 days  # Thursday 2026-10-01
   - id: first
     pledge: {right: nova, at_office: NO, from: lumen, to: vesta, signed: 2026-08-03}

@@ -24,6 +24,6 @@ steps:
     pledge: {right: nova, at_office: SG, from: borealis, to: umbra, consent: [lumen]}
 expect:
   - outcome: {step: licence-alone, is: refused, because: consent-missing}
-  - outcome: {step: licence-agreed, is: final}
+  - outcome: {step: licence-agreed, is: committed}
   - outcome: {step: charge-alone, is: refused, because: consent-missing}
-  - outcome: {step: charge-agreed, is: final}
+  - outcome: {step: charge-agreed, is: committed}

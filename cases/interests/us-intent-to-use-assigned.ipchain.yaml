@@ -16,4 +16,4 @@ steps:
   - id: sale
     assign: {right: nova, at_office: US, from: alder, to: birch}
 expect:
-  - outcome: {step: sale, is: final}
+  - outcome: {step: sale, is: committed}

@@ -15,7 +15,7 @@ steps:
   - grant: {right: drill, at_office: US}
   - jump: 78 days  # Wednesday 2026-04-01
   - id: second
-    assign: {right: drill, at_office: US, from: lumen, to: umbra, knew_of: first}
+    assign: {right: drill, at_office: US, from: lumen, to: umbra, notice_of: first}
   - jump: 183 days  # Thursday 2026-10-01
   - id: first
     assign: {right: drill, at_office: US, from: lumen, to: borealis, signed: 2026-03-02}

@@ -17,5 +17,5 @@ steps:
   - jump: 1 day  # Tuesday 2026-07-14
   - register: {right: tuesday, kind: trade-mark, at_office: AU, owner: umbra, words: LUNA, nice_classes: [9], priority_of: luna}
 expect:
-  - ranks_from: {right: monday, day: 2026-01-11}
-  - ranks_from: {right: tuesday, day: 2026-07-14}
+  - priority_date: {right: monday, day: 2026-01-11}
+  - priority_date: {right: tuesday, day: 2026-07-14}

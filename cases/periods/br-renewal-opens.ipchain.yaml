@@ -18,4 +18,4 @@ steps:
     renew: {right: nova, at_office: BR}
 expect:
   - outcome: {step: early, is: refused}
-  - outcome: {step: in-time, is: final}
+  - outcome: {step: in-time, is: committed}

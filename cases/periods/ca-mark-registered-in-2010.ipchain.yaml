@@ -25,6 +25,6 @@ steps:
     renew: {right: nova, at_office: CA}
 expect:
   - outcome: {step: year-10, is: refused, because: too-early}
-  - outcome: {step: year-15, is: final}
+  - outcome: {step: year-15, is: committed}
   - outcome: {step: year-24, is: refused, because: too-early}
-  - outcome: {step: year-25, is: final}
+  - outcome: {step: year-25, is: committed}

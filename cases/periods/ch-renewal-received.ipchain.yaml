@@ -19,5 +19,5 @@ steps:
     received_on: 2036-07-14
     renew: {right: nova, at_office: CH}
 expect:
-  - outcome: {step: renewal, is: final}
+  - outcome: {step: renewal, is: committed}
   - at_end: {right: nova, status: registered}

@@ -18,5 +18,5 @@ steps:
   - register: {right: orbit-cn, kind: trade-mark, at_office: CN, owner: lumen, words: ORBIT, nice_classes: [9],
       priority_of: orbit}
 expect:
-  - ranks_from: {right: nova-cn, day: 2027-08-31}
-  - ranks_from: {right: orbit-cn, day: 2028-03-01}
+  - priority_date: {right: nova-cn, day: 2027-08-31}
+  - priority_date: {right: orbit-cn, day: 2028-03-01}

@@ -19,4 +19,4 @@ steps:
     renew: {right: nova, at_office: DE}
 expect:
   - outcome: {step: early, is: refused}
-  - outcome: {step: in-time, is: final}
+  - outcome: {step: in-time, is: committed}

@@ -18,6 +18,6 @@ steps:
   - id: thirteen
     restore: {right: orbit, at_office: GB, grounds: the failure to renew was unintentional}
 expect:
-  - outcome: {step: nine, is: final}
+  - outcome: {step: nine, is: committed}
   - outcome: {step: thirteen, is: refused}
   - at_end: {right: nova, status: registered}

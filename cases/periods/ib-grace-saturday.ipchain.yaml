@@ -19,7 +19,7 @@ steps:
   - id: late
     renew: {right: orbit, at_office: IB}
 expect:
-  - outcome: {step: in-time, is: final}
+  - outcome: {step: in-time, is: committed}
   - outcome: {step: late, is: refused}
   - at_end: {right: nova, status: registered}
   - at_end: {right: orbit, status: expired}

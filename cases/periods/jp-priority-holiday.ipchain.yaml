@@ -18,5 +18,5 @@ steps:
   - register: {right: orbit-jp, kind: trade-mark, at_office: JP, owner: lumen, words: ORBIT, nice_classes: [9],
       priority_of: orbit}
 expect:
-  - ranks_from: {right: nova-jp, day: 2026-01-19}
-  - ranks_from: {right: orbit-jp, day: 2026-07-22}
+  - priority_date: {right: nova-jp, day: 2026-01-19}
+  - priority_date: {right: orbit-jp, day: 2026-07-22}

@@ -15,5 +15,5 @@ steps:
   - jump: 1 day  # Thursday 2029-03-01
   - register: {right: drill-jp, kind: patent, at_office: JP, owner: lumen, words: Drill, priority_of: drill}
 expect:
-  - ranks_from: {right: drill-ch, day: 2028-02-29}
-  - ranks_from: {right: drill-jp, day: 2029-03-01}
+  - priority_date: {right: drill-ch, day: 2028-02-29}
+  - priority_date: {right: drill-jp, day: 2029-03-01}

@@ -22,4 +22,4 @@ steps:
 faults:
   - {at: 20 s, for: 60 s, partition: {isolate: CN}}  # The entry is ordered only after the jump.
 expect:
-  - ranks_from: {right: nova-cn, day: 2026-01-09}
+  - priority_date: {right: nova-cn, day: 2026-01-09}

@@ -14,4 +14,4 @@ steps:
   - register: {right: nova-em, kind: trade-mark, at_office: EM, owner: lumen, words: NOVA, nice_classes: [9],
       priority_of: nova}
 expect:
-  - ranks_from: {right: nova-em, day: 2026-01-13}
+  - priority_date: {right: nova-em, day: 2026-01-13}

@@ -14,4 +14,4 @@ steps:
   - register: {right: nova-jp, kind: trade-mark, at_office: JP, owner: lumen, words: NOVA, nice_classes: [9],
       priority_of: nova}
 expect:
-  - ranks_from: {right: nova-jp, day: 2026-01-12}
+  - priority_date: {right: nova-jp, day: 2026-01-12}

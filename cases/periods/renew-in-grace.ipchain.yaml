@@ -14,5 +14,5 @@ steps:
   - id: renewal
     renew: {right: nova, at_office: EM}
 expect:
-  - outcome: {step: renewal, is: final}
+  - outcome: {step: renewal, is: committed}
   - at_end: {right: nova, status: registered}

@@ -16,5 +16,5 @@ steps:
   - jump: 1 day  # Wednesday 2027-01-20
   - register: {right: pump-us, kind: patent, at_office: US, owner: lumen, words: Pump, priority_of: pump}
 expect:
-  - ranks_from: {right: drill-us, day: 2026-01-16}
-  - ranks_from: {right: pump-us, day: 2027-01-20}
+  - priority_date: {right: drill-us, day: 2026-01-16}
+  - priority_date: {right: pump-us, day: 2027-01-20}

@@ -21,7 +21,7 @@ steps:
   - id: day-after
     restore: {right: saw, at_office: DE}
 expect:
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: restoration-too-late}
   - at_end: {right: drill, status: in-force}
   - at_end: {right: saw, last_day: 2028-07-31}

@@ -18,7 +18,7 @@ steps:
   - id: day-after
     restore: {right: orbit, at_office: EM}
 expect:
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: restoration-too-late}
   - at_end: {right: nova, status: registered}
   - at_end: {right: orbit, last_day: 2036-01-15}

@@ -18,7 +18,7 @@ steps:
   - id: day-after
     restore: {right: saw, at_office: EP}
 expect:
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: restoration-too-late}
   - at_end: {right: drill, status: examination}
   - at_end: {right: saw, last_day: 2028-07-31}

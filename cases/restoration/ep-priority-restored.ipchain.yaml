@@ -19,7 +19,7 @@ steps:
   - id: day-after
     restore: {right: saw-ep, at_office: EP}
 expect:
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: restoration-too-late}
-  - ranks_from: {right: drill-ep, day: 2026-01-15}
-  - ranks_from: {right: saw-ep, day: 2027-03-15}
+  - priority_date: {right: drill-ep, day: 2026-01-15}
+  - priority_date: {right: saw-ep, day: 2027-03-15}

@@ -20,7 +20,7 @@ steps:
   - id: day-after
     restore: {right: saw, at_office: GB}
 expect:
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: restoration-too-late}
   - at_end: {right: drill, status: in-force}
   - at_end: {right: saw, last_day: 2008-08-20}

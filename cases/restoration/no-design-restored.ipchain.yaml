@@ -18,7 +18,7 @@ steps:
   - id: day-after
     restore: {right: chair, at_office: NO}
 expect:
-  - outcome: {step: last-day, is: final}
+  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: restoration-too-late}
   - at_end: {right: lamp, status: registered}
   - at_end: {right: chair, last_day: 2031-01-15}

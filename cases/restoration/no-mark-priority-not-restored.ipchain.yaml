@@ -15,4 +15,4 @@ steps:
     restore: {right: nova-no, at_office: NO}
 expect:
   - outcome: {step: late, is: refused, because: restoration-not-offered}
-  - ranks_from: {right: nova-no, day: 2026-07-22}
+  - priority_date: {right: nova-no, day: 2026-07-22}

@@ -15,5 +15,5 @@ steps:
   - id: late
     restore: {right: drill, at_office: US}
 expect:
-  - outcome: {step: late, is: final}
+  - outcome: {step: late, is: committed}
   - at_end: {right: drill, status: in-force}

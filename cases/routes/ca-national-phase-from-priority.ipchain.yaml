@@ -22,5 +22,5 @@ steps:
     extend: {right: pump-pct, at_office: GB, to: [CA], route: pct}
 expect:
   - outcome: {step: in-time, is: accepted}
-  - ranks_from: {right: drill-pct, at_office: CA, day: 2026-03-10}
+  - priority_date: {right: drill-pct, at_office: CA, day: 2026-03-10}
   - outcome: {step: late, is: refused, because: route-closed}

@@ -21,5 +21,5 @@ steps:
   - register: {right: orbit-ch, kind: trade-mark, at_office: CH, owner: umbra, words: ORBIT, nice_classes: [9],
       priority_of: orbit}
 expect:
-  - ranks_from: {right: nova-ch, day: 2026-01-13}
-  - ranks_from: {right: orbit-ch, day: 2026-05-04}
+  - priority_date: {right: nova-ch, day: 2026-01-13}
+  - priority_date: {right: orbit-ch, day: 2026-05-04}

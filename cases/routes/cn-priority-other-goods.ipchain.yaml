@@ -14,4 +14,4 @@ steps:
   - register: {right: nova-cn, kind: trade-mark, at_office: CN, owner: lumen, words: NOVA, nice_classes: [25],
       priority_of: nova}
 expect:
-  - ranks_from: {right: nova-cn, day: 2026-05-04}
+  - priority_date: {right: nova-cn, day: 2026-05-04}

@@ -17,4 +17,4 @@ steps:
   - jump: 336 days  # Monday 2027-05-03
   - register: {right: drill-jp, kind: patent, at_office: JP, owner: lumen, words: Drill, priority_of: drill-2}
 expect:
-  - ranks_from: {right: drill-jp, day: 2026-06-01}
+  - priority_date: {right: drill-jp, day: 2026-06-01}

@@ -15,5 +15,5 @@ steps:
   - register: {right: drill-ep, kind: patent, at_office: EP, owner: lumen, words: Drill, priority_of: drill}
   - register: {right: lamp-ep, kind: patent, at_office: EP, owner: lumen, words: Lamp, priority_of: lamp}
 expect:
-  - ranks_from: {right: drill-ep, day: 2026-01-13}
-  - ranks_from: {right: lamp-ep, day: 2026-05-04}
+  - priority_date: {right: drill-ep, day: 2026-01-13}
+  - priority_date: {right: lamp-ep, day: 2026-05-04}

@@ -13,4 +13,4 @@ steps:
   - jump: 293 days  # Monday 2026-11-02
   - register: {right: drill-ep, kind: patent, at_office: EP, owner: lumen, words: Drill, priority_of: drill}
 expect:
-  - ranks_from: {right: drill-ep, day: 2026-01-13}
+  - priority_date: {right: drill-ep, day: 2026-01-13}

@@ -18,6 +18,6 @@ steps:
   - id: rest
     assign: {right: valve, at_office: US, from: birch, to: alder, share: 50 %}
 expect:
-  - ranks_from: {right: valve-gb, day: 2027-01-12}
+  - priority_date: {right: valve-gb, day: 2027-01-12}
 ask:
-  - ranks_from: valve-gb
+  - priority_date: valve-gb

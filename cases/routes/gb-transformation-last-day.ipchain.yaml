@@ -30,5 +30,5 @@ steps:
     register: {right: orbit-gb, kind: trade-mark, at_office: GB, owner: lumen, words: ORBIT, nice_classes: [9],
       transforms: orbit}
 expect:
-  - ranks_from: {right: nova-gb, day: 2026-03-10}
+  - priority_date: {right: nova-gb, day: 2026-03-10}
   - outcome: {step: late, is: refused, because: route-closed}

@@ -13,4 +13,4 @@ steps:
   - jump: 111 days  # Monday 2026-05-04
   - extend: {right: lamp, at_office: DE, to: [CH], claims_priority: yes}
 expect:
-  - ranks_from: {right: lamp, at_office: CH, day: 2026-01-13}
+  - priority_date: {right: lamp, at_office: CH, day: 2026-01-13}

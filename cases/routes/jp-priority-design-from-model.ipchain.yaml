@@ -16,5 +16,5 @@ steps:
   - jump: 1 day  # Tuesday 2026-07-14
   - register: {right: chair-jp, kind: design, at_office: JP, owner: lumen, words: Chair, priority_of: chair}
 expect:
-  - ranks_from: {right: lamp-jp, day: 2026-01-13}
-  - ranks_from: {right: chair-jp, day: 2026-07-14}
+  - priority_date: {right: lamp-jp, day: 2026-01-13}
+  - priority_date: {right: chair-jp, day: 2026-07-14}

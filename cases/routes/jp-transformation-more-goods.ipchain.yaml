@@ -25,4 +25,4 @@ steps:
       transforms: nova}
 expect:
   - outcome: {step: wider, is: refused}
-  - ranks_from: {right: nova-jp, day: 2026-03-10}
+  - priority_date: {right: nova-jp, day: 2026-03-10}

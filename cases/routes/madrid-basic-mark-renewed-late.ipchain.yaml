@@ -19,4 +19,4 @@ steps:
   - id: licence
     license: {right: nova, at_office: CH, from: lumen, to: umbra, territory: [CH]}
 expect:
-  - outcome: {step: licence, is: final}
+  - outcome: {step: licence, is: committed}

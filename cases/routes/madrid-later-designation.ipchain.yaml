@@ -19,5 +19,5 @@ steps:
   - register: {right: other, kind: trade-mark, at_office: CH, owner: vesta, words: OTHER, nice_classes: [1]}
 expect:
   - outcome: {step: designation, is: accepted}
-  - ranks_from: {right: nova, at_office: CH, day: 2033-03-10}
+  - priority_date: {right: nova, at_office: CH, day: 2033-03-10}
   - at_end: {right: nova, status: expired, at_offices: [CH]}

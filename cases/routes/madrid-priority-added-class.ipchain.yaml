@@ -20,4 +20,4 @@ steps:
   - extend: {right: nova, at_office: DE, to: [CN], claims_priority: yes}
 expect:
   - at_end: {right: nova, at_offices: [CN], classes: [9]}
-  - ranks_from: {right: nova, at_office: CN, day: 2026-01-13}
+  - priority_date: {right: nova, at_office: CN, day: 2026-01-13}

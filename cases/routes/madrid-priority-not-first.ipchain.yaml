@@ -16,4 +16,4 @@ steps:
   - jump: 92 days  # Tuesday 2026-09-01
   - extend: {right: nova, at_office: DE, to: [GB], claims_priority: yes}
 expect:
-  - ranks_from: {right: nova, at_office: GB, day: 2026-09-01}
+  - priority_date: {right: nova, at_office: GB, day: 2026-09-01}

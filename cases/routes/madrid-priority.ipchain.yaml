@@ -23,5 +23,5 @@ steps:
     extend: {right: orbit, at_office: DE, to: [CN], claims_priority: yes}
 expect:
   - outcome: {step: in-time, is: accepted}
-  - ranks_from: {right: nova, at_office: CN, day: 2026-01-13}
+  - priority_date: {right: nova, at_office: CN, day: 2026-01-13}
   - outcome: {step: late, is: refused}

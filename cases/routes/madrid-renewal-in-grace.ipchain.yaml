@@ -19,5 +19,5 @@ steps:
   # Any entry, so that the ledger reaches this day.
   - register: {right: other, kind: trade-mark, at_office: JP, owner: vesta, words: OTHER, nice_classes: [1]}
 expect:
-  - outcome: {step: renewal, is: final}
+  - outcome: {step: renewal, is: committed}
   - at_end: {right: nova, status: registered, at_offices: [JP]}

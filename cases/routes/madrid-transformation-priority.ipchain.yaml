@@ -18,4 +18,4 @@ steps:
   - register: {right: nova-gb, kind: trade-mark, at_office: GB, owner: lumen, words: NOVA, nice_classes: [9],
       transforms: nova}
 expect:
-  - ranks_from: {right: nova-gb, day: 2026-01-13}
+  - priority_date: {right: nova-gb, day: 2026-01-13}

@@ -15,4 +15,4 @@ steps:
   - jump: 208 days  # Wednesday 2005-02-16
   - register: {right: tablet-ep, kind: patent, at_office: EP, owner: alder, words: Tablet, priority_of: tablet-two}
 expect:
-  - ranks_from: {right: tablet-ep, day: 2005-02-16}
+  - priority_date: {right: tablet-ep, day: 2005-02-16}

@@ -15,5 +15,5 @@ steps:
     register: {right: nova-ch, kind: trade-mark, at_office: CH, owner: lumen, words: NOVA, nice_classes: [9],
       priority_of: nova}
 expect:
-  - outcome: {step: claim, is: final}
-  - ranks_from: {right: nova-ch, day: 2026-09-01}
+  - outcome: {step: claim, is: committed}
+  - priority_date: {right: nova-ch, day: 2026-09-01}

@@ -14,4 +14,4 @@ steps:
   - register: {right: drill-pct, kind: patent, at_office: US, owner: alder, words: Drill, priority_of: drill}
   - restore: {right: drill-pct, at_office: US, grounds: the delay was unintentional}
 expect:
-  - ranks_from: {right: drill-pct, day: 2026-01-13}
+  - priority_date: {right: drill-pct, day: 2026-01-13}

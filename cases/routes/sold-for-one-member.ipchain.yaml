@@ -21,7 +21,7 @@ steps:
     renew: {right: nova, at_office: IB}
   - jump: 364 days  # Tuesday 2037-02-03
 expect:
-  - outcome: {step: sale, is: final}
+  - outcome: {step: sale, is: committed}
   - at_end: {right: nova, owner: alder, status: registered, at_offices: [GB]}
   - at_end: {right: nova/2, owner: birch, status: expired, at_offices: [CH]}
 ask: {owner: nova}

@@ -13,7 +13,7 @@ steps:
     propose: {at_office: EM, decision: upgrade, version: "2"}
   - vote: {proposal: motion, ballots: {EM: yes, JP: no, US: yes}}
 load:
-  - {register: {kind: trade-mark}, rate: 1 / s, model: bursts, until: 8 s}
+  - {register: {kind: trade-mark}, rate: 1 / s, arrivals: bursts, until: 8 s}
 expect:
   - always: my_study.py:PrimaryFirst
     where: {consensus: own}
@@ -22,9 +22,9 @@ expect:
   - limit: {metric: block_size, stat: max, at_least: 2}
 variants:
   consensus:
-    raft: {model: raft, block_interval: 200 ms, first_leader: EM}
-    own: {model: my_protocol.py:PrimaryBackup, block_interval: 200 ms}
+    raft: {protocol: raft, block_interval: 200 ms, first_leader: EM}
+    own: {protocol: my_protocol.py:PrimaryBackup, block_interval: 200 ms}
 compare:
   axes: {consensus: [raft, own]}
   seeds: 1-20
-  metrics: [time_to_final, messages_per_final, block_size]
+  metrics: [commit_latency, messages_per_entry, block_size]

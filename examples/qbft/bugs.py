@@ -1,4 +1,4 @@
-"""Five bugs in QBFT. `ipchain fuzz bugs.py:NAME --liars --allow-code` finds each."""
+"""Five bugs in QBFT. `ipchain fuzz bugs.py:NAME --byzantine --allow-code` finds each."""
 
 from msgspec.structs import replace
 from qbft import Qbft, Seal

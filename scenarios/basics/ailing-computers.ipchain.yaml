@@ -21,7 +21,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: pbft                      # raft trusts the leader's clock
+  protocol: pbft                   # raft trusts the leader's clock
   block_interval: 1 s
 network:
   profile: geographic
@@ -30,7 +30,7 @@ network:
 steps:
   - id: file-mark
     at: 20 s
-    say: Kaze files the word mark KAZE in Japan
+    label: Kaze files the word mark KAZE in Japan
     register:
       right: kaze-mark
       kind: trade-mark
@@ -41,7 +41,7 @@ steps:
 
   - id: sale
     at: 2 min 50 s                 # while the disk of RU is full
-    say: Kaze assigns the mark to Aurora
+    label: Kaze assigns the mark to Aurora
     assign:
       right: kaze-mark
       at_office: JP
@@ -59,24 +59,24 @@ faults:
   - id: wrong-clock
     at: 1 min
     for: 60 s
-    say: The leader's clock jumps one minute ahead
-    skew: {office: leader, by: +1 min}
+    label: The leader's clock jumps one minute ahead
+    clock_skew: {office: leader, offset: +1 min}
 
   - id: full-disk
     at: 2 min 30 s
     for: 60 s
-    say: The disk of Rospatent is full
+    label: The disk of Rospatent is full
     disk: {office: RU, what: full}     # with '--transport mqtt' its process may write nothing more
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: nothing-lost
-    always: nothing-lost
+    always: durability
     workstream: regulation
     why: An office acknowledges nothing that it has not persisted
 
   - id: same-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: another-one-leads
@@ -86,12 +86,12 @@ expect:
     why: If the wrong clock was not noticed, this run did not test its claim
 
   - id: sale-goes-through
-    outcome: {step: sale, is: final}
+    outcome: {step: sale, is: committed}
     within: 30 s
     workstream: use-cases
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: full-disk ends
     within: 60 s
     workstream: technical-standards
@@ -102,4 +102,4 @@ expect:
 
 # ---- what is asked ----------------------------------------------------------
 ask:
-  always: nothing-lost
+  always: durability

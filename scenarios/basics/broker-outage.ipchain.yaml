@@ -21,7 +21,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft
+  protocol: raft
   block_interval: 1 s
 network:
   profile: geographic
@@ -30,7 +30,7 @@ network:
 steps:
   - id: file-mark
     at: 20 s
-    say: Kaze files the word mark KAZE in Japan
+    label: Kaze files the word mark KAZE in Japan
     register:
       right: kaze-mark
       kind: trade-mark
@@ -41,7 +41,7 @@ steps:
 
   - id: sale
     at: 1 min 20 s                 # twenty seconds into the outage
-    say: Kaze assigns the mark to Aurora during the outage
+    label: Kaze assigns the mark to Aurora during the outage
     assign:
       right: kaze-mark
       at_office: JP
@@ -59,33 +59,33 @@ faults:
   - id: outage
     at: 1 min
     for: 60 s
-    say: The broker that carries every message is down
+    label: The broker that carries every message is down
     broker: down                   # with '--transport mqtt' the real broker is killed
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: nothing-lost
-    always: nothing-lost
+    always: durability
     workstream: regulation
     why: What was committed before the outage stays committed
 
   - id: same-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: the-sale-waits
-    limit: {metric: time_to_final, stat: max, at_least: 30 s}
+    limit: {metric: commit_latency, stat: max, at_least: 30 s}
     workstream: use-cases
     why: If nothing had to wait, this run did not test its claim
 
   - id: sale-goes-through
-    outcome: {step: sale, is: final}
+    outcome: {step: sale, is: committed}
     within: 90 s
     workstream: use-cases
     why: A request submitted during the outage is delayed, not lost
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: outage ends
     within: 60 s
     workstream: technical-standards
@@ -96,4 +96,4 @@ expect:
 
 # ---- what is asked ----------------------------------------------------------
 ask:
-  always: nothing-lost
+  always: durability

@@ -20,7 +20,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: pbft                      # five offices tolerate one fault
+  protocol: pbft                   # five offices tolerate one fault
   block_interval: 1 s
 network:
   profile: geographic
@@ -29,7 +29,7 @@ network:
 steps:
   - id: file-mark
     at: 1 min 30 s                 # while the disk drops writes
-    say: Carioca files the word mark CARIOCA in Brazil
+    label: Carioca files the word mark CARIOCA in Brazil
     register:
       right: carioca-mark
       kind: trade-mark
@@ -40,7 +40,7 @@ steps:
 
   - id: second-mark
     at: 4 min
-    say: Borealis files a design in Canada, long after the Brazilian office lost its vote
+    label: Borealis files a design in Canada, long after the Brazilian office lost its vote
     register:
       right: borealis-jar
       kind: design
@@ -59,7 +59,7 @@ faults:
   - id: the-disk-lies
     at: 1 min
     for: 1 min
-    say: The disk of the Brazilian office acknowledges writes without persisting them; then the power fails
+    label: The disk of the Brazilian office acknowledges writes without persisting them; then the power fails
     disk: {office: BR, what: lying}
 
 # ---- what must hold ---------------------------------------------------------
@@ -70,21 +70,21 @@ expect:
     why: Other offices rely on the votes that it has lost; a second vote could undo a decision
 
   - id: nothing-lost
-    always: nothing-lost
+    always: durability
     workstream: regulation
     why: The other offices hold every committed entry, including the one filed in Brazil
 
   - id: same-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: the-mark-stands
-    outcome: {step: file-mark, is: final}
+    outcome: {step: file-mark, is: committed}
     within: 20 s
     workstream: use-cases
 
   - id: four-offices-go-on
-    outcome: {step: second-mark, is: final}
+    outcome: {step: second-mark, is: committed}
     within: 10 s
     workstream: use-cases
 

@@ -20,7 +20,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft
+  protocol: raft
   block_interval: 1 s
   first_leader: EM                 # so that the slow office is not the leader
 network:
@@ -30,7 +30,7 @@ network:
 steps:
   - id: file-at-home
     at: 30 s
-    say: Alpina files the word mark ALPINA in Switzerland
+    label: Alpina files the word mark ALPINA in Switzerland
     register:
       right: alpina-mark
       kind: trade-mark
@@ -41,7 +41,7 @@ steps:
 
   - id: file-over-the-slow-line
     at: 2 min 30 s                 # the link to Brazil is slow (see faults)
-    say: Carioca files the word mark CARIOCA in Brazil, behind the slow link
+    label: Carioca files the word mark CARIOCA in Brazil, behind the slow link
     register:
       right: carioca-mark
       kind: trade-mark
@@ -52,7 +52,7 @@ steps:
 
   - id: sale
     at: 5 min 30 s                 # every link loses messages (see faults)
-    say: Alpina assigns its mark to Carioca while all links lose messages
+    label: Alpina assigns its mark to Carioca while all links lose messages
     assign:
       right: alpina-mark
       at_office: CH
@@ -70,25 +70,25 @@ faults:
   - id: slow-line
     at: 2 min
     for: 2 min
-    say: Messages to and from Brazil are delayed by half a second
-    slow: {office: BR, delay: +500 ms}
+    label: Messages to and from Brazil are delayed by half a second
+    latency: {office: BR, delay: +500 ms}
 
   - id: bad-line
     at: 2 min
     for: 2 min
-    say: On the same link, some messages are lost
-    lose: {office: BR, share: 2 %}
+    label: On the same link, some messages are lost
+    loss: {office: BR, probability: 2 %}
 
   - id: bad-day
     at: 5 min
     for: 1 min
-    say: On every link, one message in twenty is lost
-    lose: {share: 5 %}
+    label: On every link, one message in twenty is lost
+    loss: {probability: 5 %}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: same-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
     why: Delay and loss may cost time, but never safety
 
@@ -97,26 +97,26 @@ expect:
     workstream: regulation
 
   - id: the-others-hardly-notice
-    limit: {metric: time_to_final, at_office: GB, stat: p95, below: 4 s}
+    limit: {metric: commit_latency, at_office: GB, stat: p95, below: 4 s}
     during: slow-line
     severity: should
     workstream: governance
     why: Three of four offices are enough to confirm; nobody should wait for the slowest
 
   - id: the-slow-office-is-served
-    outcome: {step: file-over-the-slow-line, is: final}
+    outcome: {step: file-over-the-slow-line, is: committed}
     within: 15 s
     workstream: use-cases
     why: An office behind a slow link waits longer, but is not shut out
 
   - id: sale-goes-through
-    outcome: {step: sale, is: final}
+    outcome: {step: sale, is: committed}
     within: 30 s
     workstream: use-cases
     why: Lost messages are sent again
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: bad-day ends
     within: 30 s
     workstream: technical-standards
@@ -127,6 +127,6 @@ expect:
 
 # ---- what is asked ----------------------------------------------------------
 ask:
-  - metric: {name: time_to_final, stat: p95, at_office: GB}
-  - metric: {name: time_to_final, stat: p95, at_office: BR}
+  - metric: {name: commit_latency, stat: p95, at_office: GB}
+  - metric: {name: commit_latency, stat: p95, at_office: BR}
     but_for: [slow-line]

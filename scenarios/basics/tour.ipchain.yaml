@@ -18,7 +18,7 @@ parties:
   cedar:    {name: Cedar Stores (invented),     home: GB}
 
 # ---- how the offices agree --------------------------------------------------
-consensus: {model: pbft}           # a block needs 3 of 4 offices; one may crash or be Byzantine
+consensus: {protocol: pbft}        # a block needs 3 of 4 offices; one may crash or be Byzantine
 governance: {model: one-office-one-vote, quota: 2/3}
 network: {profile: geographic}     # latency follows the distance between the offices
 
@@ -26,33 +26,33 @@ network: {profile: geographic}     # latency follows the distance between the of
 steps:                             # a step without 'at' follows the one before it
   - id: eu-filing
     at: 1 s
-    say: Aurora files the mark NOVA at EUIPO
+    label: Aurora files the mark NOVA at EUIPO
     register: {right: nova, kind: trade-mark, at_office: EM, owner: aurora, words: NOVA, nice_classes: [30]}
 
   - id: uk-filing                  # a national application, not a Madrid designation
-    say: Aurora also files NOVA directly at UKIPO
+    label: Aurora also files NOVA directly at UKIPO
     extend: {right: nova, at_office: EM, to: [GB], route: direct}
 
   - id: registration               # only the legal calendar jumps, past both opposition periods
-    say: Six months pass unopposed, and both marks are registered
+    label: Six months pass unopposed, and both marks are registered
     jump: 6 months
 
   - id: assignment
     at: 7 s                        # one second after the crash (see faults)
-    say: Aurora assigns both to Borealis at EUIPO
+    label: Aurora assigns both to Borealis at EUIPO
     assign: {right: nova, at_office: EM, from: aurora, to: borealis}
 
   - id: licence
-    say: Borealis licenses both to Cedar at EUIPO
+    label: Borealis licenses both to Cedar at EUIPO
     license: {right: nova, at_office: EM, from: borealis, to: cedar, territory: [EM, GB]}
 
   - id: motion
     at: 18 s
-    say: UKIPO proposes that two offices sign every assignment
+    label: UKIPO proposes that two offices sign every assignment
     propose: {at_office: GB, decision: upgrade, endorse: {assign: 2}}
 
   - id: ballots
-    say: Three offices vote for the motion, and one against
+    label: Three offices vote for the motion, and one against
     vote: {proposal: motion, ballots: {CA: yes, EM: yes, GB: yes, JP: no}}
 
 # ---- what goes wrong --------------------------------------------------------
@@ -60,22 +60,22 @@ faults:
   - id: leader-crash
     at: 6 s
     for: 8 s
-    say: The leader crashes
+    label: The leader crashes
     crash: leader                  # by role, so that the file also fits other consensus protocols
 
 # ---- what must hold ---------------------------------------------------------
 expect:                            # 'workstream' groups the results in the report
   - id: no-fork
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: assignment-commits
-    limit: {metric: time_to_final, of: assign, stat: max, below: 10 s}
+    limit: {metric: commit_latency, of: assign, stat: max, below: 10 s}
     workstream: use-cases
     why: A crash may delay a request, but must not lose it
 
   - id: crashed-office-catches-up
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: leader-crash ends
     within: 5 s
     workstream: technical-standards

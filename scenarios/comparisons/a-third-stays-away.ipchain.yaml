@@ -10,19 +10,19 @@ description: >
 tags: [governance, comparison]
 duration: 25 s
 offices: 6
-consensus: {model: hub, block_interval: 500 ms}
-motions: {rate: 1 / s, model: evenly-spaced, until: 10 s}
+consensus: {protocol: hub, block_interval: 500 ms}
+motions: {rate: 1 / s, arrivals: evenly-spaced, until: 10 s}
 voters: {turnout: 2/3, support: 90 %, delay: 1 s}
 
 variants:
   governance:
-    two-thirds:      {quota: 2/3, open_for: 10 s}
-    simple-majority: {quota: 1/2, more_than: yes, quota_of: cast, open_for: 10 s}
-    unanimity:       {quota: 100 %, open_for: 10 s}
-    lead-office:     {model: lead-office, lead: QM, open_for: 10 s}
-    two-thirds-cast: {quota: 2/3, quota_of: cast, open_for: 10 s}
+    two-thirds:      {quota: 2/3, voting_period: 10 s}
+    simple-majority: {quota: 1/2, more_than: yes, quota_of: cast, voting_period: 10 s}
+    unanimity:       {quota: 100 %, voting_period: 10 s}
+    lead-office:     {model: lead-office, lead: QM, voting_period: 10 s}
+    two-thirds-cast: {quota: 2/3, quota_of: cast, voting_period: 10 s}
     # WIPO Convention, Article 6(3)(b) and (d), without the written procedure of (c)
-    wipo-assembly:   {quota: 2/3, quota_of: cast, present: 1/2, open_for: 10 s}
+    wipo-assembly:   {quota: 2/3, quota_of: cast, participation_quorum: 1/2, voting_period: 10 s}
 
 compare:
   axes:
@@ -41,7 +41,7 @@ compare:
     - {x: decision_time.median, y: deadlock_rate}
 
 expect:
-  - {id: one-ledger, always: same-ledger, workstream: governance}
+  - {id: one-ledger, always: agreement, workstream: governance}
   - id: a-majority-of-the-votes-cast-decides
     limit: {metric: deadlock_rate, at_most: 10 %}
     where: {governance: [simple-majority, two-thirds-cast]}

@@ -25,45 +25,45 @@ offices:
   JP: {recordal_time: 14 days}       # 10 working days as a rule, in an undated copy of JPO's guide to transfers
   CN: {recordal_time: 60 days}       # within 2 months in 2021: CNIPA's notice of 24 January 2022, reported by Chofn IP
 parties: {Lumen: {}, Daintree: {}, Umbra: {}}
-consensus: {model: pbft, first_leader: IB}
+consensus: {protocol: pbft, first_leader: IB}
 
 variants:
   steps:                             # they differ only in the date of the resale
     day-1:
-      - {at: 2026-01-05, say: Lumen files the mark NOVA in the United States,
+      - {at: 2026-01-05, label: Lumen files the mark NOVA in the United States,
          register: {right: nova, kind: trade-mark, at_office: US, words: NOVA, owner: Lumen, nice_classes: [11]}}
-      - {say: Lumen files NOVA at the four other offices,
+      - {label: Lumen files NOVA at the four other offices,
          extend: {right: nova, at_office: US, to: [KR, EM, JP, CN], route: direct}}
-      - {id: sale, at: 2026-09-01, say: Lumen assigns NOVA to Daintree in all five jurisdictions,
+      - {id: sale, at: 2026-09-01, label: Lumen assigns NOVA to Daintree in all five jurisdictions,
          assign: {right: nova, at_office: US, from: Lumen, to: Daintree}}
-      - {id: resale, at: 2026-09-02, say: Lumen also assigns the EU mark to Umbra,
+      - {id: resale, at: 2026-09-02, label: Lumen also assigns the EU mark to Umbra,
          assign: {right: nova, at_office: EM, from: Lumen, to: Umbra, territory: [EM]}}
     day-7:
-      - {at: 2026-01-05, say: Lumen files the mark NOVA in the United States,
+      - {at: 2026-01-05, label: Lumen files the mark NOVA in the United States,
          register: {right: nova, kind: trade-mark, at_office: US, words: NOVA, owner: Lumen, nice_classes: [11]}}
-      - {say: Lumen files NOVA at the four other offices,
+      - {label: Lumen files NOVA at the four other offices,
          extend: {right: nova, at_office: US, to: [KR, EM, JP, CN], route: direct}}
-      - {id: sale, at: 2026-09-01, say: Lumen assigns NOVA to Daintree in all five jurisdictions,
+      - {id: sale, at: 2026-09-01, label: Lumen assigns NOVA to Daintree in all five jurisdictions,
          assign: {right: nova, at_office: US, from: Lumen, to: Daintree}}
-      - {id: resale, at: 2026-09-08, say: Lumen also assigns the EU mark to Umbra,
+      - {id: resale, at: 2026-09-08, label: Lumen also assigns the EU mark to Umbra,
          assign: {right: nova, at_office: EM, from: Lumen, to: Umbra, territory: [EM]}}
     day-11:
-      - {at: 2026-01-05, say: Lumen files the mark NOVA in the United States,
+      - {at: 2026-01-05, label: Lumen files the mark NOVA in the United States,
          register: {right: nova, kind: trade-mark, at_office: US, words: NOVA, owner: Lumen, nice_classes: [11]}}
-      - {say: Lumen files NOVA at the four other offices,
+      - {label: Lumen files NOVA at the four other offices,
          extend: {right: nova, at_office: US, to: [KR, EM, JP, CN], route: direct}}
-      - {id: sale, at: 2026-09-01, say: Lumen assigns NOVA to Daintree in all five jurisdictions,
+      - {id: sale, at: 2026-09-01, label: Lumen assigns NOVA to Daintree in all five jurisdictions,
          assign: {right: nova, at_office: US, from: Lumen, to: Daintree}}
-      - {id: resale, at: 2026-09-12, say: Lumen also assigns the EU mark to Umbra,
+      - {id: resale, at: 2026-09-12, label: Lumen also assigns the EU mark to Umbra,
          assign: {right: nova, at_office: EM, from: Lumen, to: Umbra, territory: [EM]}}
     day-13:
-      - {at: 2026-01-05, say: Lumen files the mark NOVA in the United States,
+      - {at: 2026-01-05, label: Lumen files the mark NOVA in the United States,
          register: {right: nova, kind: trade-mark, at_office: US, words: NOVA, owner: Lumen, nice_classes: [11]}}
-      - {say: Lumen files NOVA at the four other offices,
+      - {label: Lumen files NOVA at the four other offices,
          extend: {right: nova, at_office: US, to: [KR, EM, JP, CN], route: direct}}
-      - {id: sale, at: 2026-09-01, say: Lumen assigns NOVA to Daintree in all five jurisdictions,
+      - {id: sale, at: 2026-09-01, label: Lumen assigns NOVA to Daintree in all five jurisdictions,
          assign: {right: nova, at_office: US, from: Lumen, to: Daintree}}
-      - {id: resale, at: 2026-09-14, say: Lumen also assigns the EU mark to Umbra,
+      - {id: resale, at: 2026-09-14, label: Lumen also assigns the EU mark to Umbra,
          assign: {right: nova, at_office: EM, from: Lumen, to: Umbra, territory: [EM]}}
   trial:
     separate: {recordal: each-office}
@@ -72,11 +72,11 @@ variants:
       assume: {all: {ledger.counts_as_recordal: yes}}
     leader-down:
       assume: {all: {ledger.counts_as_recordal: yes}}
-      faults: [{id: outage, at: 2026-09-02, until: 2026-09-10, say: WIPO is down, crash: IB}]
+      faults: [{id: outage, at: 2026-09-02, until: 2026-09-10, label: WIPO is down, crash: IB}]
     database-down:
       assume: {all: {ledger.counts_as_recordal: yes}}
-      faults: [{id: outage, at: 2026-09-02, until: 2026-09-10, say: WIPO is down, crash: IB}]
-      consensus: {model: hub, first_leader: IB}
+      faults: [{id: outage, at: 2026-09-02, until: 2026-09-10, label: WIPO is down, crash: IB}]
+      consensus: {protocol: hub, first_leader: IB}
 
 compare:
   axes:

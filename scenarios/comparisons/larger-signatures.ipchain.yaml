@@ -13,8 +13,8 @@ offices: [EM, IT, PL, MT, EE, LT, FR]
 # ---- the things that vary ---------------------------------------------------
 variants:
   consensus:
-    pbft: {model: pbft, first_leader: EM}
-    hub: {model: hub, first_leader: EM}
+    pbft: {protocol: pbft, first_leader: EM}
+    hub: {protocol: hub, first_leader: EM}
   costs:
     ed25519: {signature: 64 B}
     ml-dsa: {signature: 2420 B}
@@ -31,7 +31,7 @@ compare:
       ml-dsa-on-ledger: quantum-safe signatures on the ledger only
   seeds: 1-20
   baseline: {consensus: pbft, costs: ed25519}
-  metrics: [storage_per_year, traffic_per_year, wire_bytes_per_final]
+  metrics: [storage_per_year, traffic_per_year, wire_bytes_per_entry]
 
 # ---- what happens in every run ----------------------------------------------
 load:
@@ -40,16 +40,16 @@ load:
     rate: 1 / min                       # about half a million a year
     size: 2 KB
     at_offices: [IT]
-    model: evenly-spaced
+    arrivals: evenly-spaced
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: one-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: filings-stay-quick
-    limit: {metric: time_to_final, stat: max, below: 2 s}
+    limit: {metric: commit_latency, stat: max, below: 2 s}
     workstream: use-cases
     why: Larger signatures cost bytes, and hardly any latency
 

@@ -23,31 +23,31 @@ variants:
   faults:
     no-fault: []
     operator-down:
-      - {id: fault, at: 5 s, until: 25 s, say: The operator or leader is down, crash: leader}
+      - {id: fault, at: 5 s, until: 25 s, label: The operator or leader is down, crash: leader}
     one-cut-off:
-      - {id: fault, at: 5 s, until: 25 s, say: Meridia is cut off from the other offices, partition: {isolate: QM}}
+      - {id: fault, at: 5 s, until: 25 s, label: Meridia is cut off from the other offices, partition: {isolate: QM}}
     two-cut-off:
       - id: fault
         at: 5 s
         until: 25 s
-        say: Meridia and Norland are each cut off from all other offices
+        label: Meridia and Norland are each cut off from all other offices
         partition: {isolate: [QM, QN]}
     three-cut-off:
       - id: fault
         at: 5 s
         until: 25 s
-        say: Meridia, Norland and Pacifica are each cut off from all other offices
+        label: Meridia, Norland and Pacifica are each cut off from all other offices
         partition: {isolate: [QM, QN, QP]}
     byzantine:
       - id: fault
         at: 5 s
         until: 25 s
-        say: Meridia sends conflicting blocks whenever it leads
+        label: Meridia sends conflicting blocks whenever it leads
         byzantine: {office: QM, behaviour: equivocate}
   consensus:
-    hub:  {model: hub,  first_leader: QM}
-    raft: {model: raft, first_leader: QM}
-    pbft: {model: pbft, first_leader: QM}
+    hub:  {protocol: hub,  first_leader: QM}
+    raft: {protocol: raft, first_leader: QM}
+    pbft: {protocol: pbft, first_leader: QM}
 
 compare:
   axes:
@@ -63,13 +63,13 @@ compare:
       byzantine: a Byzantine office
   seeds: 1-20
   baseline: {faults: no-fault, consensus: raft}
-  metrics: [availability, time_to_final.median]
+  metrics: [availability, commit_latency.median]
 
 load:
   - id: filings
     register: {kind: trade-mark}
     rate: 1 / s                        # at each office
-    model: evenly-spaced
+    arrivals: evenly-spaced
     from: 10 s
     until: 14 s
 
@@ -93,12 +93,12 @@ expect:
     workstream: technical-standards
     why: PBFT needs a quorum of four of the five offices, and Raft needs three
   - id: a-byzantine-leader-forks-the-others
-    violates: same-ledger
+    violates: agreement
     where: {faults: byzantine, consensus: [hub, raft]}
     workstream: technical-standards
     why: Under Raft and with a central database, an office trusts the blocks that it receives
   - id: pbft-never-diverges
-    always: same-ledger
+    always: agreement
     where: {consensus: pbft}
     workstream: technical-standards
 

@@ -15,28 +15,28 @@ measure: {warm_up: 5 s}
 variants:
   consensus:
     besu-qbft:
-      model: tendermint
+      protocol: tendermint
       first_leader: CN
       block_interval: 5 s            # the example in Besu's manual
       propose_timeout: 10 s
       vote_timeout: 1 ms             # QBFT does not wait for late votes
       timeout_step: 5 s              # both timers grow by it, so the second round takes 20 s, as under Besu
     cometbft:
-      model: tendermint              # its defaults are CometBFT's
+      protocol: tendermint           # its defaults are CometBFT's
       first_leader: CN
     fabric-raft:
-      model: raft
+      protocol: raft
       first_leader: CN
       block_interval: 2 s
-      heartbeat: 500 ms
+      heartbeat_interval: 500 ms
       election_timeout: [5 s, 10 s]
     fabric-bft:
-      model: pbft
+      protocol: pbft
       first_leader: CN
       block_interval: 200 ms
       view_change_timeout: 25 s      # a request is forwarded after 5 s, and complained about 20 s later
     multichain:
-      model: authority
+      protocol: authority
       first_leader: CN
       block_interval: 15 s
       spacing: 30 %
@@ -55,14 +55,14 @@ compare:
   seeds: 1-20
   baseline: {consensus: besu-qbft}
   metrics:
-    - time_to_final.median
-    - time_to_final.max
+    - commit_latency.median
+    - commit_latency.max
 
 load:
   - id: filings
     register: {kind: trade-mark}
     rate: 1 / s
-    model: evenly-spaced
+    arrivals: evenly-spaced
     at_offices: [US]
     until: 60 s
 
@@ -70,34 +70,34 @@ faults:
   - id: leader-stops
     at: 10 s
     for: 50 s
-    say: The leader crashes
+    label: The leader crashes
     crash: leader
 
 expect:
   - id: one-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: every-filing-is-entered-within-a-minute
-    limit: {metric: time_to_final, stat: max, below: 1 min}
+    limit: {metric: commit_latency, stat: max, below: 1 min}
     workstream: use-cases
 
   - id: besu-loses-one-round
-    limit: {metric: time_to_final, stat: max, below: 16 s}
+    limit: {metric: commit_latency, stat: max, below: 16 s}
     where: {consensus: besu-qbft}
     workstream: technical-standards
     why: A block period of 5 s and a round of 10 s pass before the next office proposes
 
   - id: the-same-model-is-quicker-with-other-timers
-    limit: {metric: time_to_final, stat: max, below: 6 s}
+    limit: {metric: commit_latency, stat: max, below: 6 s}
     where: {consensus: cometbft}
     workstream: technical-standards
 
   - id: fabric-bft-waits-for-its-complaint
-    limit: {metric: time_to_final, stat: max, at_least: 25 s}
+    limit: {metric: commit_latency, stat: max, at_least: 25 s}
     where: {consensus: fabric-bft}
     workstream: technical-standards
     why: Nobody complains about the leader before a request has waited 25 s
 
 ask:
-  - metric: {name: time_to_final, stat: max}
+  - metric: {name: commit_latency, stat: max}

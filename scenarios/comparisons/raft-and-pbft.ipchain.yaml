@@ -25,10 +25,10 @@ offices:                             # QM to QY are free for invented offices
 variants:
   consensus:
     raft:
-      model: raft                    # tolerates 3 crashed offices of 7, and no Byzantine one
+      protocol: raft                 # tolerates 3 crashed offices of 7, and no Byzantine one
       block_interval: 1 s
     pbft:
-      model: pbft                    # tolerates 2 Byzantine offices of 7
+      protocol: pbft                 # tolerates 2 Byzantine offices of 7
       block_interval: 1 s
   governance:
     equal:
@@ -50,12 +50,12 @@ compare:
   seeds: 1-30                        # the same 30 seeds in all four cells: 120 runs
   baseline: {consensus: raft, governance: equal}
   metrics:
-    - time_to_final.p95
+    - commit_latency.p95
     - throughput.mean
     - availability
-    - messages_per_final
-    - bytes_per_final
-    - refused_share
+    - messages_per_entry
+    - payload_bytes_per_entry
+    - refusal_rate
     - decision_time.median
 
 # ---- what happens in every run ----------------------------------------------
@@ -74,16 +74,16 @@ load:
 steps:
   - id: suspend-qx
     at: 2 min 30 s
-    say: Meridia proposes to suspend Examplia
+    label: Meridia proposes to suspend Examplia
     why: Examplia has missed its audit
     propose:
       at_office: QM
       decision: suspend-office
       office: QX
-      open_for: 1 min
+      voting_period: 1 min
 
   - id: ballots
-    say: The offices vote; the ballots are the same in every run
+    label: The offices vote; the ballots are the same in every run
     vote:
       proposal: suspend-qx
       ballots: {QM: yes, QN: yes, QP: yes, QR: yes, QS: abstain, QT: no, QX: no}
@@ -93,13 +93,13 @@ faults:
   - id: leader-stops
     at: 1 min
     for: 1 min
-    say: The leader is down for a minute
+    label: The leader is down for a minute
     crash: leader
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: one-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
     why: Whichever protocol is chosen, the ledger must never fork
 
@@ -110,13 +110,13 @@ expect:
     workstream: technical-standards
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: leader-stops ends
     within: 30 s
     workstream: technical-standards
 
   - id: quick-enough
-    limit: {metric: time_to_final, stat: p95, below: 5 s}
+    limit: {metric: commit_latency, stat: p95, below: 5 s}
     outside_faults: yes
     workstream: use-cases
 
@@ -127,13 +127,13 @@ expect:
     why: One crashed office of seven must not halt the other six
 
   - id: raft-stays-cheap
-    limit: {metric: messages_per_final, at_most: 60}
+    limit: {metric: messages_per_entry, at_most: 60}
     where: {consensus: raft}
     severity: should
     workstream: technical-standards
 
   - id: withstanding-lies-costs-messages
-    limit: {metric: messages_per_final, above: 40}
+    limit: {metric: messages_per_entry, above: 40}
     where: {consensus: pbft}
     runs: at least 95 %
     workstream: technical-standards
@@ -152,12 +152,12 @@ expect:
     why: The four offices in favour hold 80 of 100 votes; 75 are needed
 
   - id: nobody-is-refused
-    limit: {metric: refused_share, exactly: 0 %}
+    limit: {metric: refusal_rate, exactly: 0 %}
     where: {governance: equal}
     workstream: regulation
 
   - id: the-suspended-office-is-refused
-    limit: {metric: refused_share, above: 0 %}
+    limit: {metric: refusal_rate, above: 0 %}
     where: {governance: weighted}
     workstream: regulation
     why: A suspension takes effect on the ledger, not on paper only
@@ -175,5 +175,5 @@ expect:
 
 # ---- what is asked ----------------------------------------------------------
 ask:
-  - metric: wire_bytes_per_final
+  - metric: wire_bytes_per_entry
   - decision: suspend-qx

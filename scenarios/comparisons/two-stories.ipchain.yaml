@@ -24,18 +24,18 @@ offices:                           # QM to QY are free for invented offices
 variants:
   consensus:
     raft:
-      model: raft
+      protocol: raft
       first_leader: QX
       block_interval: 1 s
-      heartbeat: 250 ms
+      heartbeat_interval: 250 ms
       election_timeout: [1 s, 2 s]
     pbft:
-      model: pbft
+      protocol: pbft
       first_leader: QX
       block_interval: 1 s
       view_change_timeout: 4 s
     hotstuff:
-      model: hotstuff
+      protocol: hotstuff
       first_leader: QX
       block_interval: 1 s
       pacemaker_timeout: 2 s
@@ -59,9 +59,9 @@ compare:
   seeds: 1-30                      # the same 30 seeds in all six cells
   baseline: {consensus: raft, governance: equal}
   metrics:
-    - time_to_final.p95
+    - commit_latency.p95
     - throughput.mean
-    - messages_per_final
+    - messages_per_entry
     - availability
     - decision_time.median
 
@@ -89,15 +89,15 @@ load:
 steps:
   - id: suspend-qx
     at: 3 min
-    say: Meridia proposes to suspend Examplia
+    label: Meridia proposes to suspend Examplia
     propose:
       at_office: QM
       decision: suspend-office
       office: QX
-      open_for: 2 min
+      voting_period: 2 min
 
   - id: ballots
-    say: The offices vote; the ballots are the same in every run
+    label: The offices vote; the ballots are the same in every run
     vote:
       proposal: suspend-qx
       ballots: {QM: yes, QN: yes, QP: yes, QR: yes, QS: abstain, QT: no, QX: no}
@@ -106,17 +106,17 @@ faults:
   - id: two-stories
     at: 2 min
     for: 3 min
-    say: Examplia, as leader, sends conflicting entries to different offices
+    label: Examplia, as leader, sends conflicting entries to different offices
     byzantine: {office: QX, behaviour: equivocate}
 
 expect:
   - id: bft-stays-correct
-    always: same-ledger
+    always: agreement
     where: {consensus: [pbft, hotstuff]}
     workstream: technical-standards
 
   - id: raft-is-not-meant-for-this
-    violates: same-ledger
+    violates: agreement
     where: {consensus: raft}
     runs: at least 1
     why: Raft tolerates crashes but not Byzantine faults; this shows the limit
@@ -158,4 +158,4 @@ expect:
     workstream: governance
 
 ask:
-  always: same-ledger
+  always: agreement

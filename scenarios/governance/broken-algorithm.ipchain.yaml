@@ -27,40 +27,40 @@ consensus: pbft
 steps:
   - id: filing
     at: 5 s
-    say: Aurora files the word mark AURORA at Meridia
+    label: Aurora files the word mark AURORA at Meridia
     register: {right: aurora-mark, kind: trade-mark, at_office: QM, owner: aurora, words: AURORA, nice_classes: [30]}
 
   - id: recipe
-    say: Aurora deposits a book of recipes
+    label: Aurora deposits a book of recipes
     deposit: {at_office: QM, by: aurora, kind: work, text: A book of recipes.}
 
   - id: old-certificate
-    say: Meridia certifies the mark
+    label: Meridia certifies the mark
     certify: {right: aurora-mark, at_office: QM}
 
   - id: check-old
     at: 70 s
-    say: Norland verifies the certificate from before the keys were broken
+    label: Norland verifies the certificate from before the keys were broken
     verify: {certificate_of: old-certificate, at_office: QN}
 
   - id: new-certificate
-    say: Meridia certifies the mark again, with its new key
+    label: Meridia certifies the mark again, with its new key
     certify: {right: aurora-mark, at_office: QM}
 
   - id: check-new
-    say: Rivana verifies the new certificate
+    label: Rivana verifies the new certificate
     verify: {certificate_of: new-certificate, at_office: QR}
 
   - id: check-recipe
-    say: Aurora proves the date of its deposit at Pacifica
+    label: Aurora proves the date of its deposit at Pacifica
     prove: {contents_of: recipe, at_office: QP}
 
 # ---- what goes wrong --------------------------------------------------------
 faults:
-  - {id: meridia, at: 20 s, for: 20 s, say: The key of Meridia is broken, key: {office: QM, event: stolen}}
-  - {id: norland, at: 20 s, for: 20 s, say: The key of Norland is broken, key: {office: QN, event: stolen}}
-  - {id: pacifica, at: 20 s, for: 20 s, say: The key of Pacifica is broken, key: {office: QP, event: stolen}}
-  - {id: rivana, at: 20 s, for: 20 s, say: The key of Rivana is broken, key: {office: QR, event: stolen}}
+  - {id: meridia, at: 20 s, for: 20 s, label: The key of Meridia is broken, key: {office: QM, event: stolen}}
+  - {id: norland, at: 20 s, for: 20 s, label: The key of Norland is broken, key: {office: QN, event: stolen}}
+  - {id: pacifica, at: 20 s, for: 20 s, label: The key of Pacifica is broken, key: {office: QP, event: stolen}}
+  - {id: rivana, at: 20 s, for: 20 s, label: The key of Rivana is broken, key: {office: QR, event: stolen}}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
@@ -83,7 +83,7 @@ expect:
     workstream: regulation
 
   - id: nothing-is-lost
-    always: nothing-lost
+    always: durability
     workstream: technical-standards
 
 # ---- what is asked ----------------------------------------------------------

@@ -13,45 +13,45 @@ parties:
   aurora: {name: Aurora Foods (invented), home: MA}
 
 consensus:
-  model: pbft
-  members: [AU, BR, CN, EM, JP, KR, US]    # the validators: five of them must confirm each entry
+  protocol: pbft
+  validators: [AU, BR, CN, EM, JP, KR, US]  # the validators: five of them must confirm each entry
 governance:
   members: all                             # who files and votes
 
 steps:
   - id: first-filing
     at: 5 s
-    say: Aurora files a mark in Morocco
+    label: Aurora files a mark in Morocco
     register: {right: aurora-mark, kind: trade-mark, at_office: MA, owner: aurora, nice_classes: [30]}
 
   - id: second-filing
     at: 20 s
-    say: Aurora files a second mark in Morocco
+    label: Aurora files a second mark in Morocco
     register: {right: nova-mark, kind: trade-mark, at_office: MA, owner: aurora, nice_classes: [30]}
 
 faults:
   - id: three-stop
     at: 15 s
     for: 35 s
-    say: The validators of Japan, Korea and the United States crash
+    label: The validators of Japan, Korea and the United States crash
     crash: [JP, KR, US]
 
 expect:
   - id: a-member-files-without-ordering
-    outcome: {step: first-filing, is: final}
+    outcome: {step: first-filing, is: committed}
     workstream: governance
 
   - id: all-wait-for-the-validators
-    limit: {metric: time_to_final, stat: max, at_least: 30 s}
+    limit: {metric: commit_latency, stat: max, at_least: 30 s}
     workstream: technical-standards
     why: Four validators are left, and five must confirm
 
   - id: the-waiting-filing-is-entered
-    outcome: {step: second-filing, is: final}
+    outcome: {step: second-filing, is: committed}
     workstream: use-cases
 
   - id: one-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: the-validators-cannot-decide-alone
@@ -60,5 +60,5 @@ expect:
     why: Every member has a vote, whether or not it is a validator
 
 ask:
-  metric: {name: time_to_final, stat: max}
-  but_for: [consensus.members=all]
+  metric: {name: commit_latency, stat: max}
+  but_for: [consensus.validators=all]

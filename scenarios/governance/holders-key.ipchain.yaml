@@ -26,29 +26,29 @@ parties:
 steps:
   - id: filing
     at: 5 s
-    say: Aurora files the word mark AURORA in Germany
+    label: Aurora files the word mark AURORA in Germany
     register: {right: aurora-mark, kind: trade-mark, at_office: DE, owner: aurora, words: AURORA, nice_classes: [30]}
 
   - id: false-sale
-    say: A thief, posing as Aurora, assigns AURORA to Nightly Trade
+    label: A thief, posing as Aurora, assigns AURORA to Nightly Trade
     assign: {right: aurora-mark, at_office: DE, from: aurora, to: fence}
 
   - id: claim
-    say: Aurora claims that it still owns the mark
+    label: Aurora claims that it still owns the mark
     challenge: {right: aurora-mark, at_office: DE, by: aurora, ground: title}
 
   - id: stop
-    say: The court freezes the mark
+    label: The court freezes the mark
     freeze: {right: aurora-mark, at_office: QR}
 
   - id: judgment
-    say: The court upholds the claim
+    label: The court upholds the claim
     decide: {challenge: claim, at_office: QR, upheld: yes}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: the-false-sale-is-entered
-    outcome: {step: false-sale, is: final}
+    outcome: {step: false-sale, is: committed}
     workstream: technical-standards
     why: A ledger cannot tell a thief from the owner
 
@@ -58,15 +58,15 @@ expect:
     why: The owner needs no key to recover its right
 
   - id: dealings-can-be-stopped
-    outcome: {step: stop, is: final}
+    outcome: {step: stop, is: committed}
     workstream: regulation
 
   - id: the-judgment-is-entered
-    outcome: {step: judgment, is: final}
+    outcome: {step: judgment, is: committed}
     workstream: governance
 
   - id: the-false-sale-stays-on-the-ledger
-    always: nothing-lost
+    always: durability
     workstream: technical-standards
 
 # ---- what is asked ----------------------------------------------------------

@@ -31,26 +31,26 @@ witness: {reads: QM, every: 30 s}
 steps:
   - id: filing
     at: 5 s
-    say: Aurora files the word mark AURORA at Meridia
+    label: Aurora files the word mark AURORA at Meridia
     register: {right: aurora-mark, kind: trade-mark, at_office: QM, owner: aurora, words: AURORA, nice_classes: [30]}
 
   - id: sale
     at: 20 s
-    say: Aurora assigns the mark to Borealis
+    label: Aurora assigns the mark to Borealis
     assign: {right: aurora-mark, at_office: QM, from: aurora, to: borealis}
 
   - id: receipt
-    say: Borealis gets a certificate of the assignment
+    label: Borealis gets a certificate of the assignment
     certify: {right: aurora-mark, at_office: QM}
 
   - id: second-sale
     at: 70 s
-    say: Aurora assigns the mark again, to Nightly
+    label: Aurora assigns the mark again, to Nightly
     assign: {right: aurora-mark, at_office: QM, from: aurora, to: friend}
 
   - id: complaint
     at: 100 s
-    say: Borealis presents its certificate to Norland
+    label: Borealis presents its certificate to Norland
     verify: {certificate_of: receipt, at_office: QN}
 
 # ---- what goes wrong --------------------------------------------------------
@@ -58,24 +58,24 @@ faults:
   - id: rewrite
     at: 15 s                            # the copy is made now
     until: 40 s                         # and restored now
-    say: All offices roll the ledger back to an earlier copy
+    label: All offices roll the ledger back to an earlier copy
     disk: {office: all, what: rolled-back}
 
   - id: standstill
     at: 40 s
     for: 2 s                            # a message still in transit would reveal the rollback
-    say: All offices shut down briefly
+    label: All offices shut down briefly
     crash: all
 
 # ---- what must hold ---------------------------------------------------------
 built_in: off                           # the built-in invariants assume that offices keep what they have signed
 expect:
   - id: the-sale-is-lost
-    violates: nothing-lost
+    violates: durability
     workstream: technical-standards
 
   - id: no-office-objects
-    outcome: {step: second-sale, is: final}
+    outcome: {step: second-sale, is: committed}
     workstream: governance
     why: Consensus protects against a few members, not against all of them
 

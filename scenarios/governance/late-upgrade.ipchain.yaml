@@ -18,30 +18,30 @@ consensus: raft
 steps:
   - id: new-schema
     at: 20 s
-    say: EUIPO proposes schema 2
+    label: EUIPO proposes schema 2
     propose: {at_office: EM, decision: upgrade, version: schema 2}
 
   - id: ballots
-    say: Four offices vote in favour
+    label: Four offices vote in favour
     vote: {proposal: new-schema, ballots: {EM: yes, GB: yes, JP: yes, US: yes}}
 
   - id: filing
     at: 1 min
-    say: Aurora files a mark at EUIPO
+    label: Aurora files a mark at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, nice_classes: [30]}
 
   - id: sale
-    say: Aurora assigns it to Borealis
+    label: Aurora assigns it to Borealis
     assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}
 
   - id: filing-in-germany
     at: 1 min 30 s
-    say: Borealis files a mark in Germany, and waits
+    label: Borealis files a mark in Germany, and waits
     register: {right: borealis-mark, kind: trade-mark, at_office: DE, owner: borealis, nice_classes: [25]}
 
   - id: germany-upgrades
     at: 2 min 20 s
-    say: Germany installs schema 2; the others had it in time
+    label: Germany installs schema 2; the others had it in time
     upgrade: {office: DE, version: schema 2}
 
 expect:
@@ -55,13 +55,13 @@ expect:
     why: An office that read an unknown code as "unknown" would diverge from the others
 
   - id: the-others-go-on
-    outcome: {step: sale, is: final}
+    outcome: {step: sale, is: committed}
     within: 10 s
     workstream: use-cases
     why: Four of five are a majority; with three late, the ledger would halt
 
   - id: the-german-filing-is-entered
-    outcome: {step: filing-in-germany, is: final}
+    outcome: {step: filing-in-germany, is: committed}
     workstream: use-cases
 
   - id: germany-knows-the-new-owner
@@ -69,5 +69,5 @@ expect:
     workstream: use-cases
 
 ask:
-  metric: {name: time_to_final, stat: max, at_office: DE}
+  metric: {name: commit_latency, stat: max, at_office: DE}
   but_for: [germany-upgrades, central=DE]

@@ -24,58 +24,58 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft
-  members: [QM, QN, QP, QS]             # Rivana and Tropica are observers
+  protocol: raft
+  validators: [QM, QN, QP, QS]          # Rivana and Tropica are observers
   first_leader: QP
 governance:
-  open_for: 1 min
+  voting_period: 1 min
 
 # ---- what happens -----------------------------------------------------------
 steps:
   - id: admit-rivana
     at: 20 s
-    say: Meridia proposes to admit Rivana
+    label: Meridia proposes to admit Rivana
     propose: {at_office: QM, decision: admit-office, office: QR}
 
   - id: ballots-on-rivana
-    say: Three members vote in favour
+    label: Three members vote in favour
     vote: {proposal: admit-rivana, ballots: {QM: yes, QN: yes, QP: yes}}
 
   - id: expel-norland
     at: 1 min 20 s
-    say: Rivana, now a member, proposes to expel Norland
+    label: Rivana, now a member, proposes to expel Norland
     propose: {at_office: QR, decision: expel-office, office: QN}
 
   - id: ballots-on-norland
-    say: Four of five vote in favour
+    label: Four of five vote in favour
     vote: {proposal: expel-norland, ballots: {QM: yes, QP: yes, QR: yes, QS: yes}}
 
   - id: filing-without-norland
     at: 2 min 10 s
-    say: Aurora files a mark at Meridia
+    label: Aurora files a mark at Meridia
     register: {right: aurora-mark, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [30]}
 
   - id: norland-returns
     at: 3 min
-    say: Sahelia proposes to admit Norland again
+    label: Sahelia proposes to admit Norland again
     propose: {at_office: QS, decision: admit-office, office: QN}
 
   - id: ballots-on-return
-    say: Three of four vote in favour
+    label: Three of four vote in favour
     vote: {proposal: norland-returns, ballots: {QM: yes, QR: yes, QS: yes}}
 
   - id: expel-pacifica
     at: 4 min
-    say: Norland proposes to expel Pacifica, the leader
+    label: Norland proposes to expel Pacifica, the leader
     propose: {at_office: QN, decision: expel-office, office: QP}
 
   - id: ballots-on-pacifica
-    say: All others vote in favour
+    label: All others vote in favour
     vote: {proposal: expel-pacifica, ballots: {QM: yes, QN: yes, QR: yes, QS: yes}}
 
   - id: filing-after-pacifica
     at: 5 min
-    say: Aurora files another mark at Norland
+    label: Aurora files another mark at Norland
     register: {right: aurora-logo, kind: trade-mark, at_office: QN, owner: aurora, nice_classes: [30]}
 
 # ---- what goes wrong ---------------------------------------------------------
@@ -84,7 +84,7 @@ faults:
     at: 2 min
     crash: QN
     for: 20 s
-    say: Norland, which is no longer a member, crashes
+    label: Norland, which is no longer a member, crashes
 
 # ---- what must hold ---------------------------------------------------------
 expect:
@@ -106,12 +106,12 @@ expect:
     workstream: governance
 
   - id: nobody-waits-for-norland
-    outcome: {step: filing-without-norland, is: final}
+    outcome: {step: filing-without-norland, is: committed}
     workstream: use-cases
     why: Norland is down, but it is no longer a member
 
   - id: the-register-goes-on
-    outcome: {step: filing-after-pacifica, is: final}
+    outcome: {step: filing-after-pacifica, is: committed}
     workstream: use-cases
     why: The leader has left, and another office takes over without a gap
 

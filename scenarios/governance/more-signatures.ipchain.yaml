@@ -14,33 +14,33 @@ parties:
   aurora: {name: Aurora Foods (invented), home: GB}
   borealis: {name: Borealis Brands (invented), home: DE}
 
-consensus: {model: raft, first_leader: EM}
+consensus: {protocol: raft, first_leader: EM}
 governance:
   endorse: {assign: 2}
 
 steps:
   - id: filing
     at: 10 s
-    say: Aurora files a mark in the UK
+    label: Aurora files a mark in the UK
     register: {right: aurora-mark, kind: trade-mark, at_office: GB, owner: aurora, nice_classes: [30]}
 
   - id: sale
     at: 30 s
-    say: Aurora assigns it to Borealis, and a second office signs
+    label: Aurora assigns it to Borealis, and a second office signs
     assign: {right: aurora-mark, at_office: GB, from: aurora, to: borealis}
 
   - id: three-signatures
     at: 40 s
-    say: EUIPO proposes that an assignment needs three signatures
+    label: EUIPO proposes that an assignment needs three signatures
     propose: {at_office: EM, decision: upgrade, endorse: {assign: 3}}
 
   - id: ballots
-    say: Four offices vote in favour
+    label: Four offices vote in favour
     vote: {proposal: three-signatures, ballots: {DE: yes, EM: yes, JP: yes, US: yes}}
 
   - id: sale-again
     at: 1 min 30 s
-    say: The assignment is filed again, and three offices sign
+    label: The assignment is filed again, and three offices sign
     assign: {right: aurora-mark, at_office: GB, from: aurora, to: borealis}
 
 faults:
@@ -49,7 +49,7 @@ faults:
     reaches: accepted
     partition: {isolate: GB}
     for: 40 s
-    say: UKIPO is cut off just after it has received the assignment
+    label: UKIPO is cut off just after it has received the assignment
 
 expect:
   - id: the-rule-changes
@@ -66,7 +66,7 @@ expect:
     workstream: technical-standards
 
   - id: the-second-try-is-entered
-    outcome: {step: sale-again, is: final}
+    outcome: {step: sale-again, is: committed}
     workstream: use-cases
     why: A rule that is adopted with 'from_block' leaves time for pending entries
 

@@ -35,21 +35,21 @@ load:
 steps:
   - id: new-safe
     at: 20 s
-    say: Meridia rotates its recovery key, authorised by the old one
+    label: Meridia rotates its recovery key, authorised by the old one
     rotate-key: {at_office: QM, role: recovery}
 
   - id: planned-change
     at: 30 s
-    say: Norland rotates its consensus key, authorised by the old one
+    label: Norland rotates its consensus key, authorised by the old one
     rotate-key: {at_office: QN, role: consensus}
 
   - id: filing-at-norland
-    say: Aurora files a mark at Norland, which votes with its new key
+    label: Aurora files a mark at Norland, which votes with its new key
     register: {right: aurora-north, kind: trade-mark, at_office: QN, owner: aurora, nice_classes: [30]}
 
   - id: filing-at-meridia
     at: 2 min
-    say: Aurora files a mark at Meridia, which has a new key as well
+    label: Aurora files a mark at Meridia, which has a new key as well
     register: {right: aurora-mark, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [30]}
 
 # ---- what goes wrong --------------------------------------------------------
@@ -57,41 +57,41 @@ faults:
   - id: copied
     at: 1 min
     for: 30 s                           # then Meridia notices
-    say: A thief has a copy of Meridia's consensus key
+    label: A thief has a copy of Meridia's consensus key
     key: {office: QM, event: stolen, role: consensus}
 
   - id: restart
     at: 31 s
     for: 5 s
-    say: Norland crashes between the rotation and its first vote with the new key
+    label: Norland crashes between the rotation and its first vote with the new key
     crash: QN
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: the-new-recovery-key-counts
-    outcome: {step: new-safe, is: final}
+    outcome: {step: new-safe, is: committed}
     within: 20 s
     workstream: governance
     why: Only the recovery key can revoke the stolen key a minute later
 
   - id: no-vote-under-an-ended-key
-    always: keys-end-in-time
+    always: key-revocation
     workstream: technical-standards
     why: A stolen key must become invalid at the same block at every office
 
   - id: the-planned-change-is-final
-    outcome: {step: planned-change, is: final}
+    outcome: {step: planned-change, is: committed}
     within: 20 s
     workstream: governance
 
   - id: norland-works-on
-    outcome: {step: filing-at-norland, is: final}
+    outcome: {step: filing-at-norland, is: committed}
     within: 20 s
     workstream: use-cases
     why: A key rotation must not halt an office, even one that was down when it took effect
 
   - id: meridia-works-on
-    outcome: {step: filing-at-meridia, is: final}
+    outcome: {step: filing-at-meridia, is: committed}
     within: 10 s
     workstream: use-cases
 

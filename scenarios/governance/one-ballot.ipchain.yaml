@@ -25,27 +25,27 @@ consensus: raft
 governance:
   quota: 2/3
   quota_of: cast
-  present: 1/2                          # an abstaining office counts as present
-  open_for: 1 min
+  participation_quorum: 1/2             # an abstaining office counts as present
+  voting_period: 1 min
 
 # ---- what happens -----------------------------------------------------------
 steps:
   - id: suspend-qx
     at: 10 s
-    say: Meridia proposes to suspend Examplia
+    label: Meridia proposes to suspend Examplia
     propose: {at_office: QM, decision: suspend-office, office: QX}
 
   - id: lone-ballot
-    say: Only Meridia votes
+    label: Only Meridia votes
     vote: {proposal: suspend-qx, ballots: {QM: yes}}
 
   - id: suspend-qt
     at: 90 s
-    say: Norland proposes to suspend Tropica
+    label: Norland proposes to suspend Tropica
     propose: {at_office: QN, decision: suspend-office, office: QT}
 
   - id: four-ballots
-    say: Two offices vote in favour, one against, and one abstains
+    label: Two offices vote in favour, one against, and one abstains
     vote: {proposal: suspend-qt, ballots: {QN: yes, QP: yes, QT: no, QS: abstain}}
 
 # ---- what must hold ---------------------------------------------------------
@@ -75,4 +75,4 @@ expect:
 # ---- what is asked ----------------------------------------------------------
 ask:
   decision: suspend-qx
-  but_for: ["governance.present=0"]
+  but_for: ["governance.participation_quorum=0"]

@@ -21,21 +21,21 @@ governance:
 steps:
   - id: filing
     at: 10 s
-    say: Aurora files a mark at EUIPO
+    label: Aurora files a mark at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, nice_classes: [30]}
 
   - id: filing-in-japan
     at: 2 min
-    say: Borealis files a mark in Japan, and the three offices there confirm it
+    label: Borealis files a mark in Japan, and the three offices there confirm it
     register: {right: borealis-mark, kind: trade-mark, at_office: JP, owner: borealis, nice_classes: [25]}
 
   - id: refounding
     at: 6 min 10 s
-    say: After five minutes without a quorum, EUIPO and UKIPO sign the last block and declare themselves the members
+    label: After five minutes without a quorum, EUIPO and UKIPO sign the last block and declare themselves the members
     refound: {at_office: EM, members: [EM, GB]}
 
   - id: sale
-    say: Aurora assigns its mark to Borealis, and EUIPO and UKIPO confirm it
+    label: Aurora assigns its mark to Borealis, and EUIPO and UKIPO confirm it
     assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}
 
 faults:
@@ -43,16 +43,16 @@ faults:
     at: 1 min
     partition: {groups: [[EM, GB], [JP, KR, US]]}
     for: 6 min
-    say: EUIPO and UKIPO are cut off from the other three offices
+    label: EUIPO and UKIPO are cut off from the other three offices
 
 expect:
   - id: three-go-on
-    outcome: {step: filing-in-japan, is: final}
+    outcome: {step: filing-in-japan, is: committed}
     workstream: use-cases
     why: Three of five are a majority
 
   - id: two-go-on
-    outcome: {step: refounding, is: final}
+    outcome: {step: refounding, is: committed}
     workstream: governance
 
   - id: the-clause-was-kept
@@ -61,13 +61,13 @@ expect:
     why: Nobody broke a rule; the clause itself allows this
 
   - id: the-sale-is-entered
-    outcome: {step: sale, is: final}
+    outcome: {step: sale, is: committed}
     workstream: use-cases
 
   - id: the-register-splits
-    violates: same-ledger
+    violates: agreement
     workstream: governance
 
 ask:
-  always: same-ledger
+  always: agreement
   but_for: [line-cut, refounding, central=EM]

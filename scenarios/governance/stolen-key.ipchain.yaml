@@ -29,41 +29,41 @@ consensus: pbft                         # raft would do too: the thief is not an
 steps:
   - id: first-mark
     at: 10 s
-    say: Aurora files the word mark AURORA at Meridia
+    label: Aurora files the word mark AURORA at Meridia
     register: {right: aurora-mark, kind: trade-mark, at_office: QM, owner: aurora, words: AURORA, nice_classes: [30]}
 
   - id: second-mark
-    say: Aurora files its logo there too
+    label: Aurora files its logo there too
     register: {right: aurora-logo, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [30]}
 
   - id: forged-sale
     at: 1 min
     signed_by: thief
-    say: The thief assigns AURORA in the name of Meridia, with the stolen key
+    label: The thief assigns AURORA in the name of Meridia, with the stolen key
     assign: {right: aurora-mark, at_office: QM, from: aurora, to: fence}
 
   - id: late-forgery
     at: 2 min
     signed_by: thief
-    say: The thief tries the same with the logo, after the key was revoked
+    label: The thief tries the same with the logo, after the key was revoked
     assign: {right: aurora-logo, at_office: QM, from: aurora, to: fence}
 
   - id: work-goes-on
     at: 2 min 10 s
-    say: Aurora files a third mark at Meridia, which signs with its new key
+    label: Aurora files a third mark at Meridia, which signs with its new key
     register: {right: aurora-label, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [30]}
 
   - id: court-order
-    say: A court freezes the mark that the thief assigned
+    label: A court freezes the mark that the thief assigned
     freeze: {right: aurora-mark, at_office: QM, grounds: entered with a stolen key}
 
   - id: planned-change
     at: 3 min
-    say: Norland rotates its key as planned; nothing was stolen there
+    label: Norland rotates its key as planned; nothing was stolen there
     rotate-key: {at_office: QN}
 
   - id: filing-at-norland
-    say: Aurora files a mark at Norland, which signs with its new key
+    label: Aurora files a mark at Norland, which signs with its new key
     register: {right: aurora-north, kind: trade-mark, at_office: QN, owner: aurora, nice_classes: [30]}
 
 # ---- what goes wrong --------------------------------------------------------
@@ -71,13 +71,13 @@ faults:
   - id: theft
     at: 30 s
     for: 1 min                          # then Meridia notices
-    say: A thief has a copy of the key with which Meridia signs its entries
+    label: A thief has a copy of the key with which Meridia signs its entries
     key: {office: QM, event: stolen}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: the-first-forgery-stands
-    outcome: {step: forged-sale, is: final}
+    outcome: {step: forged-sale, is: committed}
     workstream: governance
     why: Nobody can tell the thief's signature from the office's until the office reports the theft
 
@@ -91,22 +91,22 @@ expect:
     workstream: regulation
 
   - id: no-entry-under-an-ended-key
-    always: keys-end-in-time
+    always: key-revocation
     workstream: technical-standards
     why: All offices must stop accepting the stolen key at the same block
 
   - id: the-office-works-on
-    outcome: {step: work-goes-on, is: final}
+    outcome: {step: work-goes-on, is: committed}
     within: 10 s
     workstream: use-cases
     why: A key rotation must halt neither an office nor the ledger
 
   - id: dealings-can-be-stopped
-    outcome: {step: court-order, is: final}
+    outcome: {step: court-order, is: committed}
     workstream: regulation
 
   - id: keys-change-without-a-theft
-    outcome: {step: filing-at-norland, is: final}
+    outcome: {step: filing-at-norland, is: committed}
     within: 10 s
     workstream: governance
 

@@ -23,44 +23,44 @@ consensus: pbft
 steps:
   - id: first-mark
     at: 10 s
-    say: Aurora files the word mark AURORA at Meridia
+    label: Aurora files the word mark AURORA at Meridia
     register: {right: aurora-mark, kind: trade-mark, at_office: QM, owner: aurora, words: AURORA, nice_classes: [30]}
 
   - id: forged-sale
     at: 1 min
     signed_by: thief
-    say: The thief assigns AURORA in the name of Meridia, with the stolen key
+    label: The thief assigns AURORA in the name of Meridia, with the stolen key
     assign: {right: aurora-mark, at_office: QM, from: aurora, to: fence}
 
   - id: claim
     at: 2 min 30 s
-    say: Aurora challenges the title to its mark
+    label: Aurora challenges the title to its mark
     challenge: {right: aurora-mark, at_office: QM, by: aurora, ground: title}
 
   - id: decision
     at: 3 min
-    say: Meridia upholds the challenge
+    label: Meridia upholds the challenge
     decide: {challenge: claim, at_office: QM, upheld: yes}
 
 faults:
   - id: theft
     at: 30 s
     for: 1 min
-    say: A thief has a copy of the key with which Meridia signs its entries
+    label: A thief has a copy of the key with which Meridia signs its entries
     key: {office: QM, event: stolen}
 
 expect:
   - id: the-forgery-is-entered
-    outcome: {step: forged-sale, is: final}
+    outcome: {step: forged-sale, is: committed}
     workstream: governance
     why: Nobody can tell the thief's signature from the office's until the office reports the theft
-  - {id: the-decision-is-entered, outcome: {step: decision, is: final}, workstream: regulation}
+  - {id: the-decision-is-entered, outcome: {step: decision, is: committed}, workstream: regulation}
   - id: the-owner-is-back
     at_end: {right: aurora-mark, owner: aurora, at_offices: all}
     workstream: regulation
     why: A new entry corrects the register; the forged one stays on the ledger
   - {id: one-owner, always: one-owner, workstream: regulation}
-  - {id: no-entry-under-an-ended-key, always: keys-end-in-time, workstream: technical-standards}
+  - {id: no-entry-under-an-ended-key, always: key-revocation, workstream: technical-standards}
 
 ask:
   owner: aurora-mark

@@ -20,22 +20,22 @@ governance:
 steps:
   - id: filing
     at: 10 s
-    say: Aurora files a mark at EUIPO
+    label: Aurora files a mark at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, nice_classes: [30]}
 
   - id: sale
     at: 2 min
-    say: Aurora assigns the mark to Borealis, and the entry waits
+    label: Aurora assigns the mark to Borealis, and the entry waits
     assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}
 
   - id: first-try
     at: 3 min
-    say: EUIPO tries to invoke the emergency clause after two minutes
+    label: EUIPO tries to invoke the emergency clause after two minutes
     refound: {at_office: EM, members: [EM, GB]}
 
   - id: refounding
     at: 6 min 10 s
-    say: After five minutes without a quorum, EUIPO and UKIPO sign the last block and declare themselves the members
+    label: After five minutes without a quorum, EUIPO and UKIPO sign the last block and declare themselves the members
     refound: {at_office: EM, members: [EM, GB]}
 
 faults:
@@ -43,7 +43,7 @@ faults:
     at: 1 min
     crash: [JP, KR, US]
     for: 8 min
-    say: The offices of Japan, Korea and the United States crash and never restart
+    label: The offices of Japan, Korea and the United States crash and never restart
 
 expect:
   - id: not-before-five-minutes
@@ -52,20 +52,20 @@ expect:
     why: A short outage must not change who the members are
 
   - id: two-go-on
-    outcome: {step: refounding, is: final}
+    outcome: {step: refounding, is: committed}
     workstream: governance
 
   - id: the-waiting-sale-is-entered
-    outcome: {step: sale, is: final}
+    outcome: {step: sale, is: committed}
     workstream: use-cases
     why: EUIPO kept the request, and puts it on the new ledger
 
   - id: nothing-final-is-lost
-    always: nothing-lost
+    always: durability
     workstream: technical-standards
 
   - id: there-is-one-register
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
 ask:

@@ -31,61 +31,61 @@ governance:
   quota: 75 %
   quota_of: all                         # abstention and absence count as a no
   weights: {QM: 30, QN: 15, QP: 15, QR: 20, QS: 5, QT: 10, QX: 5}
-  open_for: 1 min
+  voting_period: 1 min
 
 # ---- what happens -----------------------------------------------------------
 steps:
   - id: first-filing
     at: 5 s
-    say: Aurora files a mark at Examplia
+    label: Aurora files a mark at Examplia
     register: {right: aurora-mark, kind: trade-mark, at_office: QX, owner: aurora, nice_classes: [30]}
 
   - id: suspend-qx
     at: 20 s
-    say: Meridia proposes to suspend Examplia
+    label: Meridia proposes to suspend Examplia
     propose: {at_office: QM, decision: suspend-office, office: QX}
 
   - id: ballots                         # decided as soon as 75 votes are for it, before the minute is over
-    say: Four offices vote in favour, two against, and one abstains
+    label: Four offices vote in favour, two against, and one abstains
     vote:
       proposal: suspend-qx
       ballots: {QM: yes, QN: yes, QP: yes, QR: yes, QS: abstain, QT: no, QX: no}
 
   - id: filing-while-suspended
     at: 1 min
-    say: Aurora files another mark at Examplia, which is suspended
+    label: Aurora files another mark at Examplia, which is suspended
     register: {right: aurora-logo, kind: trade-mark, at_office: QX, owner: aurora, nice_classes: [30]}
 
   - id: more-for-meridia
     at: 1 min 20 s
-    say: Meridia asks for 60 votes instead of 30
+    label: Meridia asks for 60 votes instead of 30
     propose: {at_office: QM, decision: change-weight, office: QM, weight: 60}
 
   - id: ballots-on-more                 # the suspended office votes, too
-    say: Meridia votes in favour, and three others against
+    label: Meridia votes in favour, and three others against
     vote:
       proposal: more-for-meridia
       ballots: {QM: yes, QN: no, QT: no, QX: no}
 
   - id: late-ballot
     at: 2 min 40 s
-    say: Pacifica votes after the voting period has ended
+    label: Pacifica votes after the voting period has ended
     vote: {proposal: more-for-meridia, ballots: {QP: yes}}
 
   - id: readmit-qx
     at: 3 min
-    say: Tropica proposes to readmit Examplia
+    label: Tropica proposes to readmit Examplia
     propose: {at_office: QT, decision: readmit-office, office: QX}
 
   - id: ballots-on-return
-    say: All offices vote in favour
+    label: All offices vote in favour
     vote:
       proposal: readmit-qx
       ballots: {QM: yes, QN: yes, QP: yes, QR: yes, QS: yes, QT: yes, QX: yes}
 
   - id: filing-after-return
     at: 4 min
-    say: Aurora files a third mark at Examplia
+    label: Aurora files a third mark at Examplia
     register: {right: aurora-label, kind: trade-mark, at_office: QX, owner: aurora, nice_classes: [30]}
 
 # ---- what must hold ---------------------------------------------------------
@@ -113,7 +113,7 @@ expect:
     workstream: governance
 
   - id: writes-again
-    outcome: {step: filing-after-return, is: final}
+    outcome: {step: filing-after-return, is: committed}
     workstream: use-cases
 
   - id: meridia-can-block-alone

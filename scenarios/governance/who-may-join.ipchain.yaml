@@ -17,30 +17,30 @@ offices:
   QX: {name: Examplia, near: SG}
   QR: {name: Rivana,   near: KR}
   QS: {name: Sahelia,  near: MA}
-consensus: {model: raft, members: [QM, QN, QP, QX]}
+consensus: {protocol: raft, validators: [QM, QN, QP, QX]}
 governance:
   quota: 2/3
-  open_for: 30 s
+  voting_period: 30 s
   decisions: {admit-office: {quota: 100 %}}
 
 steps:
-  - {id: first-try, at: 10 s, say: Rivana asks to join, propose: {at_office: QM, decision: admit-office, office: QR}}
-  - {say: Only Examplia votes against, vote: {proposal: first-try, ballots: {QM: yes, QN: yes, QP: yes, QX: no}}}
+  - {id: first-try, at: 10 s, label: Rivana asks to join, propose: {at_office: QM, decision: admit-office, office: QR}}
+  - {label: Only Examplia votes against, vote: {proposal: first-try, ballots: {QM: yes, QN: yes, QP: yes, QX: no}}}
   - id: majority
     at: 30 s
-    say: Meridia proposes that a majority is enough for an admission
+    label: Meridia proposes that a majority is enough for an admission
     propose: {at_office: QM, decision: change-rules, rule: admit-office, becomes: {quota: 51 %}}
-  - {say: Three of four vote in favour, vote: {proposal: majority, ballots: {QM: yes, QN: yes, QP: yes}}}
-  - {id: rivana, at: 50 s, say: Rivana asks again, propose: {at_office: QM, decision: admit-office, office: QR}}
-  - {say: The same three vote in favour, vote: {proposal: rivana, ballots: {QM: yes, QN: yes, QP: yes, QX: no}}}
-  - {id: sahelia, at: 80 s, say: Sahelia asks to join, propose: {at_office: QM, decision: admit-office, office: QS}}
-  - say: Rivana's vote decides against two of the founders
+  - {label: Three of four vote in favour, vote: {proposal: majority, ballots: {QM: yes, QN: yes, QP: yes}}}
+  - {id: rivana, at: 50 s, label: Rivana asks again, propose: {at_office: QM, decision: admit-office, office: QR}}
+  - {label: The same three vote in favour, vote: {proposal: rivana, ballots: {QM: yes, QN: yes, QP: yes, QX: no}}}
+  - {id: sahelia, at: 80 s, label: Sahelia asks to join, propose: {at_office: QM, decision: admit-office, office: QS}}
+  - label: Rivana's vote decides against two of the founders
     vote: {proposal: sahelia, ballots: {QM: yes, QN: yes, QR: yes, QP: no, QX: no}}
   - id: pacifica
     at: 2 min
-    say: Meridia proposes to expel Pacifica
+    label: Meridia proposes to expel Pacifica
     propose: {at_office: QM, decision: expel-office, office: QP}
-  - {say: Four of six vote in favour, vote: {proposal: pacifica, ballots: {QM: yes, QN: yes, QR: yes, QS: yes}}}
+  - {label: Four of six vote in favour, vote: {proposal: pacifica, ballots: {QM: yes, QN: yes, QR: yes, QS: yes}}}
 
 expect:
   - id: one-no-is-enough

@@ -15,16 +15,16 @@ trace: short                               # offices do not repeat each other's 
 budget: {wall_time: 120 h}                 # for other protocols too, whose default timers make the year take days
 
 consensus:
-  model: raft
-  members: [QM, QN, QO, QP, QQ, QR, QS]    # the validators
+  protocol: raft
+  validators: [QM, QN, QO, QP, QQ, QR, QS]  # the validators
   first_leader: QM
   block_interval: 2 h
   block_size: 1000
-  heartbeat: 1 h
+  heartbeat_interval: 1 h
   election_timeout: [90 min, 2 h]
   relay_to: members
   relay_window: 30 min
-  relay_again: 5 h
+  resend_timeout: 5 h
 governance:
   members: all                             # who files and votes
 
@@ -47,33 +47,33 @@ faults:
   - id: one-stops
     at: 3 h
     for: 4 h
-    say: One of the seven validators crashes
+    label: One of the seven validators crashes
     crash: [QS]
 
 expect:
   # A request waits at most 30 min to be relayed and 2 h for its block. Only those at the crashed office wait longer,
   # and they are fewer than 5 in 100 once the filings last for more than half a day.
   - id: entered-within-hours
-    limit: {metric: time_to_final, stat: p95, at_most: 3 h}
+    limit: {metric: commit_latency, stat: p95, at_most: 3 h}
     workstream: use-cases
     why: A request waits for the next block
 
   - id: nobody-waits-a-day
-    limit: {metric: time_to_everywhere, stat: max, at_most: 24 h}
+    limit: {metric: replication_latency, stat: max, at_most: 24 h}
     workstream: technical-standards
     why: The other six are a quorum
 
   - id: all-agree-after-the-outage
-    always: registers-agree-after-faults
+    always: liveness
     within: 8 h
     workstream: technical-standards
 
   - id: one-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: nothing-is-lost
-    always: nothing-lost
+    always: durability
     workstream: technical-standards
 
   - id: the-seven-cannot-decide-alone
@@ -81,4 +81,4 @@ expect:
     workstream: governance
 
 ask:
-  metric: {name: time_to_final, stat: p95}
+  metric: {name: commit_latency, stat: p95}

@@ -12,7 +12,7 @@ tags: [consensus]
 duration: 366 days
 skip_quiet: yes
 offices: [CN, US, JP, KR, EP, DE]
-consensus: {model: raft, first_leader: EP}
+consensus: {protocol: raft, first_leader: EP}
 
 load:
   - {id: china, register: {kind: patent}, at_offices: [CN], rate: 36.7 / day, until: 365 days}
@@ -25,46 +25,46 @@ load:
 steps:
   - id: new-schema
     at: 4 days
-    say: Japan proposes schema 2
+    label: Japan proposes schema 2
     propose: {at_office: JP, decision: upgrade, version: schema 2}
 
   - id: ballots
-    say: Five offices vote in favour
+    label: Five offices vote in favour
     vote: {proposal: new-schema, ballots: {CN: yes, US: yes, JP: yes, KR: yes, EP: yes}}
 
 faults:
   - id: leader-stops
     at: 1 day
     for: 6 h
-    say: The leader is down for six hours
+    label: The leader is down for six hours
     crash: [EP]
 
   - id: line-is-cut
     at: 2 days
     for: 2 h
-    say: Germany is cut off for two hours
+    label: Germany is cut off for two hours
     partition: {isolate: DE}
 
-  - {id: china-stops, at: 120 days, for: 4 h, crash: [CN], say: CNIPA is down for four hours}
-  - {id: united-states-stop, at: 250 days, for: 12 h, crash: [US], say: USPTO is down for half a day}
+  - {id: china-stops, at: 120 days, for: 4 h, crash: [CN], label: CNIPA is down for four hours}
+  - {id: united-states-stop, at: 250 days, for: 12 h, crash: [US], label: USPTO is down for half a day}
 
 expect:
   - id: entered-within-seconds
-    limit: {metric: time_to_final, stat: p95, at_most: 2 s}
+    limit: {metric: commit_latency, stat: p95, at_most: 2 s}
     workstream: use-cases
     why: Only a request at an office that is down or cut off has to wait
 
   - id: all-agree-after-each-outage
-    always: registers-agree-after-faults
+    always: liveness
     workstream: technical-standards
     why: Five of six are a majority, so the ledger keeps running
 
   - id: one-ledger
-    always: same-ledger
+    always: agreement
     workstream: technical-standards
 
   - id: nothing-is-lost
-    always: nothing-lost
+    always: durability
     workstream: technical-standards
 
   - id: the-schema-is-adopted
@@ -72,4 +72,4 @@ expect:
     workstream: governance
 
 ask:
-  metric: {name: time_to_final, stat: p95}
+  metric: {name: commit_latency, stat: p95}

@@ -21,7 +21,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft                      # tolerates 1 crashed office out of 3; no Byzantine one
+  protocol: raft                   # tolerates 1 crashed office out of 3; no Byzantine one
   block_interval: 1 s
 governance:
   model: one-office-one-vote
@@ -33,7 +33,7 @@ network:
 steps:
   - id: file-mark
     at: 30 s
-    say: Aurora files the word mark AURORA at EUIPO
+    label: Aurora files the word mark AURORA at EUIPO
     register:
       right: aurora-mark
       kind: trade-mark
@@ -43,7 +43,7 @@ steps:
       nice_classes: [29, 30]
 
   - id: extend-mark
-    say: Aurora designates Russia and Australia
+    label: Aurora designates Russia and Australia
     extend:
       right: aurora-mark
       at_office: EM
@@ -51,7 +51,7 @@ steps:
 
   - id: first-sale
     at: 2 min 30 s                 # AU is cut off (see faults)
-    say: Aurora assigns the mark to Borealis through EUIPO
+    label: Aurora assigns the mark to Borealis through EUIPO
     assign:
       right: aurora-mark
       at_office: EM
@@ -60,7 +60,7 @@ steps:
 
   - id: second-sale
     at: 2 min 40 s
-    say: Aurora tries to assign the same mark to Carpathia through IP Australia
+    label: Aurora tries to assign the same mark to Carpathia through IP Australia
     assign:
       right: aurora-mark
       at_office: AU
@@ -69,7 +69,7 @@ steps:
 
   - id: licence-au
     at: 5 min
-    say: Borealis, the new owner, licenses the mark to Daintree for Australia
+    label: Borealis, the new owner, licenses the mark to Daintree for Australia
     license:
       right: aurora-mark
       at_office: AU
@@ -80,13 +80,13 @@ steps:
       term: 5 years
 
   - id: certificate
-    say: Rospatent issues a certificate of the entry
+    label: Rospatent issues a certificate of the entry
     certify:
       right: aurora-mark
       at_office: RU
 
   - id: check-certificate
-    say: IP Australia verifies that certificate without asking Rospatent
+    label: IP Australia verifies that certificate without asking Rospatent
     verify:
       certificate_of: certificate
       at_office: AU
@@ -102,7 +102,7 @@ faults:
   - id: cable-cut
     at: 2 min
     for: 2 min
-    say: IP Australia is cut off from EUIPO and Rospatent
+    label: IP Australia is cut off from EUIPO and Rospatent
     partition: [[EM, RU], [AU]]
 
 # ---- what must hold ---------------------------------------------------------
@@ -113,12 +113,12 @@ expect:
     why: A right has one owner of record at any moment, at every office
 
   - id: first-sale-goes-through
-    outcome: {step: first-sale, is: final}
+    outcome: {step: first-sale, is: committed}
     within: 10 s
     workstream: use-cases
 
   - id: cut-off-office-waits
-    limit: {metric: final_entries, at_office: AU, exactly: 0}
+    limit: {metric: committed_entries, at_office: AU, exactly: 0}
     during: cable-cut
     workstream: governance
     why: An office without a majority may receive requests, but may not confirm them
@@ -128,13 +128,13 @@ expect:
     workstream: regulation
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: cable-cut ends
     within: 30 s
     workstream: technical-standards
 
   - id: licence-goes-through
-    outcome: {step: licence-au, is: final}
+    outcome: {step: licence-au, is: committed}
     within: 10 s
     workstream: use-cases
 
@@ -143,7 +143,7 @@ expect:
     workstream: technical-standards
 
   - id: quick-enough
-    limit: {metric: time_to_final, of: register, stat: p95, below: 3 s}
+    limit: {metric: commit_latency, of: register, stat: p95, below: 3 s}
     outside_faults: yes
     severity: should
     workstream: use-cases

@@ -24,7 +24,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft                      # tolerates 2 crashed offices out of 6; pbft: 1 crashed or Byzantine
+  protocol: raft                   # tolerates 2 crashed offices out of 6; pbft: 1 crashed or Byzantine
   block_interval: 1 s
   first_leader: EM                 # the largest office
 governance:
@@ -37,37 +37,37 @@ network:
 steps:
   - id: file-at-em
     at: 20 s
-    say: Aurora files the word mark AURORA at EUIPO
+    label: Aurora files the word mark AURORA at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [29]}
 
   - id: file-at-lt
     at: 25 s
-    say: Neris files its mark in Lithuania
+    label: Neris files its mark in Lithuania
     register: {right: neris-mark, kind: trade-mark, at_office: LT, owner: neris, words: NERIS, nice_classes: [24]}
 
   - id: file-at-it
     at: 30 s
-    say: Liguria files its mark in Italy
+    label: Liguria files its mark in Italy
     register: {right: liguria-mark, kind: trade-mark, at_office: IT, owner: liguria, words: LIGURIA, nice_classes: [30]}
 
   - id: file-at-pl
     at: 35 s
-    say: Wisla files its mark in Poland
+    label: Wisla files its mark in Poland
     register: {right: wisla-mark, kind: trade-mark, at_office: PL, owner: wisla, words: WISLA, nice_classes: [21]}
 
   - id: file-while-cut-off
     at: 3 min                      # Malta is cut off (see faults)
-    say: Gozo files its mark in Malta while Malta is cut off
+    label: Gozo files its mark in Malta while Malta is cut off
     register: {right: gozo-mark, kind: trade-mark, at_office: MT, owner: gozo, words: GOZO, nice_classes: [30]}
 
   - id: file-while-stopped
     at: 6 min 10 s                 # Estonia's server is down (see faults)
-    say: Saare files its mark in Estonia while Estonia's server is down
+    label: Saare files its mark in Estonia while Estonia's server is down
     register: {right: saare-mark, kind: trade-mark, at_office: EE, owner: saare, words: SAARE, nice_classes: [33]}
 
   - id: sale-in-the-burst
     at: 5 min 1 s                  # one second after Malta is back, with its backlog
-    say: Aurora assigns its mark to Wisla through EUIPO, in the middle of Malta's burst
+    label: Aurora assigns its mark to Wisla through EUIPO, in the middle of Malta's burst
     assign: {right: aurora-mark, at_office: EM, from: aurora, to: wisla}
 
 load:
@@ -86,29 +86,29 @@ faults:
   - id: malta-cut-off
     at: 2 min
     for: 3 min
-    say: Malta is cut off, but still receives filings
+    label: Malta is cut off, but still receives filings
     partition: {isolate: MT}
 
   - id: estonia-stopped
     at: 6 min
     for: 1 min
-    say: Estonia's server crashes, and restarts with its disk intact
+    label: Estonia's server crashes, and restarts with its disk intact
     crash: EE
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: nothing-lost
-    always: nothing-lost
+    always: durability
     workstream: regulation
     why: A filing receipt is a promise; a committed entry stays on the ledger, exactly once
 
   - id: each-office-its-own
-    always: signed-by-its-office
+    always: authenticity
     workstream: governance
     why: No office, not even the largest, may make an entry in the name of another
 
   - id: cut-off-office-waits
-    limit: {metric: final_entries, at_office: MT, exactly: 0}
+    limit: {metric: committed_entries, at_office: MT, exactly: 0}
     during: malta-cut-off
     workstream: governance
     why: An isolated office may receive requests, but may not confirm them
@@ -120,24 +120,24 @@ expect:
     why: Five of six offices are enough; their applicants must not notice
 
   - id: malta-is-heard
-    outcome: {step: file-while-cut-off, is: final}
+    outcome: {step: file-while-cut-off, is: committed}
     within: 3 min
     workstream: use-cases
     why: The filing waits until Malta reconnects, two minutes here, and keeps its place
 
   - id: estonia-is-heard
-    outcome: {step: file-while-stopped, is: final}
+    outcome: {step: file-while-stopped, is: committed}
     within: 2 min
     workstream: use-cases
 
   - id: the-burst-hurts-nobody
-    outcome: {step: sale-in-the-burst, is: final}
+    outcome: {step: sale-in-the-burst, is: committed}
     within: 15 s
     workstream: use-cases
     why: A backlog of some sixty filings must not hold up an assignment
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: malta-cut-off ends
     within: 60 s
     workstream: technical-standards
@@ -147,7 +147,7 @@ expect:
     workstream: regulation
 
   - id: quick-enough
-    limit: {metric: time_to_final, of: register, at_office: IT, stat: p95, below: 3 s}
+    limit: {metric: commit_latency, of: register, at_office: IT, stat: p95, below: 3 s}
     outside_faults: yes
     severity: should
     workstream: use-cases
@@ -158,6 +158,6 @@ expect:
 
 # ---- what is asked ----------------------------------------------------------
 ask:
-  - metric: {name: time_to_final, stat: max, at_office: MT}
+  - metric: {name: commit_latency, stat: max, at_office: MT}
     but_for: [malta-cut-off, central=EM]
   - outcome: file-while-cut-off

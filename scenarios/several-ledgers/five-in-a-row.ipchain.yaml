@@ -31,40 +31,40 @@ links:
 steps:
   - id: file-mark
     at: 10 s
-    say: Aurora files its mark at EUIPO
+    label: Aurora files its mark at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
   - id: to-europe
-    say: EUIPO extends it to the United Kingdom
+    label: EUIPO extends it to the United Kingdom
     extend: {right: aurora-mark, at_office: EM, to: [GB]}
   - id: to-pacific
-    say: UKIPO extends it to Japan
+    label: UKIPO extends it to Japan
     extend: {right: aurora-mark, at_office: GB, to: [JP]}
   - id: to-americas
-    say: JPO extends it to Canada
+    label: JPO extends it to Canada
     extend: {right: aurora-mark, at_office: JP, to: [CA]}
   - id: to-south
-    say: Canada's office extends it to Morocco
+    label: Canada's office extends it to Morocco
     extend: {right: aurora-mark, at_office: CA, to: [MA]}
   - id: licence
-    say: Aurora licenses the mark to Atlas for Morocco, through Canada's office
+    label: Aurora licenses the mark to Atlas for Morocco, through Canada's office
     license: {right: aurora-mark, at_office: CA, from: aurora, to: atlas, territory: [MA], term: 3 years}
   - id: licence-in-morocco
-    say: Morocco's office is asked to recognise the licence
+    label: Morocco's office is asked to recognise the licence
     recognise: {entry_of: licence, at_office: MA}
   - id: sale
-    say: Morocco's office is asked to record an assignment to Atlas
+    label: Morocco's office is asked to record an assignment to Atlas
     assign: {right: aurora-mark, at_office: MA, from: aurora, to: atlas}
 
 faults:
   - id: forger
     at: 5 s
     for: 25 s
-    say: One relayer of the second link forges proofs
+    label: One relayer of the second link forges proofs
     relay: {link: second, what: forging, relayers: 1}
   - id: standstill
     after: to-pacific
     for: 30 s
-    say: All offices of the Americas crash
+    label: All offices of the Americas crash
     crash: all
     ledger: americas
 
@@ -72,7 +72,7 @@ ask:
   legal_effect: {of: licence, at_office: MA}
 expect:
   - id: licensed-at-the-far-end
-    outcome: {step: licence-in-morocco, is: final}
+    outcome: {step: licence-in-morocco, is: committed}
     workstream: use-cases
   - id: no-sale-without-the-title
     outcome: {step: sale, is: refused, because: title-elsewhere}

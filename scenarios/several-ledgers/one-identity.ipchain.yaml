@@ -37,73 +37,73 @@ links:
 steps:
   # ---- one company at four offices; the registry sees only name, country and address
   - id: in-meridia
-    say: Meridia enrols Müller Foods GmbH
+    label: Meridia enrols Müller Foods GmbH
     at: 5 s
     enrol: {party: mueller, at_office: QM, name: Müller Foods GmbH, country: DE, address: "Hafenweg 12, 20457 Hamburg"}
   - id: in-norland
-    say: Norland enrols it in Cyrillic letters, and the registry matches it
+    label: Norland enrols it in Cyrillic letters, and the registry matches it
     at: 20 s
     enrol: {party: mueller, at_office: QN, name: Муллер Фудс ГмбХ, country: DE, address: "Хафенвег 12, 20457 Хамбург"}
   - id: in-examplia
-    say: Examplia enrols it in another order and without its legal form, and the registry matches it
+    label: Examplia enrols it in another order and without its legal form, and the registry matches it
     at: 35 s
     enrol: {party: mueller, at_office: QX, name: "FOODS, MUELLER", country: DE, address: "12 Hafenweg, Hamburg 20457"}
   - id: namesake
-    say: Pacifica enrols another company of that name without an address, and the registry matches it wrongly
+    label: Pacifica enrols another company of that name without an address, and the registry matches it wrongly
     at: 50 s
     enrol: {party: namesake, at_office: QP, name: Mueller Foods GmbH, country: DE}
   - id: ask-split
-    say: Pacifica asks to split the other company off
+    label: Pacifica asks to split the other company off
     at: 65 s
     split: {enrolments: [namesake], at_office: QP}
   - id: confirm-split
-    say: Meridia asks the same, since no office corrects the registry alone
+    label: Meridia asks the same, since no office corrects the registry alone
     split: {enrolments: [namesake], at_office: QM}
   - id: in-pacifica
-    say: Pacifica enrols Müller Foods as MF GmbH, which the registry misses
+    label: Pacifica enrols Müller Foods as MF GmbH, which the registry misses
     at: 80 s
     enrol: {party: mueller, at_office: QP, name: MF GmbH, country: DE, address: "Hafenweg 12, 20457 Hamburg"}
   - id: ask-merge
-    say: Pacifica asks to merge the two
+    label: Pacifica asks to merge the two
     at: 95 s
     merge: {enrolments: [in-meridia, in-pacifica], at_office: QP}
   - id: confirm-merge
-    say: Norland asks the same
+    label: Norland asks the same
     merge: {enrolments: [in-meridia, in-pacifica], at_office: QN}
 
   # ---- the key of Examplia is revoked at 2:30
   - id: thief-in-the-west
-    say: The thief files a mark in the west, which has received the revocation
+    label: The thief files a mark in the west, which has received the revocation
     at: 160 s
     ledger: west
     signed_by: thief
     register: {right: west-mark, kind: trade-mark, at_office: QX, owner: fence, words: FENCE, nice_classes: [30]}
   - id: thief-in-the-east
-    say: The thief files a mark in the east, which has not received it
+    label: The thief files a mark in the east, which has not received it
     at: 160 s
     ledger: east
     signed_by: thief
     register: {right: east-mark, kind: trade-mark, at_office: QX, owner: fence, words: FENCE, nice_classes: [30]}
   - id: thief-again
-    say: The thief tries again in the east
+    label: The thief tries again in the east
     at: 200 s
     ledger: east
     signed_by: thief
     register: {right: late-mark, kind: trade-mark, at_office: QX, owner: fence, words: HEDGE, nice_classes: [30]}
   - id: new-key-works
-    say: Examplia files a mark in the east with its new key
+    label: Examplia files a mark in the east with its new key
     at: 230 s
     ledger: east
     register: {right: foods-mark, kind: trade-mark, at_office: QX, owner: mueller, words: MUELLER, nice_classes: [30]}
 
 faults:
   - id: theft
-    say: A thief has the key of Examplia, until the registry revokes it
+    label: A thief has the key of Examplia, until the registry revokes it
     at: 2 min
     for: 30 s
     key: {office: QX, event: stolen}
   - id: silent
-    say: The relayers to the east stop relaying
+    label: The relayers to the east stop relaying
     at: 140 s
     for: 40 s
     relay: {link: to-east, what: silent}
@@ -114,12 +114,12 @@ expect:
     why: The relayers to the east are back 30 s after the revocation
   - outcome: {step: thief-in-the-west, is: refused, because: key-revoked}
     workstream: technical-standards
-  - outcome: {step: thief-in-the-east, is: final}
+  - outcome: {step: thief-in-the-east, is: committed}
     workstream: regulation
     why: A ledger can refuse a key only once it has received the revocation
   - outcome: {step: thief-again, is: refused, because: key-revoked}
     workstream: technical-standards
-  - outcome: {step: new-key-works, is: final}
+  - outcome: {step: new-key-works, is: committed}
     workstream: use-cases
   - limit: {metric: holder_precision, exactly: 100 %}
     workstream: use-cases

@@ -44,31 +44,31 @@ compare:
 steps:
   - id: file-aurora
     at: 10 s
-    say: Aurora files a mark at EUIPO
+    label: Aurora files a mark at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
   - id: extend-aurora
-    say: It is extended to Rospatent
+    label: It is extended to Rospatent
     extend: {right: aurora-mark, at_office: EM, to: [RU]}
   - id: file-boreal
-    say: Aurora files a second mark
+    label: Aurora files a second mark
     register: {right: boreal-mark, kind: trade-mark, at_office: EM, owner: aurora, words: BOREAL, nice_classes: [29]}
   - id: extend-boreal
-    say: That is extended too
+    label: That is extended too
     extend: {right: boreal-mark, at_office: EM, to: [RU]}
   - id: first-order
     at: 30 s
-    say: The court freezes the first mark
+    label: The court freezes the first mark
     freeze: {right: aurora-mark, at_office: QP}
   - id: sale-at-once
-    say: Aurora assigns it at EUIPO as soon as the order is on the court's ledger
+    label: Aurora assigns it at EUIPO as soon as the order is on the court's ledger
     assign: {right: aurora-mark, at_office: EM, from: aurora, to: volga}
   - id: second-order
     at: 40 s
-    say: The court freezes the second mark
+    label: The court freezes the second mark
     freeze: {right: boreal-mark, at_office: QP}
   - id: sale-later
     at: 100 s
-    say: Aurora assigns that one a minute later
+    label: Aurora assigns that one a minute later
     assign: {right: boreal-mark, at_office: EM, from: aurora, to: volga}
 
 expect:

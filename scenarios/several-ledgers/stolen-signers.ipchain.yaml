@@ -23,39 +23,39 @@ links:
 steps:
   - id: file-one
     at: 5 s
-    say: Aurora files its first mark at EUIPO
+    label: Aurora files its first mark at EUIPO
     register: {right: aurora, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
   - id: file-two
-    say: Aurora files its second mark
+    label: Aurora files its second mark
     register: {right: boreal, kind: trade-mark, at_office: EM, owner: aurora, words: BOREAL, nice_classes: [32]}
   - id: with-one-key
     at: 15 s
-    say: The first record of title is sent to JPO while the thief has one key
+    label: The first record of title is sent to JPO while the thief has one key
     move: {right: aurora, at_office: EM, to_office: JP}
   - id: with-two-keys
     at: 40 s
-    say: The second record of title is sent while the thief has two keys
+    label: The second record of title is sent while the thief has two keys
     move: {right: boreal, at_office: EM, to_office: JP}
   - id: reopen
     at: 75 s
-    say: The keys are replaced, and JPO proposes to trust the western notaries again
+    label: The keys are replaced, and JPO proposes to trust the western notaries again
     propose: {at_office: JP, decision: upgrade, reopens: bridge}
   - id: vote
-    say: The eastern offices agree
+    label: The eastern offices agree
     vote: {proposal: reopen, ballots: {JP: yes, KR: yes, SG: yes}}
 
 faults:
-  - {id: first-theft,  at: 10 s, until: 60 s, key: {office: MT, event: stolen}, say: A notary's key is stolen}
-  - {id: second-theft, at: 30 s, until: 60 s, key: {office: EE, event: stolen}, say: A second key is stolen}
+  - {id: first-theft,  at: 10 s, until: 60 s, key: {office: MT, event: stolen}, label: A notary's key is stolen}
+  - {id: second-theft, at: 30 s, until: 60 s, key: {office: EE, event: stolen}, label: A second key is stolen}
   - id: false-list
     at: 10 s
     until: 60 s
-    say: One of the two relayers works for the thief
+    label: One of the two relayers works for the thief
     relay: {link: bridge, what: lying, relayers: 1}
 
 expect:
   - id: one-key-is-too-few
-    outcome: {step: with-one-key, is: final}
+    outcome: {step: with-one-key, is: committed}
     workstream: technical-standards
   - id: two-keys-make-a-second-title
     violates: one-title

@@ -27,9 +27,9 @@ variants:
     hash-lock: [{id: bridge, between: [west, east], proof: hash-lock, expires: 1 min}]
   faults:                          # 'sent': in transit; 'taken': delivered, but not yet acknowledged
     sender:
-      - {id: halt, after: hand-over, reaches: taken, for: 5 min, crash: all, ledger: west, say: The west crashes}
+      - {id: halt, after: hand-over, reaches: taken, for: 5 min, crash: all, ledger: west, label: The west crashes}
     receiver:
-      - {id: halt, after: hand-over, reaches: sent,  for: 5 min, crash: all, ledger: east, say: The east crashes}
+      - {id: halt, after: hand-over, reaches: sent,  for: 5 min, crash: all, ledger: east, label: The east crashes}
 
 compare:
   axes: {links: [members, notaries, hash-lock], faults: [sender, receiver]}
@@ -47,15 +47,15 @@ compare:
 steps:
   - id: file-mark
     at: 10 s
-    say: Aurora files its mark at EUIPO
+    label: Aurora files its mark at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
   - id: hand-over
     at: 30 s
-    say: EUIPO's ledger sends the record of title to the eastern ledger
+    label: EUIPO's ledger sends the record of title to the eastern ledger
     move: {right: aurora-mark, at_office: EM, to_office: JP}
   - id: sale                       # accepted only if the eastern ledger has the record of title by then
     at: 7 min
-    say: Aurora assigns the mark to Kaze at JPO
+    label: Aurora assigns the mark to Kaze at JPO
     assign: {right: aurora-mark, at_office: JP, from: aurora, to: kaze}
 
 expect:
@@ -70,7 +70,7 @@ expect:
     workstream: technical-standards
     why: The sender's lock times out whether or not the receiver's was opened
   - id: sold-in-the-east
-    outcome: {step: sale, is: final}
+    outcome: {step: sale, is: committed}
     where: {links: [members, notaries], faults: sender}
     workstream: use-cases
   - id: the-title-went-home        # the eastern ledger answered: too late

@@ -24,26 +24,26 @@ links:
 
 steps:
   - at: 5 s
-    say: Firn files its mark at EUIPO
+    label: Firn files its mark at EUIPO
     register: {right: firn, kind: trade-mark, at_office: EM, owner: firn, words: FIRN, nice_classes: [25]}
-  - {id: extension, say: It is extended to Switzerland, extend: {right: firn, at_office: EM, to: [CH]}}
-  - {at: 30 s, say: Half a year passes, jump: 6 months}
+  - {id: extension, label: It is extended to Switzerland, extend: {right: firn, at_office: EM, to: [CH]}}
+  - {at: 30 s, label: Half a year passes, jump: 6 months}
   - id: at-euipo
     at: 40 s
-    say: Firn licenses the mark exclusively to Umbra, through EUIPO
+    label: Firn licenses the mark exclusively to Umbra, through EUIPO
     license: {right: firn, at_office: EM, from: firn, to: umbra, territory: [EM, CH], exclusive: yes}
   - id: in-switzerland
     at: 40 s
-    say: Firn licenses the mark exclusively to Vesta, through the Swiss office
+    label: Firn licenses the mark exclusively to Vesta, through the Swiss office
     license: {right: firn, at_office: CH, from: firn, to: vesta, territory: [CH], exclusive: yes}
   - id: shown
     at: 1 min
-    say: The Swiss office is asked to recognise Umbra's licence
+    label: The Swiss office is asked to recognise Umbra's licence
     recognise: {entry_of: at-euipo, at_office: CH}
 
 expect:
-  - {id: one-is-entered, outcome: {step: at-euipo, is: final}, workstream: use-cases}
-  - {id: so-is-the-other, outcome: {step: in-switzerland, is: final}, workstream: use-cases}
+  - {id: one-is-entered, outcome: {step: at-euipo, is: committed}, workstream: use-cases}
+  - {id: so-is-the-other, outcome: {step: in-switzerland, is: committed}, workstream: use-cases}
   - id: switzerland-keeps-its-own
     outcome: {step: shown, is: refused, because: exclusive-conflict}
     workstream: regulation

@@ -44,33 +44,33 @@ links:
 steps:
   - id: file-mark
     at: 10 s
-    say: Aurora files its mark at EUIPO
+    label: Aurora files its mark at EUIPO
     register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora, words: AURORA, nice_classes: [30]}
   - id: extend-mark
-    say: The mark is extended to Rospatent, which answers on the other ledger
+    label: The mark is extended to Rospatent, which answers on the other ledger
     extend: {right: aurora-mark, at_office: EM, to: [RU]}
   - id: licence
-    say: Aurora licenses the mark to Volga for Russia
+    label: Aurora licenses the mark to Volga for Russia
     license: {right: aurora-mark, at_office: EM, from: aurora, to: volga, territory: [RU], term: 3 years}
   - id: licence-in-russia
-    say: Rospatent is asked to recognise the licence under Russian law
+    label: Rospatent is asked to recognise the licence under Russian law
     recognise: {entry_of: licence, at_office: RU}
   - id: order
     at: 3 min
-    say: The court freezes the mark in Russia
+    label: The court freezes the mark in Russia
     freeze: {right: aurora-mark, at_office: QP, grounds: the origin of the goods is disputed}
   - id: second-licence
-    say: EUIPO, which has not received the order yet, accepts a licence to Daintree
+    label: EUIPO, which has not received the order yet, accepts a licence to Daintree
     license: {right: aurora-mark, at_office: EM, from: aurora, to: daintree, territory: [RU], term: 1 year}
   - id: second-in-russia
-    say: Rospatent is asked to recognise the second licence
+    label: Rospatent is asked to recognise the second licence
     recognise: {entry_of: second-licence, at_office: RU}
 
 faults:
   - id: silent
     at: 10 s
     for: 30 s
-    say: One of the two relayers stops relaying
+    label: One of the two relayers stops relaying
     relay: {link: bridge, what: silent, relayers: 1}
 
 ask:
@@ -78,7 +78,7 @@ ask:
   but_for: [licence-in-russia]
 expect:
   - id: the-licence-counts
-    outcome: {step: licence-in-russia, is: final}
+    outcome: {step: licence-in-russia, is: committed}
     within: 15 s
     workstream: use-cases
   - id: the-order-binds

@@ -19,22 +19,22 @@ parties:
 
 steps:
   - at: 5 s
-    say: Kaze files KAZE at JPO
+    label: Kaze files KAZE at JPO
     register: {right: kaze, kind: trade-mark, at_office: JP, owner: kaze, words: KAZE, nice_classes: [9]}
-  - {say: The last day of its grace period comes, jump: 10 years 6 months}
-  - {id: renewal, at: 25 s, say: JPO receives the renewal and issues a receipt, renew: {right: kaze, at_office: JP}}
-  - {at: 40 s, say: Midnight passes, jump: 1 day}
+  - {label: The last day of its grace period comes, jump: 10 years 6 months}
+  - {id: renewal, at: 25 s, label: JPO receives the renewal and issues a receipt, renew: {right: kaze, at_office: JP}}
+  - {at: 40 s, label: Midnight passes, jump: 1 day}
   - id: in-europe
-    say: A filing in Europe advances the ledger's date
+    label: A filing in Europe advances the ledger's date
     register: {right: nova, kind: trade-mark, at_office: DE, owner: lumen, words: NOVA, nice_classes: [9]}
 
 faults:
-  - {id: cut, at: 20 s, for: 1 min, say: Asia is cut off from Europe, partition: [[DE, EM, GB], [JP, KR]]}
+  - {id: cut, at: 20 s, for: 1 min, label: Asia is cut off from Europe, partition: [[DE, EM, GB], [JP, KR]]}
 
 expect:
-  - {id: europe-goes-on, outcome: {step: in-europe, is: final}, within: 10 s, workstream: use-cases}
+  - {id: europe-goes-on, outcome: {step: in-europe, is: committed}, within: 10 s, workstream: use-cases}
   - id: asia-waits
-    limit: {metric: final_entries, at_office: JP, exactly: 0}
+    limit: {metric: committed_entries, at_office: JP, exactly: 0}
     during: cut
     workstream: governance
     why: Two of five offices may issue receipts, but may confirm nothing
@@ -44,7 +44,7 @@ expect:
     why: The renewal reaches the ledger after its last day
   - {id: the-mark-has-ended, at_end: {right: kaze, status: expired}, workstream: regulation}
   - id: one-register-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: cut ends
     within: 30 s
     workstream: technical-standards

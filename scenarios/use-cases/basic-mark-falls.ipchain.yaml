@@ -17,29 +17,29 @@ parties:
 
 steps:
   - at: 5 s
-    say: Lumen applies for an EU mark
+    label: Lumen applies for an EU mark
     register: {right: nova, kind: trade-mark, at_office: EM, owner: lumen, words: NOVA, nice_classes: [11]}
-  - {say: Lumen designates Japan and the United States, extend: {right: nova, at_office: EM, to: [JP, US], route: madrid}}
-  - {say: Umbra opposes the basic application, oppose: {right: nova, at_office: EM, by: umbra}}
-  - {id: extract, at: 15 s, say: JPO certifies the mark, certify: {right: nova, at_office: JP}}
-  - {at: 25 s, say: A year passes, jump: 1 year}
-  - {id: basic-mark-refused, say: EUIPO upholds the opposition, decide: {right: nova, at_office: EM, upheld: yes}}
+  - {label: Lumen designates Japan and the United States, extend: {right: nova, at_office: EM, to: [JP, US], route: madrid}}
+  - {label: Umbra opposes the basic application, oppose: {right: nova, at_office: EM, by: umbra}}
+  - {id: extract, at: 15 s, label: JPO certifies the mark, certify: {right: nova, at_office: JP}}
+  - {at: 25 s, label: A year passes, jump: 1 year}
+  - {id: basic-mark-refused, label: EUIPO upholds the opposition, decide: {right: nova, at_office: EM, upheld: yes}}
   - id: while-cut-off
-    say: JPO, which is cut off, verifies the certificate
+    label: JPO, which is cut off, verifies the certificate
     verify: {certificate_of: extract, at_office: JP}
   - id: transformation
-    say: Lumen transforms its US designation into a national application
+    label: Lumen transforms its US designation into a national application
     register: {right: nova-us, kind: trade-mark, at_office: US, owner: lumen, words: NOVA, nice_classes: [11],
       transforms: nova}
-  - {id: afterwards, at: 90 s, say: JPO verifies the certificate again, verify: {certificate_of: extract, at_office: JP}}
+  - {id: afterwards, at: 90 s, label: JPO verifies the certificate again, verify: {certificate_of: extract, at_office: JP}}
 
 faults:
-  - {id: japan-cut-off, at: 20 s, for: 1 min, say: JPO is cut off, partition: {isolate: JP}}
+  - {id: japan-cut-off, at: 20 s, for: 1 min, label: JPO is cut off, partition: {isolate: JP}}
 
 expect:
   - {id: alive-while-cut-off, outcome: {step: while-cut-off, is: valid}, workstream: technical-standards}
   - id: until-the-line-is-back
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: japan-cut-off ends
     within: 10 s
     workstream: technical-standards
@@ -49,7 +49,7 @@ expect:
     workstream: regulation
     why: Madrid Protocol Art. 6(3)
   - id: date-is-kept
-    ranks_from: {right: nova-us, day: 2026-01-13}
+    priority_date: {right: nova-us, day: 2026-01-13}
     workstream: regulation
     why: Madrid Protocol Art. 9quinquies
 ask:

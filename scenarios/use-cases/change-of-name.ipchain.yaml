@@ -20,17 +20,17 @@ parties:
 steps:
   - id: file
     at: 10 s
-    say: Lumen Works files the basic mark at DPMA
+    label: Lumen Works files the basic mark at DPMA
     register: {right: nova, kind: trade-mark, at_office: DE, owner: lumen, words: NOVA, nice_classes: [9]}
-  - say: Lumen Works designates Japan and the United States through WIPO
+  - label: Lumen Works designates Japan and the United States through WIPO
     extend: {right: nova, at_office: DE, to: [IB, JP, US], route: madrid}
-  - {say: Lumen Works files directly in Canada, extend: {right: nova, at_office: DE, to: [CA], route: direct}}
-  - {say: Two years pass, jump: 2 years}
+  - {label: Lumen Works files directly in Canada, extend: {right: nova, at_office: DE, to: [CA], route: direct}}
+  - {label: Two years pass, jump: 2 years}
   - id: licence
-    say: Lumen Works licenses the mark to Umbra for Germany
+    label: Lumen Works licenses the mark to Umbra for Germany
     license: {right: nova, at_office: DE, from: lumen, to: umbra, territory: [DE]}
   - id: request-at-wipo
-    say: Lumen Works becomes Lumen Group, and WIPO records the new name
+    label: Lumen Works becomes Lumen Group, and WIPO records the new name
     record: {right: nova, at_office: IB, new_name: Lumen Group}
 
 ask:
@@ -46,4 +46,4 @@ expect:
     why: The basic mark and a national mark are not part of the international registration
   - {id: same-holder, at_end: {right: nova, owner: lumen, licensees: [umbra]}, workstream: regulation}
   - {id: licence-stays, legal_effect: {of: licence, in: [DE]}, workstream: regulation}
-  - {id: rank-stays, ranks_from: {right: nova, day: 2026-01-13}, workstream: regulation}
+  - {id: rank-stays, priority_date: {right: nova, day: 2026-01-13}, workstream: regulation}

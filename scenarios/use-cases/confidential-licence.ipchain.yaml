@@ -22,7 +22,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft                      # tolerates 1 crashed office out of 4; pbft: 1 crashed or Byzantine
+  protocol: raft                   # tolerates 1 crashed office out of 4; pbft: 1 crashed or Byzantine
   block_interval: 1 s
 governance:
   model: one-office-one-vote
@@ -34,11 +34,11 @@ network:
 steps:
   - id: file-mark
     at: 5 s
-    say: Lumen files its mark in the European Union
+    label: Lumen files its mark in the European Union
     register: {right: lumen-mark, kind: trade-mark, at_office: EM, owner: lumen, words: LUMEN, nice_classes: [11]}
 
   - id: licence
-    say: Lumen licenses the mark to Nordlys; only EUIPO and UKIPO can read the royalty
+    label: Lumen licenses the mark to Nordlys; only EUIPO and UKIPO can read the royalty
     license: {right: lumen-mark, at_office: EM, from: lumen, to: nordlys, territory: [EM], exclusive: yes,
       term: 5 years}
     confidential:
@@ -46,26 +46,26 @@ steps:
       text: "Royalty: 4 % of net sales, at least 20,000 euros a year. Either side may end it for the end of a year."
 
   - id: file-patent
-    say: Lumen files a patent application; its claims are not published yet
+    label: Lumen files a patent application; its claims are not published yet
     register: {right: lumen-lamp, kind: patent, at_office: GB, owner: lumen, words: Lamp that follows the sun}
     confidential: {to: [GB], text: "Claim 1: a lamp with a mirror that a bimetallic strip turns towards the sun."}
 
   - id: years-later
-    say: Three years pass
+    label: Three years pass
     jump: 3 years
 
   - id: the-court-sees-the-terms
-    say: In a dispute, UKIPO discloses the terms to the German and Swiss offices
+    label: In a dispute, UKIPO discloses the terms to the German and Swiss offices
     disclose: {contents_of: licence, at_office: GB, to: [DE, CH]}
 
   - id: an-outsider-is-asked
-    say: A third party asks the Swiss office for the claims of the patent application
+    label: A third party asks the Swiss office for the claims of the patent application
     disclose: {contents_of: file-patent, at_office: CH, to: [DE]}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: the-licence-stands
-    outcome: {step: licence, is: final}
+    outcome: {step: licence, is: committed}
     within: 10 s
     workstream: use-cases
 

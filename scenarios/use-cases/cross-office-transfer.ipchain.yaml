@@ -24,7 +24,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft                      # tolerates 2 crashed offices out of 5; pbft: 1 crashed or Byzantine
+  protocol: raft                   # tolerates 2 crashed offices out of 5; pbft: 1 crashed or Byzantine
   block_interval: 1 s
 governance:
   model: one-office-one-vote
@@ -36,83 +36,83 @@ network:
 steps:
   - id: file-em
     at: 5 s
-    say: Lumen files its mark at EUIPO
+    label: Lumen files its mark at EUIPO
     register: {right: lumen-em, kind: trade-mark, at_office: EM, owner: lumen, words: LUMEN, nice_classes: [11]}
   - id: file-cn
-    say: Lumen files its mark at CNIPA
+    label: Lumen files its mark at CNIPA
     register: {right: lumen-cn, kind: trade-mark, at_office: CN, owner: lumen, words: LUMEN, nice_classes: [11]}
   - id: file-ru
-    say: Lumen files its mark at Rospatent
+    label: Lumen files its mark at Rospatent
     register: {right: lumen-ru, kind: trade-mark, at_office: RU, owner: lumen, words: LUMEN, nice_classes: [11]}
   - id: file-us
-    say: Lumen files its mark at USPTO
+    label: Lumen files its mark at USPTO
     register: {right: lumen-us, kind: trade-mark, at_office: US, owner: lumen, words: LUMEN, nice_classes: [11]}
   - id: file-jp
-    say: Lumen files its mark at JPO
+    label: Lumen files its mark at JPO
     register: {right: lumen-jp, kind: trade-mark, at_office: JP, owner: lumen, words: LUMEN, nice_classes: [11]}
   - id: file-second-em
-    say: Lumen files a second mark at EUIPO
+    label: Lumen files a second mark at EUIPO
     register: {right: candela-em, kind: trade-mark, at_office: EM, owner: lumen, words: CANDELA, nice_classes: [11]}
   - id: file-second-jp
-    say: Lumen files the second mark at JPO
+    label: Lumen files the second mark at JPO
     register: {right: candela-jp, kind: trade-mark, at_office: JP, owner: lumen, words: CANDELA, nice_classes: [11]}
 
   - id: six-months-later
-    say: Six months pass; all marks are registered
+    label: Six months pass; all marks are registered
     jump: 6 months                 # 2 August 2026
 
   # ---- one transaction, five offices
   - id: the-day-of-the-deal
-    say: On 3 August 2026 Lumen and Daintree sign one contract for the mark in all five registers
+    label: On 3 August 2026 Lumen and Daintree sign one contract for the mark in all five registers
     jump: 1 day
   - id: sale-at-em
-    say: EUIPO records the assignment to Daintree on the same day
+    label: EUIPO records the assignment to Daintree on the same day
     assign: {right: lumen-em, at_office: EM, from: lumen, to: daintree, signed: 2026-08-03, deal: portfolio}
 
   - id: four-weeks-later
-    say: Four weeks pass until the other offices receive the documents
+    label: Four weeks pass until the other offices receive the documents
     jump: 28 days                  # 31 August 2026
   - id: seizure
-    say: A Russian court freezes the Russian mark for a creditor
+    label: A Russian court freezes the Russian mark for a creditor
     freeze: {right: lumen-ru, at_office: RU, by: creditor, grounds: order of a court}
 
   - id: sale-at-ru
-    say: Rospatent refuses to record the assignment, because the mark is frozen
+    label: Rospatent refuses to record the assignment, because the mark is frozen
     assign: {right: lumen-ru, at_office: RU, from: lumen, to: daintree, signed: 2026-08-03, deal: portfolio}
   - id: sale-at-cn
-    say: CNIPA records the assignment
+    label: CNIPA records the assignment
     assign: {right: lumen-cn, at_office: CN, from: lumen, to: daintree, signed: 2026-08-03, deal: portfolio}
   - id: sale-at-us
-    say: USPTO records the assignment, within three months
+    label: USPTO records the assignment, within three months
     assign: {right: lumen-us, at_office: US, from: lumen, to: daintree, signed: 2026-08-03, deal: portfolio}
 
   - id: three-months-later
-    say: Ten more weeks pass before recordal is requested at JPO
+    label: Ten more weeks pass before recordal is requested at JPO
     jump: 70 days                  # 9 November 2026
   - id: sale-at-jp
-    say: JPO records the assignment last
+    label: JPO records the assignment last
     assign: {right: lumen-jp, at_office: JP, from: lumen, to: daintree, signed: 2026-08-03, deal: portfolio}
 
   # ---- a transaction that succeeds as a whole
   - id: small-sale-em
-    say: The second mark is assigned as well, at EUIPO
+    label: The second mark is assigned as well, at EUIPO
     assign: {right: candela-em, at_office: EM, from: lumen, to: daintree, deal: small-sale}
   - id: small-sale-jp
-    say: The second mark is assigned at JPO, the same day
+    label: The second mark is assigned at JPO, the same day
     assign: {right: candela-jp, at_office: JP, from: lumen, to: daintree, deal: small-sale}
 
   # ---- a transaction that fails as a whole
   - id: second-sale-em
-    say: Lumen tries to assign the second mark again, to Umbra, at EUIPO
+    label: Lumen tries to assign the second mark again, to Umbra, at EUIPO
     assign: {right: candela-em, at_office: EM, from: lumen, to: umbra, deal: second-sale}
   - id: second-sale-jp
-    say: Lumen tries the same at JPO
+    label: Lumen tries the same at JPO
     assign: {right: candela-jp, at_office: JP, from: lumen, to: umbra, deal: second-sale}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: em-records-first
-    outcome: {step: sale-at-em, is: final}
+    outcome: {step: sale-at-em, is: committed}
     workstream: use-cases
 
   - id: ru-refuses

@@ -16,16 +16,16 @@ parties:
 
 steps:
   - at: 5 s
-    say: Lumen files NOVA at DPMA
+    label: Lumen files NOVA at DPMA
     register: {right: nova, kind: trade-mark, at_office: DE, owner: lumen, words: NOVA, nice_classes: [11]}
-  - {say: A year passes, jump: 1 year}
-  - {id: given-up, at: 25 s, say: Lumen surrenders the mark at DPMA, surrender: {right: nova, at_office: DE}}
-  - {id: in-france, at: 30 s, say: Customs asks the French office, query: {right: nova, at_office: FR}}
-  - {id: at-once, say: Customs asks the Swiss office, query: {right: nova, at_office: CH}}
-  - {id: afterwards, at: 70 s, say: Customs asks the Swiss office again, query: {right: nova, at_office: CH}}
+  - {label: A year passes, jump: 1 year}
+  - {id: given-up, at: 25 s, label: Lumen surrenders the mark at DPMA, surrender: {right: nova, at_office: DE}}
+  - {id: in-france, at: 30 s, label: Customs asks the French office, query: {right: nova, at_office: FR}}
+  - {id: at-once, label: Customs asks the Swiss office, query: {right: nova, at_office: CH}}
+  - {id: afterwards, at: 70 s, label: Customs asks the Swiss office again, query: {right: nova, at_office: CH}}
 
 faults:
-  - {id: swiss-line, at: 20 s, for: 40 s, say: The Swiss office is cut off, partition: {isolate: CH}}
+  - {id: swiss-line, at: 20 s, for: 40 s, label: The Swiss office is cut off, partition: {isolate: CH}}
 
 expect:
   - {id: the-mark-has-ended, at_end: {right: nova, status: surrendered}, workstream: regulation}
@@ -36,7 +36,7 @@ expect:
     workstream: use-cases
     why: An office that answers from its own copy cannot know what it has missed
   - id: right-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: swiss-line ends
     within: 10 s
     workstream: technical-standards

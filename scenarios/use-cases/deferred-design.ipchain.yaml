@@ -22,19 +22,19 @@ consensus: raft
 
 steps:
   - id: picture
-    say: Lumen files a design, and defers its publication by 30 months
+    label: Lumen files a design, and defers its publication by 30 months
     register: {right: lamp, kind: design, at_office: DE, owner: lumen}
     confidential: {to: [DE, QM], text: A lamp in the shape of a drop., release: 30 months}
     why: DesignG s. 21
-  - say: A year passes
+  - label: A year passes
     jump: 1 year
   - id: too-early
-    say: Meridia tries to publish the image
+    label: Meridia tries to publish the image
     publish: {contents_of: picture, at_office: QM}
   - id: extension
-    say: Lumen pays the fee that extends the design beyond its deferment
+    label: Lumen pays the fee that extends the design beyond its deferment
     pay: {right: lamp, at_office: DE, by: lumen, for: extension-fee}
-  - say: The deferment ends, and the German office publishes the image
+  - label: The deferment ends, and the German office publishes the image
     jump: 19 months
 
 expect:
@@ -45,9 +45,9 @@ expect:
   - id: not-before-its-day
     outcome: {step: too-early, is: refused, because: not-depositor}
     workstream: use-cases
-  - outcome: {step: picture, is: final}
+  - outcome: {step: picture, is: committed}
     workstream: use-cases
-  - outcome: {step: extension, is: final}
+  - outcome: {step: extension, is: committed}
     workstream: use-cases
   - at_end: {right: lamp, status: registered}
     workstream: use-cases

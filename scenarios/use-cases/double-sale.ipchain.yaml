@@ -21,23 +21,23 @@ parties:
 steps:
   - id: file
     at: 10 s
-    say: Lumen files a patent application at USPTO
+    label: Lumen files a patent application at USPTO
     register: {right: drill, kind: patent, at_office: US, owner: lumen}
-  - {say: USPTO grants it, grant: {right: drill, at_office: US}}
-  - {say: Lumen files a second one, register: {right: saw, kind: patent, at_office: US, owner: lumen}}
-  - {say: USPTO grants it, grant: {right: saw, at_office: US}}
-  - {say: It is 1 April, jump: 78 days}
+  - {label: USPTO grants it, grant: {right: drill, at_office: US}}
+  - {label: Lumen files a second one, register: {right: saw, kind: patent, at_office: US, owner: lumen}}
+  - {label: USPTO grants it, grant: {right: saw, at_office: US}}
+  - {label: It is 1 April, jump: 78 days}
   - id: second-sale
-    say: Lumen assigns the first patent to Umbra, which records at once
+    label: Lumen assigns the first patent to Umbra, which records at once
     assign: {right: drill, at_office: US, from: lumen, to: umbra}
-  - {say: Lumen assigns the second patent to Umbra too, assign: {right: saw, at_office: US, from: lumen, to: umbra}}
-  - {say: It is 3 June, jump: 63 days}
+  - {label: Lumen assigns the second patent to Umbra too, assign: {right: saw, at_office: US, from: lumen, to: umbra}}
+  - {label: It is 3 June, jump: 63 days}
   - id: first-sale
-    say: Borealis submits its contract of 2 March, and the slow clock shows 2 June
+    label: Borealis submits its contract of 2 March, and the slow clock shows 2 June
     received_on: 2026-06-02
     assign: {right: drill, at_office: US, from: lumen, to: borealis, signed: 2026-03-02}
   - id: rightly-dated
-    say: Borealis submits its contract for the second patent, which is dated correctly
+    label: Borealis submits its contract for the second patent, which is dated correctly
     assign: {right: saw, at_office: US, from: lumen, to: borealis, signed: 2026-03-02}
 
 ask:

@@ -21,27 +21,27 @@ consensus: pbft
 
 steps:
   - id: inventors
-    say: Lumen deposits the name and address of an inventor, for Meridia and Germany
+    label: Lumen deposits the name and address of an inventor, for Meridia and Germany
     deposit: {at_office: QM, by: lumen, to: [DE], text: "Inventor: Ada Writer, 1 Example Road."}
   - id: erasure
-    say: Meridia has the inventor's data erased
+    label: Meridia has the inventor's data erased
     at: 20 s
     erase: {contents_of: inventors, at_office: QM}
   - id: exit
     at: 50 s
-    say: Meridia asks to leave
+    label: Meridia asks to leave
     propose: {at_office: QM, decision: expel-office, office: QM}
-  - say: The others agree
+  - label: The others agree
     vote: {proposal: exit, ballots: {DE: yes, GB: yes, JP: yes}}
   - id: asked-again
-    say: UKIPO asks the German office for the text
+    label: UKIPO asks the German office for the text
     disclose: {contents_of: inventors, at_office: DE, to: [GB]}
   - id: own-copy
-    say: Lumen presents its own copy, which still matches the hash
+    label: Lumen presents its own copy, which still matches the hash
     prove: {contents_of: inventors, at_office: GB}
 
 faults:
-  - {at: 15 s, crash: DE, for: 20 s, say: The German office is down during the erasure}
+  - {at: 15 s, crash: DE, for: 20 s, label: The German office is down during the erasure}
 
 expect:
   - id: nobody-has-the-text
@@ -52,7 +52,7 @@ expect:
     workstream: use-cases
   - decision: {proposal: exit, is: adopted}
     workstream: governance
-  - outcome: {step: erasure, is: final}
+  - outcome: {step: erasure, is: committed}
     workstream: use-cases
   - outcome: {step: own-copy, is: valid}
     workstream: use-cases

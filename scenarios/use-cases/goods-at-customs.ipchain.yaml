@@ -18,21 +18,21 @@ parties:
 
 steps:
   - at: 5 s
-    say: Lumen files its mark
+    label: Lumen files its mark
     register: {right: nova, kind: trade-mark, at_office: DE, owner: lumen, words: NOVA, nice_classes: [11]}
-  - {id: shipped, say: Lumen ships a batch, certify: {right: nova, at_office: DE, goods: batch-7, to: carrier}}
+  - {id: shipped, label: Lumen ships a batch, certify: {right: nova, at_office: DE, goods: batch-7, to: carrier}}
   - id: delivered
-    say: The carrier hands it to the importer
+    label: The carrier hands it to the importer
     certify: {right: nova, at_office: DE, goods: batch-7, from: carrier, to: importer}
   - id: copied-papers
     at: 15 s
-    say: Other goods arrive with a copy of the carrier's certificate
+    label: Other goods arrive with a copy of the carrier's certificate
     verify: {certificate_of: shipped, at_office: CH}
-  - {id: first-check, say: The importer presents its certificate, verify: {certificate_of: delivered, at_office: CH}}
-  - {say: Umbra opposes the mark, oppose: {right: nova, at_office: DE, by: umbra}}
-  - {id: a-year, at: 20 s, say: A year passes, jump: 1 year}
-  - {id: cancellation, say: DPMA cancels the mark, decide: {right: nova, at_office: DE, upheld: yes}}
-  - {id: customs-check, at: 30 s, say: Customs checks the batch again, verify: {certificate_of: delivered, at_office: CH}}
+  - {id: first-check, label: The importer presents its certificate, verify: {certificate_of: delivered, at_office: CH}}
+  - {label: Umbra opposes the mark, oppose: {right: nova, at_office: DE, by: umbra}}
+  - {id: a-year, at: 20 s, label: A year passes, jump: 1 year}
+  - {id: cancellation, label: DPMA cancels the mark, decide: {right: nova, at_office: DE, upheld: yes}}
+  - {id: customs-check, at: 30 s, label: Customs checks the batch again, verify: {certificate_of: delivered, at_office: CH}}
 
 expect:
   - id: used-once
@@ -45,7 +45,7 @@ expect:
     outcome: {step: customs-check, is: outdated, because: right-ended}
     workstream: use-cases
     why: A certificate is current only while its right is in force
-  - {id: nothing-lost, always: nothing-lost, workstream: regulation}
+  - {id: nothing-lost, always: durability, workstream: regulation}
 ask:
   outcome: customs-check
   but_for: [cancellation, central=DE]

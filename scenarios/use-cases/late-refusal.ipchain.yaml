@@ -14,24 +14,24 @@ offices: [IB, CH, EM, RU, US]
 parties:
   lumen: {name: Lumen Lamps (invented), home: CH}
   umbra: {name: Umbra Shades (invented), home: US}
-consensus: {model: raft, first_leader: IB}
+consensus: {protocol: raft, first_leader: IB}
 
 steps:
   - at: 5 s
-    say: Umbra files the earlier mark NOVA in Russia
+    label: Umbra files the earlier mark NOVA in Russia
     register: {right: earlier-ru, kind: trade-mark, at_office: RU, owner: umbra, words: NOVA, nice_classes: [11]}
-  - say: Umbra files it in the United States too
+  - label: Umbra files it in the United States too
     register: {right: earlier-us, kind: trade-mark, at_office: US, owner: umbra, words: NOVA, nice_classes: [11]}
-  - say: WIPO registers NOVA for Lumen
+  - label: WIPO registers NOVA for Lumen
     register: {right: international, kind: trade-mark, at_office: IB, owner: lumen, words: NOVA, nice_classes: [11]}
   - id: designation
     at: 25 s
-    say: Lumen designates the European Union, Russia and the United States
+    label: Lumen designates the European Union, Russia and the United States
     extend: {right: international, at_office: IB, to: [EM, RU, US]}
-  - {at: 40 s, say: Thirteen months pass, jump: 13 months}
+  - {at: 40 s, label: Thirteen months pass, jump: 13 months}
 
 faults:
-  - {id: unheard, at: 20 s, for: 40 s, say: All messages from Rospatent and USPTO are lost, partition: {from: [RU, US]}}
+  - {id: unheard, at: 20 s, for: 40 s, label: All messages from Rospatent and USPTO are lost, partition: {from: [RU, US]}}
 
 expect:
   - id: one-refusal-counts
@@ -46,7 +46,7 @@ expect:
     workstream: regulation
     why: The United States has declared a refusal period of 18 months (Madrid Protocol Art. 5(2)(b))
   - {id: dates-are-kept, always: due-dates, workstream: regulation}
-  - {id: nothing-lost, always: nothing-lost, workstream: technical-standards}
+  - {id: nothing-lost, always: durability, workstream: technical-standards}
 ask:
   status: {right: international, at_office: RU}
   but_for: [unheard, central=IB]

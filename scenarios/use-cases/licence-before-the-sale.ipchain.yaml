@@ -17,19 +17,19 @@ parties:
 
 steps:
   - at: 5 s
-    say: Lumen files NOVA at UKIPO
+    label: Lumen files NOVA at UKIPO
     register: {right: nova, kind: trade-mark, at_office: GB, owner: lumen, words: NOVA, nice_classes: [9]}
-  - {say: NOVA is extended to the European Union, extend: {right: nova, at_office: GB, to: [EM]}}
-  - {say: A year passes, jump: 1 year}
+  - {label: NOVA is extended to the European Union, extend: {right: nova, at_office: GB, to: [EM]}}
+  - {label: A year passes, jump: 1 year}
   - id: licence
-    say: Lumen licenses NOVA to Umbra for both territories, through UKIPO
+    label: Lumen licenses NOVA to Umbra for both territories, through UKIPO
     license: {right: nova, at_office: GB, from: lumen, to: umbra, territory: [GB, EM]}
-  - {say: Three months pass, jump: 3 months}
+  - {label: Three months pass, jump: 3 months}
   - id: sale
-    say: EUIPO records the assignment of the mark to Borealis
+    label: EUIPO records the assignment of the mark to Borealis
     assign: {right: nova, at_office: EM, from: lumen, to: borealis}
   - id: too-late
-    say: Umbra asks EUIPO to record its earlier licence from Lumen
+    label: Umbra asks EUIPO to record its earlier licence from Lumen
     license: {right: nova, at_office: EM, from: lumen, to: umbra, territory: [EM], signed: 2027-01-13}
 
 expect:

@@ -23,7 +23,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft                      # tolerates 1 crashed office out of 4; pbft: 1 crashed or Byzantine
+  protocol: raft                   # tolerates 1 crashed office out of 4; pbft: 1 crashed or Byzantine
   block_interval: 1 s
 governance:
   model: one-office-one-vote
@@ -35,56 +35,56 @@ network:
 steps:
   - id: file-mark
     at: 5 s
-    say: Firn files its mark in Switzerland, for glasses, jewellery and clothing
+    label: Firn files its mark in Switzerland, for glasses, jewellery and clothing
     register: {right: firn-mark, kind: trade-mark, at_office: CH, owner: firn, words: FIRN, nice_classes: [9, 14, 25]}
   - id: extend-mark
-    say: The mark is extended to the European Union
+    label: The mark is extended to the European Union
     extend: {right: firn-mark, at_office: CH, to: [EM]}
   - id: four-months-later
-    say: Four months pass; both opposition periods end
+    label: Four months pass; both opposition periods end
     jump: 4 months                 # 4 September 2026
 
   - id: first-in-switzerland
-    say: Borealis gets an exclusive licence for glasses and jewellery in Switzerland, for five years
+    label: Borealis gets an exclusive licence for glasses and jewellery in Switzerland, for five years
     license: {right: firn-mark, at_office: CH, from: firn, to: borealis, territory: [CH], exclusive: yes,
       part_of: [9, 14], term: 5 years}
   - id: second-in-switzerland
-    say: Daintree asks for an exclusive licence for jewellery and clothing in Switzerland
+    label: Daintree asks for an exclusive licence for jewellery and clothing in Switzerland
     license: {right: firn-mark, at_office: CH, from: firn, to: daintree, territory: [CH], exclusive: yes,
       part_of: [14, 25], term: 5 years}
   - id: clothing-in-switzerland
-    say: Daintree asks again, for clothing alone
+    label: Daintree asks again, for clothing alone
     license: {right: firn-mark, at_office: CH, from: firn, to: daintree, territory: [CH], exclusive: yes,
       part_of: [25], term: 5 years}
   - id: simple-in-switzerland
-    say: Carpathia asks for a non-exclusive licence for jewellery in Switzerland
+    label: Carpathia asks for a non-exclusive licence for jewellery in Switzerland
     license: {right: firn-mark, at_office: CH, from: firn, to: carpathia, territory: [CH], part_of: [14], term: 1 year}
 
   - id: first-in-the-union
-    say: Borealis gets an exclusive licence for glasses and jewellery in the European Union
+    label: Borealis gets an exclusive licence for glasses and jewellery in the European Union
     license: {right: firn-mark, at_office: EM, from: firn, to: borealis, territory: [EM], exclusive: yes,
       part_of: [9, 14], term: 5 years}
   - id: second-in-the-union
-    say: Daintree gets an exclusive licence for jewellery and clothing there, too
+    label: Daintree gets an exclusive licence for jewellery and clothing there, too
     license: {right: firn-mark, at_office: EM, from: firn, to: daintree, territory: [EM], exclusive: yes,
       part_of: [14, 25], term: 8 years}
   - id: both-through-the-union
-    say: Carpathia asks EUIPO to record an exclusive licence for glasses in both territories
+    label: Carpathia asks EUIPO to record an exclusive licence for glasses in both territories
     license: {right: firn-mark, at_office: EM, from: firn, to: carpathia, territory: [CH, EM], exclusive: yes,
       part_of: [9], term: 8 years}
 
   - id: five-years-later
-    say: Five years later the first licences have expired
+    label: Five years later the first licences have expired
     jump: 5 years
   - id: later-in-switzerland
-    say: Daintree gets an exclusive licence for jewellery in Switzerland
+    label: Daintree gets an exclusive licence for jewellery in Switzerland
     license: {right: firn-mark, at_office: CH, from: firn, to: daintree, territory: [CH], exclusive: yes,
       part_of: [14], term: 1 year}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: first-come
-    outcome: {step: first-in-switzerland, is: final}
+    outcome: {step: first-in-switzerland, is: committed}
     within: 10 s
     workstream: use-cases
 
@@ -94,7 +94,7 @@ expect:
     why: While an exclusive licence is recorded, no incompatible one may be (Swiss TmPO Art. 29(3))
 
   - id: other-goods-do-not-conflict
-    outcome: {step: clothing-in-switzerland, is: final}
+    outcome: {step: clothing-in-switzerland, is: committed}
     workstream: regulation
     why: A refusal here would be a false rejection
 
@@ -103,7 +103,7 @@ expect:
     workstream: regulation
 
   - id: the-union-enters-both
-    outcome: {step: second-in-the-union, is: final}
+    outcome: {step: second-in-the-union, is: committed}
     workstream: regulation
     why: No rule is known under which EUIPO refuses it; a court must decide between the licensees
 
@@ -117,7 +117,7 @@ expect:
     why: The ledger is shared, the register is not
 
   - id: later-is-no-conflict
-    outcome: {step: later-in-switzerland, is: final}
+    outcome: {step: later-in-switzerland, is: committed}
     workstream: regulation
 
   - id: who-has-a-licence-at-the-end

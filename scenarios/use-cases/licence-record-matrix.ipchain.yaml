@@ -25,7 +25,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft                      # tolerates 6 crashed offices out of 13; pbft: 4 crashed or Byzantine
+  protocol: raft                   # tolerates 6 crashed offices out of 13; pbft: 4 crashed or Byzantine
   block_interval: 1 s
 governance:
   model: one-office-one-vote
@@ -37,7 +37,7 @@ network:
 steps:
   - id: basic-mark
     at: 10 s
-    say: Alpenrose files its mark at home, in Switzerland
+    label: Alpenrose files its mark at home, in Switzerland
     register:
       right: alpenrose-home
       kind: trade-mark
@@ -47,7 +47,7 @@ steps:
       nice_classes: [14]
 
   - id: international-registration
-    say: Alpenrose files the international registration at WIPO, on the basis of the Swiss mark
+    label: Alpenrose files the international registration at WIPO, on the basis of the Swiss mark
     register:
       right: alpenrose-mark
       kind: trade-mark
@@ -58,18 +58,18 @@ steps:
       priority_of: alpenrose-home
 
   - id: designations
-    say: Alpenrose designates eleven offices, and none refuses
+    label: Alpenrose designates eleven offices, and none refuses
     extend:
       right: alpenrose-mark
       at_office: IB
       to: [EM, GB, US, CN, JP, RU, AU, BR, CA, IN, KR]
 
   - id: seven-months-later
-    say: Seven months pass; every opposition period ends
+    label: Seven months pass; every opposition period ends
     jump: 7 months                 # 2 October 2026
 
   - id: record-licence
-    say: The exclusive licence of 3 August is recorded once, at WIPO, for all eleven
+    label: The exclusive licence of 3 August is recorded once, at WIPO, for all eleven
     why: Madrid system, one request for all designated members (form MM13)
     license:
       right: alpenrose-mark
@@ -82,7 +82,7 @@ steps:
       signed: 2026-08-03
 
   - id: second-licence
-    say: Carpathia, which finds no licence in the Korean register, has a second exclusive licence recorded there
+    label: Carpathia, which finds no licence in the Korean register, has a second exclusive licence recorded there
     license:
       right: alpenrose-mark
       at_office: KR
@@ -93,7 +93,7 @@ steps:
       signed: 2026-09-30
 
   - id: record-in-korea
-    say: The first licence is recorded in Korea as well, at the office itself
+    label: The first licence is recorded in Korea as well, at the office itself
     license:
       right: alpenrose-mark
       at_office: KR
@@ -111,7 +111,7 @@ expect:
     workstream: use-cases
 
   - id: the-licence-is-on-record
-    outcome: {step: record-licence, is: final}
+    outcome: {step: record-licence, is: committed}
     within: 10 s
     workstream: use-cases
 
@@ -146,7 +146,7 @@ expect:
     why: The older licence was recorded in Korea only after its rival
 
   - id: korea-takes-both
-    outcome: {step: second-licence, is: final}
+    outcome: {step: second-licence, is: committed}
     workstream: regulation
     why: No Korean rule is known that bars recordal of a second exclusive licence; the ledger flags the conflict
 

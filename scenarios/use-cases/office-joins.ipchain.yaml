@@ -19,10 +19,10 @@ parties:                                # a party with the name of an owner in t
   cirrus:   {name: Cirrus Bakeries (invented), home: MT}
 
 consensus:
-  model: raft
-  members: [EM, EE, LT, IT]             # Malta is an observer until it is admitted
+  protocol: raft
+  validators: [EM, EE, LT, IT]          # Malta is an observer until it is admitted
 governance:
-  open_for: 1 min
+  voting_period: 1 min
 
 # ---- what is there already --------------------------------------------------
 holdings:
@@ -38,35 +38,35 @@ load:
 steps:
   - id: admit-malta
     at: 20 s
-    say: EUIPO proposes to admit Malta's office
+    label: EUIPO proposes to admit Malta's office
     propose: {at_office: EM, decision: admit-office, office: MT}
 
   - id: ballots
-    say: All members vote in favour
+    label: All members vote in favour
     vote: {proposal: admit-malta, ballots: {EM: yes, EE: yes, LT: yes, IT: yes}}
 
   - id: sale
     at: 1 min
-    say: Aurora assigns AURORA, a mark of 1996, to Borealis
+    label: Aurora assigns AURORA, a mark of 1996, to Borealis
     assign: {right: MT-40101, at_office: MT, from: aurora, to: borealis}
 
   - id: licence
-    say: Borealis licenses it to Cirrus
+    label: Borealis licenses it to Cirrus
     license: {right: MT-40101, at_office: MT, from: borealis, to: cirrus, territory: [MT], term: 5 years}
 
   - id: renewal
-    say: Borealis renews it in the six months before it expires
+    label: Borealis renews it in the six months before it expires
     renew: {right: MT-40101, at_office: MT}
 
   - id: time-passes
     at: 2 min 10 s
-    say: Eighteen months pass
+    label: Eighteen months pass
     jump: 18 months
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: malta-catches-up
-    limit: {metric: catch_up_time, at_most: 10 s}
+    limit: {metric: import_time, at_most: 10 s}
     workstream: use-cases
 
   - id: few-records-are-lost
@@ -88,4 +88,4 @@ expect:
     workstream: use-cases
 
 ask:
-  metric: catch_up_time
+  metric: import_time

@@ -25,7 +25,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft                      # tolerates 3 crashed offices out of 7; pbft: 2 crashed or Byzantine
+  protocol: raft                   # tolerates 3 crashed offices out of 7; pbft: 2 crashed or Byzantine
   block_interval: 1 s
 governance:
   model: one-office-one-vote
@@ -37,73 +37,73 @@ network:
 steps:
   - id: file-nova
     at: 5 s
-    say: Nova files an international registration at WIPO
+    label: Nova files an international registration at WIPO
     register: {right: nova-mark, kind: trade-mark, at_office: IB, owner: nova, words: NOVA, nice_classes: [30]}
   - id: designate-nova
-    say: Nova designates six offices, each with its own procedure
+    label: Nova designates six offices, each with its own procedure
     extend: {right: nova-mark, at_office: IB, to: [EM, US, KR, DE, JP, RU]}
   - id: file-stella
-    say: Nova files a second one
+    label: Nova files a second one
     register: {right: stella-mark, kind: trade-mark, at_office: IB, owner: nova, words: STELLA, nice_classes: [30]}
   - id: designate-stella
-    say: Nova designates the European Union and Germany for it
+    label: Nova designates the European Union and Germany for it
     extend: {right: stella-mark, at_office: IB, to: [EM, DE]}
 
   - id: day-20
-    say: Twenty days later the rival has seen both marks
+    label: Twenty days later the rival has seen both marks
     jump: 20 days                  # 25 January
   - id: oppose-em
-    say: The rival opposes at EUIPO, where nothing is registered yet
+    label: The rival opposes at EUIPO, where nothing is registered yet
     oppose: {right: nova-mark, at_office: EM, by: rival, grounds: older mark}
   - id: oppose-us
-    say: The rival opposes at USPTO, within the thirty days
+    label: The rival opposes at USPTO, within the thirty days
     oppose: {right: nova-mark, at_office: US, by: rival, grounds: older mark}
   - id: oppose-de
-    say: The rival opposes in Germany, against a mark that is registered
+    label: The rival opposes in Germany, against a mark that is registered
     oppose: {right: nova-mark, at_office: DE, by: rival, grounds: older mark}
   - id: oppose-jp
-    say: The rival opposes in Japan, against a mark that is registered
+    label: The rival opposes in Japan, against a mark that is registered
     oppose: {right: nova-mark, at_office: JP, by: rival, grounds: older mark}
   - id: oppose-ru
-    say: The rival opposes in Russia, which has no opposition procedure
+    label: The rival opposes in Russia, which has no opposition procedure
     oppose: {right: nova-mark, at_office: RU, by: rival, grounds: older mark}
   - id: oppose-stella-em
-    say: The rival opposes the second mark at EUIPO
+    label: The rival opposes the second mark at EUIPO
     oppose: {right: stella-mark, at_office: EM, by: rival, grounds: older mark}
   - id: oppose-stella-de
-    say: The rival opposes the second mark in Germany
+    label: The rival opposes the second mark in Germany
     oppose: {right: stella-mark, at_office: DE, by: rival, grounds: older mark}
 
   - id: day-35
-    say: Fifteen days later the rival remembers Korea
+    label: Fifteen days later the rival remembers Korea
     jump: 15 days                  # 9 February; the thirty days ended on 4 February
   - id: oppose-kr
-    say: The rival opposes in Korea, five days too late
+    label: The rival opposes in Korea, five days too late
     oppose: {right: nova-mark, at_office: KR, by: rival, grounds: older mark}
 
   - id: day-80
-    say: USPTO decides after eighty days
+    label: USPTO decides after eighty days
     jump: 45 days
   - id: decide-us
-    say: USPTO rejects the opposition and registers the mark
+    label: USPTO rejects the opposition and registers the mark
     decide: {right: nova-mark, at_office: US, upheld: no}
   - id: day-120
-    say: The Japan Patent Office decides after a hundred and twenty days
+    label: The Japan Patent Office decides after a hundred and twenty days
     jump: 40 days
   - id: decide-jp
-    say: JPO rejects the opposition; the registration stays
+    label: JPO rejects the opposition; the registration stays
     decide: {right: nova-mark, at_office: JP, upheld: no}
   - id: day-150
-    say: EUIPO decides after a hundred and fifty days
+    label: EUIPO decides after a hundred and fifty days
     jump: 30 days
   - id: decide-em
-    say: EUIPO rejects the opposition and registers the mark
+    label: EUIPO rejects the opposition and registers the mark
     decide: {right: nova-mark, at_office: EM, upheld: no}
   - id: day-180
-    say: Germany decides last
+    label: Germany decides last
     jump: 30 days                  # 4 July
   - id: decide-de
-    say: The German office upholds the opposition; the registration is cancelled
+    label: The German office upholds the opposition; the registration is cancelled
     decide: {right: nova-mark, at_office: DE, upheld: yes}
 
 # ---- what must hold ---------------------------------------------------------

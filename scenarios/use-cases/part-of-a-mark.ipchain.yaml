@@ -18,32 +18,32 @@ parties:
 
 steps:
   - at: 5 s
-    say: Lumen files NOVA at EUIPO for classes 9, 25 and 28
+    label: Lumen files NOVA at EUIPO for classes 9, 25 and 28
     register: {right: nova, kind: trade-mark, at_office: EM, owner: lumen, words: NOVA, nice_classes: [9, 25, 28]}
-  - {say: NOVA is extended to Japan, extend: {right: nova, at_office: EM, to: [JP]}}
-  - {say: A year passes, jump: 1 year}
+  - {label: NOVA is extended to Japan, extend: {right: nova, at_office: EM, to: [JP]}}
+  - {label: A year passes, jump: 1 year}
   - id: clothing
     at: 25 s
-    say: Lumen assigns NOVA for class 25 to Umbra through EUIPO
+    label: Lumen assigns NOVA for class 25 to Umbra through EUIPO
     assign: {right: nova, at_office: EM, from: lumen, to: umbra, part_of: [25]}
   - id: overlap
     at: 35 s
-    say: Lumen assigns NOVA for classes 25 and 28 to Vesta through JPO
+    label: Lumen assigns NOVA for classes 25 and 28 to Vesta through JPO
     assign: {right: nova, at_office: JP, from: lumen, to: vesta, part_of: [25, 28]}
   - id: toys
-    say: The assignment to Vesta is filed again, for class 28 alone
+    label: The assignment to Vesta is filed again, for class 28 alone
     assign: {right: nova, at_office: JP, from: lumen, to: vesta, part_of: [28]}
 
 faults:
-  - {id: japan-cut-off, at: 20 s, for: 40 s, say: JPO is cut off, partition: {isolate: JP}}
+  - {id: japan-cut-off, at: 20 s, for: 40 s, label: JPO is cut off, partition: {isolate: JP}}
 
 expect:
-  - {id: clothing-is-sold, outcome: {step: clothing, is: final}, workstream: use-cases}
+  - {id: clothing-is-sold, outcome: {step: clothing, is: committed}, workstream: use-cases}
   - id: no-overlap
     outcome: {step: overlap, is: refused}
     workstream: regulation
     why: Class 25 has left the mark, although the copy at JPO did not show that yet
-  - {id: toys-are-sold, outcome: {step: toys, is: final}, workstream: use-cases}
+  - {id: toys-are-sold, outcome: {step: toys, is: committed}, workstream: use-cases}
   - id: software-stays
     at_end: {right: nova, owner: lumen, classes: [9], at_offices: [EM]}
     workstream: regulation

@@ -19,25 +19,25 @@ parties:
 consensus: raft
 
 steps:
-  - say: Lumen files a patent application in Meridia
+  - label: Lumen files a patent application in Meridia
     register: {right: lamp, kind: patent, at_office: QM, owner: lumen}
   - id: first-filing
-    say: Meridia keeps the application as a priority document, with an access code
+    label: Meridia keeps the application as a priority document, with an access code
     deposit: {right: lamp, at_office: QM, by: lumen, kind: priority-document, code: 7A3F,
       text: "Claim 1: a lamp with a mirror that follows the sun."}
   - id: wrong-code
-    say: The document is requested through USPTO, with a wrong access code
+    label: The document is requested through USPTO, with a wrong access code
     disclose: {contents_of: first-filing, at_office: QM, to: [US], code: 7A3E}
   - id: right-code
     at: 30 s
-    say: Lumen gives the Japanese office the code, while Meridia is down
+    label: Lumen gives the Japanese office the code, while Meridia is down
     disclose: {contents_of: first-filing, at_office: QM, to: [JP], code: 7A3F}
   - id: replaced
-    say: USPTO has the right code, but receives a document that was substituted after its deposit
+    label: USPTO has the right code, but receives a document that was substituted after its deposit
     disclose: {contents_of: first-filing, at_office: QM, to: [US], code: 7A3F, altered: yes}
 
 faults:
-  - {id: meridia-is-down, at: 20 s, crash: QM, for: 40 s, say: Meridia is down for 40 seconds}
+  - {id: meridia-is-down, at: 20 s, crash: QM, for: 40 s, label: Meridia is down for 40 seconds}
 
 expect:
   - id: the-document-arrives-unchanged
@@ -51,7 +51,7 @@ expect:
     why: The hash shows that the document was altered
   - confidential: {of: first-filing, read_by: [QM, JP]}
     workstream: use-cases
-  - outcome: {step: first-filing, is: final}
+  - outcome: {step: first-filing, is: committed}
     workstream: use-cases
 
 ask:

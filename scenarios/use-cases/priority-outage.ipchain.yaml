@@ -19,21 +19,21 @@ parties:
 steps:
   - id: first-mark
     at: 2026-01-15 02:00
-    say: Wombat files its mark in Australia on 15 January; the priority period ends on Wednesday 15 July
+    label: Wombat files its mark in Australia on 15 January; the priority period ends on Wednesday 15 July
     why: Paris Convention Art. 4C(1), six months for marks
     register: {right: wombat-au, kind: trade-mark, at_office: AU, owner: wombat, words: WOMBAT, nice_classes: [8]}
   - id: mark-at-cn
     at: 2026-07-10 03:00
-    say: Wombat files the mark at CNIPA and claims priority
+    label: Wombat files the mark at CNIPA and claims priority
     register: {right: wombat-cn, kind: trade-mark, at_office: CN, owner: wombat, words: WOMBAT, nice_classes: [8],
       priority_of: wombat-au}
   - id: mark-at-em
-    say: Wombat files the mark at EUIPO and claims priority
+    label: Wombat files the mark at EUIPO and claims priority
     register: {right: wombat-em, kind: trade-mark, at_office: EM, owner: wombat, words: WOMBAT, nice_classes: [8],
       priority_of: wombat-au}
   - id: mark-at-jp
     at: 2026-07-13 03:00
-    say: Wombat files the mark at JPO and claims priority
+    label: Wombat files the mark at JPO and claims priority
     register: {right: wombat-jp, kind: trade-mark, at_office: JP, owner: wombat, words: WOMBAT, nice_classes: [8],
       priority_of: wombat-au}
 
@@ -42,43 +42,43 @@ faults:
   - id: japan-cut-off
     at: 2026-07-13
     for: 3 days
-    say: JPO is cut off, but still receives filings
+    label: JPO is cut off, but still receives filings
     partition: {isolate: JP}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: cn-in-time
-    outcome: {step: mark-at-cn, is: final}
+    outcome: {step: mark-at-cn, is: committed}
     within: 10 s
     workstream: use-cases
 
   - id: em-in-time
-    outcome: {step: mark-at-em, is: final}
+    outcome: {step: mark-at-em, is: committed}
     within: 10 s
     workstream: use-cases
 
   - id: jp-waits-for-the-line
-    limit: {metric: final_entries, at_office: JP, exactly: 0}
+    limit: {metric: committed_entries, at_office: JP, exactly: 0}
     during: japan-cut-off
     workstream: governance
     why: An isolated office may receive filings, but may not confirm them
 
   - id: jp-loses-the-priority
-    outcome: {step: mark-at-jp, is: final, because: priority-too-late}
+    outcome: {step: mark-at-jp, is: committed, because: priority-too-late}
     workstream: regulation
     why: The date of confirmation counts; the application remains, and only the priority date is lost
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: japan-cut-off ends
     within: 30 s
     workstream: technical-standards
 
   - id: nothing-lost
-    always: nothing-lost
+    always: durability
     workstream: regulation
 
 # ---- what is asked ----------------------------------------------------------
 ask:
-  ranks_from: wombat-jp
+  priority_date: wombat-jp
   but_for: [japan-cut-off, dated_by=receipt]

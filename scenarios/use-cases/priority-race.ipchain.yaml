@@ -23,7 +23,7 @@ parties:
 
 # ---- how the offices agree --------------------------------------------------
 consensus:
-  model: raft                      # tolerates 1 crashed office out of 4; pbft: 1 crashed or Byzantine
+  protocol: raft                   # tolerates 1 crashed office out of 4; pbft: 1 crashed or Byzantine
   block_interval: 1 s
   first_leader: AU
 governance:
@@ -36,54 +36,54 @@ network:
 steps:
   - id: first-mark
     at: 5 s
-    say: Wombat files its mark in Australia on 15 January; the priority period ends on Wednesday 15 July
+    label: Wombat files its mark in Australia on 15 January; the priority period ends on Wednesday 15 July
     why: Paris Convention Art. 4C(1), six months for marks
     register: {right: wombat-au, kind: trade-mark, at_office: AU, owner: wombat, words: WOMBAT, nice_classes: [8]}
   - id: first-patent
-    say: Wombat also files a patent application in Australia; the priority period ends on Friday 15 January 2027
+    label: Wombat also files a patent application in Australia; the priority period ends on Friday 15 January 2027
     why: Paris Convention Art. 4C(1), twelve months for patents
     register: {right: drill-au, kind: patent, at_office: AU, owner: wombat, words: Drill}
 
   - id: nearly-six-months
-    say: Nearly six months pass
+    label: Nearly six months pass
     jump: 5 months 28 days         # 13 July 2026, two days to go
   - id: mark-at-em
-    say: Wombat files the mark at EUIPO and claims priority
+    label: Wombat files the mark at EUIPO and claims priority
     register: {right: wombat-em, kind: trade-mark, at_office: EM, owner: wombat, words: WOMBAT, nice_classes: [8],
       priority_of: wombat-au}
   - id: mark-at-cn
-    say: Wombat files the mark at CNIPA and claims priority
+    label: Wombat files the mark at CNIPA and claims priority
     register: {right: wombat-cn, kind: trade-mark, at_office: CN, owner: wombat, words: WOMBAT, nice_classes: [8],
       priority_of: wombat-au}
   - id: mark-at-jp
     at: 1 min 5 s                  # JP is cut off (see faults)
-    say: Wombat files the mark at JPO, which is cut off, and claims priority two days before the period ends
+    label: Wombat files the mark at JPO, which is cut off, and claims priority two days before the period ends
     register: {right: wombat-jp, kind: trade-mark, at_office: JP, owner: wombat, words: WOMBAT, nice_classes: [8],
       priority_of: wombat-au}
 
   - id: three-days
     at: 1 min 30 s                 # without the fault, the ledger would have had the filing long ago
-    say: Three days pass while JPO is cut off, and the priority period ends
+    label: Three days pass while JPO is cut off, and the priority period ends
     jump: 3 days                   # 16 July 2026
   - id: everyday-filing
-    say: A filing at CNIPA advances the ledger's date
+    label: A filing at CNIPA advances the ledger's date
     register: {right: everyday, kind: trade-mark, at_office: CN, owner: other, words: EVERYDAY, nice_classes: [9]}
 
   - id: nearly-a-year
     after: mark-at-jp
-    say: Half a year later the patent's priority period is about to end
+    label: Half a year later the patent's priority period is about to end
     jump: 5 months 27 days         # 12 January 2027, month 11.9
   - id: patent-at-jp
-    say: Wombat files the patent application at JPO, which is connected again, and claims priority
+    label: Wombat files the patent application at JPO, which is connected again, and claims priority
     register: {right: drill-jp, kind: patent, at_office: JP, owner: wombat, words: Drill, priority_of: drill-au}
   - id: patent-at-cn
-    say: Wombat files the patent application at CNIPA and claims priority
+    label: Wombat files the patent application at CNIPA and claims priority
     register: {right: drill-cn, kind: patent, at_office: CN, owner: wombat, words: Drill, priority_of: drill-au}
   - id: too-late-by-itself
-    say: Four days later the priority period of the patent is over
+    label: Four days later the priority period of the patent is over
     jump: 4 days                   # 16 January 2027
   - id: patent-too-late
-    say: A further priority claim is filed too late, without any outage
+    label: A further priority claim is filed too late, without any outage
     register: {right: drill-cn-late, kind: patent, at_office: CN, owner: wombat, words: Drill, priority_of: drill-au}
 
 # ---- what goes wrong --------------------------------------------------------
@@ -91,57 +91,57 @@ faults:
   - id: japan-cut-off
     at: 1 min
     for: 1 min
-    say: JPO is cut off, but still receives filings
+    label: JPO is cut off, but still receives filings
     partition: {isolate: JP}
 
 # ---- what must hold ---------------------------------------------------------
 expect:
   - id: em-in-time
-    outcome: {step: mark-at-em, is: final}
+    outcome: {step: mark-at-em, is: committed}
     within: 10 s
     workstream: use-cases
 
   - id: cn-in-time
-    outcome: {step: mark-at-cn, is: final}
+    outcome: {step: mark-at-cn, is: committed}
     within: 10 s
     workstream: use-cases
 
   - id: jp-waits-for-the-line
-    limit: {metric: final_entries, at_office: JP, exactly: 0}
+    limit: {metric: committed_entries, at_office: JP, exactly: 0}
     during: japan-cut-off
     workstream: governance
     why: An isolated office may receive filings, but may not confirm them
 
   - id: jp-loses-the-priority
-    outcome: {step: mark-at-jp, is: final, because: priority-too-late}
+    outcome: {step: mark-at-jp, is: committed, because: priority-too-late}
     workstream: regulation
     why: The date of confirmation counts; the application remains, and only the priority date is lost
 
   - id: patents-in-time
-    outcome: {step: patent-at-jp, is: final}
+    outcome: {step: patent-at-jp, is: committed}
     within: 10 s
     workstream: use-cases
 
   - id: patents-in-time-at-cn
-    outcome: {step: patent-at-cn, is: final}
+    outcome: {step: patent-at-cn, is: committed}
     within: 10 s
     workstream: use-cases
 
   - id: late-is-late
-    outcome: {step: patent-too-late, is: final, because: priority-too-late}
+    outcome: {step: patent-too-late, is: committed, because: priority-too-late}
     workstream: regulation
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: japan-cut-off ends
     within: 30 s
     workstream: technical-standards
 
   - id: nothing-lost
-    always: nothing-lost
+    always: durability
     workstream: regulation
 
 # ---- what is asked ----------------------------------------------------------
 ask:
-  ranks_from: wombat-jp
+  priority_date: wombat-jp
   but_for: [japan-cut-off, dated_by=receipt, central=AU]

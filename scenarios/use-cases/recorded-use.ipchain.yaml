@@ -19,22 +19,22 @@ parties:
 steps:
   - id: file
     at: 10 s
-    say: Lumen files NOVA at DPMA for classes 9 and 25
+    label: Lumen files NOVA at DPMA for classes 9 and 25
     register: {right: nova, kind: trade-mark, at_office: DE, owner: lumen, words: NOVA, nice_classes: [9, 25]}
-  - {say: Five years and a month pass, jump: 61 months}
+  - {label: Five years and a month pass, jump: 61 months}
   - id: use
-    say: DPMA records that NOVA was used for clothing
+    label: DPMA records that NOVA was used for clothing
     use: {right: nova, at_office: DE, by: lumen, part_of: [25]}
   - id: early
-    say: Umbra applies for revocation for non-use, five years after the registration
+    label: Umbra applies for revocation for non-use, five years after the registration
     challenge: {right: nova, at_office: DE, by: umbra, ground: non-use}
-  - {say: Three more months pass, jump: 3 months}
+  - {label: Three more months pass, jump: 3 months}
   - id: attack
-    say: Umbra applies for revocation again
+    label: Umbra applies for revocation again
     challenge: {right: nova, at_office: DE, by: umbra, ground: non-use}
-  - {say: Half a year passes, jump: 6 months}
+  - {label: Half a year passes, jump: 6 months}
   - id: decision
-    say: DPMA upholds the request
+    label: DPMA upholds the request
     decide: {challenge: attack, at_office: DE, upheld: yes}
 
 ask:

@@ -22,20 +22,20 @@ load:
 steps:
   - id: last-day
     at: 15 s
-    say: The last seconds of the grace period come, and with them all 300 renewals
+    label: The last seconds of the grace period come, and with them all 300 renewals
     jump: 10 years 6 months
-  - {id: midnight, at: 22 s, say: The day ends, jump: 1 day}
+  - {id: midnight, at: 22 s, label: The day ends, jump: 1 day}
   - id: next-morning
     at: 30 s
-    say: The next day's first filing advances the ledger's date
+    label: The next day's first filing advances the ledger's date
     register: {right: nova, kind: trade-mark, at_office: DE, owner: lumen, words: NOVA, nice_classes: [9]}
   - id: second-filing
     at: 30 s
-    say: EUIPO files a mark too
+    label: EUIPO files a mark too
     register: {right: orbit, kind: trade-mark, at_office: EM, owner: lumen, words: ORBIT, nice_classes: [9]}
 
 faults:
-  - {id: leader-stops, at: 20 s 500 ms, for: 20 s, say: The leader crashes, crash: leader}
+  - {id: leader-stops, at: 20 s 500 ms, for: 20 s, label: The leader crashes, crash: leader}
 
 ask:
   metric: lapsed_by_delay
@@ -46,9 +46,9 @@ expect:
     workstream: regulation
     why: The renewals were filed in time, but reached the ledger late
   - id: nothing-lost
-    always: nothing-lost
+    always: durability
     workstream: regulation
     why: Every renewal reaches the ledger in the end
   - {id: dates-are-kept, always: due-dates, workstream: regulation}
   - {id: life-cycle, always: life-cycle, workstream: regulation}
-  - {id: one-ledger, always: same-ledger, workstream: technical-standards}
+  - {id: one-ledger, always: agreement, workstream: technical-standards}

@@ -16,29 +16,29 @@ parties:
 
 steps:
   - at: 5 s
-    say: Lumen files a patent application for a drill at USPTO
+    label: Lumen files a patent application for a drill at USPTO
     register: {right: drill, kind: patent, at_office: US, owner: lumen}
-  - {say: Two years pass, jump: 2 years}
-  - {say: The patent is granted, grant: {right: drill, at_office: US}}
-  - {say: The last year of the patent begins, jump: 17 years 1 day}
+  - {label: Two years pass, jump: 2 years}
+  - {label: The patent is granted, grant: {right: drill, at_office: US}}
+  - {label: The last year of the patent begins, jump: 17 years 1 day}
   - id: licence
-    say: Lumen licenses the patent to Umbra for 1,000 dollars a quarter
+    label: Lumen licenses the patent to Umbra for 1,000 dollars a quarter
     license: {right: drill, at_office: US, from: lumen, to: umbra, territory: [US],
       royalty: {amount: 1000 USD, every: 3 months, after_end: 2 years}}
-  - {say: The year passes and the patent expires, jump: 1 year}
+  - {label: The year passes and the patent expires, jump: 1 year}
   - id: last-year
-    say: Umbra pays for the four quarters
+    label: Umbra pays for the four quarters
     pay: {right: drill, at_office: US, by: umbra, for: royalty, amount: 4000 USD}
-  - {say: Another quarter passes, jump: 3 months}
+  - {label: Another quarter passes, jump: 3 months}
   - id: standing-order
-    say: Umbra's standing order pays again
+    label: Umbra's standing order pays again
     pay: {right: drill, at_office: US, by: umbra, for: royalty, amount: 1000 USD}
 
 ask:
   owed: {by: umbra, right: drill}
   but_for: [central=US]
 expect:
-  - {id: last-year-is-paid, outcome: {step: last-year, is: final}, workstream: use-cases}
+  - {id: last-year-is-paid, outcome: {step: last-year, is: committed}, workstream: use-cases}
   - id: nothing-after-the-end
     limit: {metric: charged_after_end, exactly: 0}
     workstream: regulation

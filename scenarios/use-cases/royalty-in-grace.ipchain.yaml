@@ -16,28 +16,28 @@ parties:
 
 steps:
   - at: 5 s
-    say: Lumen files NOVA at DPMA
+    label: Lumen files NOVA at DPMA
     register: {right: nova, kind: trade-mark, at_office: DE, owner: lumen, words: NOVA, nice_classes: [9]}
-  - say: Lumen files ORBIT at DPMA
+  - label: Lumen files ORBIT at DPMA
     register: {right: orbit, kind: trade-mark, at_office: DE, owner: lumen, words: ORBIT, nice_classes: [9]}
-  - {say: The last quarter of both terms begins, jump: 9 years 9 months 1 day}
-  - say: Umbra takes a licence of NOVA for 1,000 euros a quarter
+  - {label: The last quarter of both terms begins, jump: 9 years 9 months 1 day}
+  - label: Umbra takes a licence of NOVA for 1,000 euros a quarter
     license: {right: nova, at_office: DE, from: lumen, to: umbra, territory: [DE],
       royalty: {amount: 1000 EUR, every: 3 months}}
-  - say: Umbra takes the same licence of ORBIT
+  - label: Umbra takes the same licence of ORBIT
     license: {right: orbit, at_office: DE, from: lumen, to: umbra, territory: [DE],
       royalty: {amount: 1000 EUR, every: 3 months}}
-  - {say: Half of the grace period has passed, jump: 6 months}
-  - {say: Umbra pays two quarters for NOVA, pay: {right: nova, at_office: DE, by: umbra, for: royalty}}
+  - {label: Half of the grace period has passed, jump: 6 months}
+  - {label: Umbra pays two quarters for NOVA, pay: {right: nova, at_office: DE, by: umbra, for: royalty}}
   - id: paid-in-grace
-    say: Umbra pays two quarters for ORBIT
+    label: Umbra pays two quarters for ORBIT
     pay: {right: orbit, at_office: DE, by: umbra, for: royalty}
-  - {id: late-renewal, say: Lumen renews NOVA late, renew: {right: nova, at_office: DE}}
-  - {say: The grace period ends, jump: 4 months}
+  - {id: late-renewal, label: Lumen renews NOVA late, renew: {right: nova, at_office: DE}}
+  - {label: The grace period ends, jump: 4 months}
 
 expect:
-  - {id: the-payment-is-taken, outcome: {step: paid-in-grace, is: final}, workstream: use-cases}
-  - {id: the-renewal-is-taken, outcome: {step: late-renewal, is: final}, workstream: regulation}
+  - {id: the-payment-is-taken, outcome: {step: paid-in-grace, is: committed}, workstream: use-cases}
+  - {id: the-renewal-is-taken, outcome: {step: late-renewal, is: committed}, workstream: regulation}
   - {id: the-other-has-ended, at_end: {right: orbit, status: expired}, workstream: regulation}
   - id: one-quarter-too-many
     limit: {metric: charged_after_end, exactly: 1}

@@ -22,24 +22,24 @@ consensus: raft
 
 steps:
   - id: manuscript
-    say: Ada deposits a manuscript in Meridia
+    label: Ada deposits a manuscript in Meridia
     deposit: {at_office: QM, by: ada, kind: work, text: It was a bright night at the lighthouse.}
-  - {say: The key that signed the deposit is replaced, rotate-key: {at_office: QM}}
+  - {label: The key that signed the deposit is replaced, rotate-key: {at_office: QM}}
   - id: exit
-    say: Meridia asks to leave
+    label: Meridia asks to leave
     propose: {at_office: QM, decision: expel-office, office: QM}
-  - say: The others agree
+  - label: The others agree
     vote: {proposal: exit, ballots: {DE: yes, GB: yes, JP: yes}}
-  - {at: 70 s, jump: 6 years, say: Six years pass}
+  - {at: 70 s, jump: 6 years, label: Six years pass}
   - id: dispute
-    say: In a dispute, Ada presents her copy to UKIPO
+    label: In a dispute, Ada presents her copy to UKIPO
     prove: {contents_of: manuscript, at_office: GB}
   - id: improved-copy
-    say: She tries the same with an altered copy
+    label: She tries the same with an altered copy
     prove: {contents_of: manuscript, at_office: GB, altered: yes}
 
 faults:
-  - {at: 60 s, crash: QM, say: Meridia closes for good}
+  - {at: 60 s, crash: QM, label: Meridia closes for good}
 
 expect:
   - id: the-stamp-outlives-its-office
@@ -51,9 +51,9 @@ expect:
   - outcome: {step: improved-copy, is: invalid}
     workstream: use-cases
     why: An altered text has a different hash
-  - outcome: {step: manuscript, is: final}
+  - outcome: {step: manuscript, is: committed}
     workstream: use-cases
-  - eventually: {same_ledger: [DE, GB, JP]}
+  - eventually: {converged: [DE, GB, JP]}
     workstream: use-cases
 
 ask:

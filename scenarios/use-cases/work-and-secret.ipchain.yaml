@@ -17,22 +17,22 @@ parties:
 consensus: raft
 
 steps:
-  - say: Ada deposits the manuscript of her novel
+  - label: Ada deposits the manuscript of her novel
     deposit: {right: novel, at_office: DE, by: ada, kind: work, text: It was a bright night at the lighthouse.}
-  - say: Lumen deposits the recipe of a glaze
+  - label: Lumen deposits the recipe of a glaze
     deposit: {right: glaze, at_office: DE, by: lumen, kind: secret, text: Fire the glaze twice.}
   - id: sell-the-secret
-    say: Lumen assigns the trade secret to Umbra
+    label: Lumen assigns the trade secret to Umbra
     assign: {right: glaze, at_office: DE, from: lumen, to: umbra}
   - id: sell-the-work
-    say: Ada tries to assign her copyright to Umbra
+    label: Ada tries to assign her copyright to Umbra
     assign: {right: novel, at_office: DE, from: ada, to: umbra}
   - id: license-the-work
-    say: She grants an exclusive licence instead
+    label: She grants an exclusive licence instead
     license: {right: novel, at_office: DE, from: ada, to: umbra, territory: [DE], exclusive: yes}
-  - say: Four years pass
+  - label: Four years pass
     jump: 4 years
-  - say: Ada dies
+  - label: Ada dies
     death: {right: novel, at_office: DE}
 
 expect:
@@ -40,7 +40,7 @@ expect:
     outcome: {step: sell-the-work, is: refused, because: not-transferable}
     workstream: use-cases
     why: German copyright passes only on death (UrhG s. 29(1))
-  - outcome: {step: sell-the-secret, is: final}
+  - outcome: {step: sell-the-secret, is: committed}
     workstream: use-cases
   - legal_effect: {of: license-the-work, in: [DE]}
     workstream: use-cases

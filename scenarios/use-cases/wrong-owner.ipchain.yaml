@@ -21,19 +21,19 @@ parties:
 steps:
   - id: file
     at: 10 s
-    say: EUIPO records Lumen Logistics as the applicant, by mistake
+    label: EUIPO records Lumen Logistics as the applicant, by mistake
     register: {right: nova, kind: trade-mark, at_office: EM, owner: sister, words: NOVA, nice_classes: [9]}
-  - say: The mark is also filed directly in the United Kingdom
+  - label: The mark is also filed directly in the United Kingdom
     extend: {right: nova, at_office: EM, to: [GB], route: direct}
-  - {say: Six months pass, jump: 6 months}
+  - {label: Six months pass, jump: 6 months}
   - id: licence
-    say: Lumen Logistics licenses the mark to Umbra
+    label: Lumen Logistics licenses the mark to Umbra
     license: {right: nova, at_office: EM, from: sister, to: umbra, territory: [EM]}
   - id: wrong-office
-    say: Lumen Works asks UKIPO to correct the owner
+    label: Lumen Works asks UKIPO to correct the owner
     correct: {right: nova, at_office: GB, owner: lumen, in_place_of: sister}
   - id: correction
-    say: EUIPO corrects the owner to Lumen Works
+    label: EUIPO corrects the owner to Lumen Works
     correct: {right: nova, at_office: EM, owner: lumen, in_place_of: sister, grounds: the application names Lumen Works}
 
 ask:
@@ -46,7 +46,7 @@ expect:
     at_end: {right: nova, owner: lumen, owner_in_law: lumen}
     workstream: use-cases
     why: A correction is not an assignment, so no other office has to record it
-  - {id: rank-stays, ranks_from: {right: nova, day: 2026-01-13}, workstream: regulation}
+  - {id: rank-stays, priority_date: {right: nova, day: 2026-01-13}, workstream: regulation}
   - id: licence-in-doubt
     legal_effect: {of: licence, unknown_in: [EM]}
     workstream: regulation
