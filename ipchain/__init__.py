@@ -1,4 +1,4 @@
-"""ipchain simulates how intellectual-property offices keep one register together. It has no legal effect.
+"""ipchain simulates a consensus network of intellectual-property offices. It has no legal effect.
 
 `run` runs one scenario and returns a `Result`; `compare` runs variants of it with many seeds. Times are in microseconds
 and shares are fractions of 1. The public names are imported on first use, so that `ipchain --version` does not wait for
