@@ -154,7 +154,7 @@ def _replace_model(scenario: model.Scenario, kind: Kind, name: str) -> list[str]
         key, field = _locate_setting(kind)
         return [f"{key}.{field}={name}"]
     if not scenario.load or "load" in _list_axes(scenario):
-        raise UsageError(f"'{scenario.name}' does not name the load '{name}'; write 'model: {name}' in 'load'")
+        raise UsageError(f"'{scenario.name}' does not name the load '{name}'; write 'arrivals: {name}' in 'load'")
     return [f"load.{index}.model={name}" for index in range(len(scenario.load))]
 
 

@@ -57,7 +57,7 @@ VERBS: Final = (
         "list",
         "ipchain.cli.listing:show",
         "Start here",
-        "List examples, offices, models, faults, checks, metrics and more.",
+        "List examples, offices, protocols, faults, checks, metrics and more.",
     ),
     CliCommand(
         "explain", "ipchain.cli.explain:explain", "Scenarios", "Explain a scenario, a keyword or an error code."

@@ -30,7 +30,7 @@ class SelectionFlags:
             "--set",
             group=SCENARIO,
             metavar="KEY=VALUE",
-            help="Override a setting, such as consensus.model=pbft. Repeatable.",
+            help="Override a setting, such as consensus.protocol=pbft. Repeatable.",
         ),
     ] = ()
     seed: Annotated[

@@ -62,7 +62,7 @@ class RunHeader(Struct, frozen=True, kw_only=True):
     calendar: Annotated[date, Meta(description="legal date at which the run begins, ISO 8601")]
     offices: tuple[OfficeInfo, ...]
     parties: tuple[PartyInfo, ...]
-    model: Annotated[str, Meta(description="the consensus model; see 'ipchain list models'")]
+    model: Annotated[str, Meta(description="the consensus protocol; see 'ipchain list protocols'")]
     promise: LocalizedText
     cautions: tuple[LocalizedText, ...]
     ended: Literal["completed", "interrupted", "budget", "halted", "late"]

@@ -20,6 +20,7 @@ from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, Problem
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.vocabulary import to_name
 
 _MIN_SEEDS = 20
 
@@ -189,8 +190,7 @@ def _warn_of_replaced_settings(top: ParsedMapping, compare: ParsedMapping, repor
 
         for setting, position in section.key_positions.items():
             if setting not in repeated_settings:
-                message = (
-                    f"no cell has '{setting}': every variant of '{key}' takes the place of all that is written here"
-                )
+                name = to_name(key, setting)
+                message = f"no cell has '{name}': every variant of '{key}' takes the place of all that is written here"
                 report.add("W617", position, message, "", f"Write it in the variants of '{key}' too.")
                 break

@@ -12,10 +12,12 @@ from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Pro
 from ipchain.scenario.completing.questions import derive_question, list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.answers import find_answering_check
 from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.questions import list_question_blocks, parse_question
 from ipchain.scenario.switches import list_switchable_ids
+from ipchain.vocabulary import to_name
 
 
 def find_ignored(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
@@ -113,7 +115,7 @@ def _explain_unused_check(check_id: str, scenario: Scenario) -> str:
     if expectation is None:
         return "the scenario no longer has this expectation"
     if derive_question(expectation, scenario) is None:
-        return f"no question corresponds to '{expectation.kind}'"
+        return f"no question corresponds to '{to_name('expectation', expectation.kind)}'"
     return ""
 
 
@@ -129,7 +131,7 @@ def _explain_switched_off(override: str, scenario: Scenario) -> str:
         return f"'{keys[1]}' is switched off"
     for name in scenario.switched_off:
         if name not in removed_rows and f"{'.'.join(keys)}.".startswith(f"{name}."):
-            return f"'{name}' is switched off"
+            return f"'{translate_setting(name, to_name)}' is switched off"
     return ""
 
 

@@ -30,6 +30,7 @@ from ipchain.scenario.sections.questions import KINDS_FOR_MEMBER_STATES, Questio
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Step
 from ipchain.scenario.sections.witness import WITNESS_AGREES, describe_missing_witness
 from ipchain.suggestions import format_short_list
+from ipchain.vocabulary import to_name
 
 Slots = Mapping[str, ParsedScalar]
 """The arguments of a question as they are written, by key."""
@@ -199,24 +200,25 @@ def list_checked_guarantees(scenario: Scenario) -> tuple[str, ...]:
 
 
 def _check_guarantee(leaf: ParsedScalar, scenario: Scenario, report: ProblemReport) -> None:
+    name = to_name("invariant", leaf.text)
     if leaf.text in LINK_GUARANTEES and not scenario.ledgers:
-        _report_needs_several_ledgers(leaf, report)
+        _report_needs_several_ledgers(name, leaf, report)
     elif leaf.text == WITNESS_AGREES and scenario.witness is None:
         report.add("E209", leaf.position, *describe_missing_witness(leaf.text))
     elif leaf.text not in list_checked_guarantees(scenario):
-        message = f"this scenario does not check '{leaf.text}'"
-        report.add("E209", leaf.position, message, f"add '- always: {leaf.text}' under 'expect'")
+        message = f"this scenario does not check '{name}'"
+        report.add("E209", leaf.position, message, f"add '- always: {name}' under 'expect'")
 
 
-def _report_needs_several_ledgers(leaf: ParsedScalar, report: ProblemReport) -> None:
+def _report_needs_several_ledgers(name: str, leaf: ParsedScalar, report: ProblemReport) -> None:
     note = "write 'ledgers: {west: {offices: [...]}, east: {offices: [...]}}', or ask something else"
-    report.add("E412", leaf.position, f"'{leaf.text}' needs several ledgers, and this scenario has one", note)
+    report.add("E412", leaf.position, f"'{name}' needs several ledgers, and this scenario has one", note)
 
 
 def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: ProblemReport) -> None:
     """Report a metric that has nothing to measure here, lacks the statistic, or is not measured per office."""
-    name = question.name
-    metric = ALL_METRICS[name]
+    metric = ALL_METRICS[question.name]
+    name = to_name("metric", metric.name)
     has_motions = scenario.voting or any(step.verb == "propose" for step in scenario.steps)
     has_subject, subject = {
         "": (True, ""),
@@ -227,14 +229,14 @@ def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: 
         "witness": (scenario.witness, "'witness'"),
         "clients": (scenario.clients, "'clients'"),
     }[metric.prerequisite]
-    if name in REGISTRY_METRICS:
+    if metric.name in REGISTRY_METRICS:
         has_subject = bool(scenario.registry)
         subject = "a ledger that keeps identities"
 
-    if name in LINK_METRICS and not scenario.ledgers:
-        _report_needs_several_ledgers(slots["name"], report)
+    if metric.name in LINK_METRICS and not scenario.ledgers:
+        _report_needs_several_ledgers(name, slots["name"], report)
     elif scenario.clock.is_dated and metric.needs_continuous_time:
-        report.problems.extend(find_problems(find_metric_use(name, slots["name"].position), "dated"))
+        report.problems.extend(find_problems(find_metric_use(metric.name, slots["name"].position), "dated"))
     elif not has_subject:
         message = f"this scenario has nothing that '{name}' could measure"
         report.add("E209", slots["name"].position, message, f"add {subject}")
@@ -245,5 +247,5 @@ def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: 
         if key in slots and not is_supported:
             message = f"'{name}' is one value for the whole run; '{key}' cannot narrow it"
             report.add("E209", slots[key].position, message, "remove it")
-    if question.verb and (invalid := check_transaction_verb(name, question.verb)):
+    if question.verb and (invalid := check_transaction_verb(metric.name, question.verb)):
         report.add_invalid(invalid, slots["of"].position)

@@ -28,6 +28,7 @@ from ipchain.scenario.reading.scalars import EventBoundary
 from ipchain.scenario.sections.steps.deposits import find_unfiled_rights
 from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
 from ipchain.suggestions import did_you_mean, format_short_list
+from ipchain.vocabulary import to_name
 
 _TAKES_NO_PART = "{} takes no part in this scenario"
 _NAME_THE_STEP = "a step is named with 'id:'; add that key to the step that you mean"
@@ -235,7 +236,9 @@ def _check_roles_in_faults(top: ParsedMapping, offices: Sequence[OfficeId], repo
             continue
 
         positions.add(leaf.position)
-        message = f"'{fault.type_key}' needs the code of an office, not the role '{truncate(leaf.text)}'"
+        message = (
+            f"'{to_name('fault', fault.type_key)}' needs the code of an office, not the role '{truncate(leaf.text)}'"
+        )
         candidates = [code for code in offices if fault.type_key != "byzantine" or code in ALL_INVENTED_CODES]
         if not candidates:
             report.add("E401", leaf.position, message, "make an invented office Byzantine: QM to QY are free")
@@ -327,7 +330,7 @@ def explain_candidate(code: str, offices: Sequence[OfficeId]) -> str:
     members = format_short_list(office for office in offices if office != code)
     return (
         f"A candidate is listed under 'offices' and left out of the members: "
-        f"write 'members: [{members}]' under 'consensus', beside 'model'. See the scenario 'members-change'."
+        f"write 'validators: [{members}]' under 'consensus', beside 'protocol'. See the scenario 'members-change'."
     )
 
 

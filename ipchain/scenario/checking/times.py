@@ -188,6 +188,6 @@ def _check_skip_quiet(top: ParsedMapping, scenario: Scenario, report: ProblemRep
     unsupported = [model for model in models if MODELS[model].heartbeat_us is None]
     if unsupported:
         message = (
-            f"quiet time can be skipped only under the built-in models; what '{unsupported[0]}' does then is unknown"
+            f"quiet time can be skipped only under the built-in protocols; what '{unsupported[0]}' does then is unknown"
         )
         report.add("E209", top.locate_key("skip_quiet"), message, "remove 'skip_quiet'")

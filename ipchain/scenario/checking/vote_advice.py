@@ -86,7 +86,7 @@ def _warn_of_open_votes(top: ParsedMapping, scenario: Scenario, forecast: VoteFo
             vote_end = format_duration(closing_times[check.proposal])
             run_end = format_duration(scenario.duration_us)
             message = f"'{expectation.id}' will not be tested: by the given ballots, the vote is open until {vote_end}"
-            advice = f"The run ends at {run_end}. Make 'duration' longer, or 'open_for' shorter."
+            advice = f"The run ends at {run_end}. Make 'duration' longer, or 'voting_period' shorter."
             report.add("W604", blocks_by_line[expectation.line].position, message, "", advice)
 
 

@@ -24,6 +24,7 @@ from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.questions import list_question_blocks
 from ipchain.scenario.windows import MIN_SETTLING_US
+from ipchain.vocabulary import to_name
 
 _SHORT_TRACE: Final = "trace: short"
 
@@ -82,7 +83,7 @@ def find_compared_metric_uses(compare: ParsedMapping) -> Iterator[Use]:
 def find_metric_use(name: str, position: Position) -> Iterator[Use]:
     """Yield a use if this is a metric that needs continuous time."""
     if _needs_continuous_time(name):
-        yield Use("continuous-metric", position, name)
+        yield Use("continuous-metric", position, to_name("metric", name))
 
 
 def drop_continuous_metrics(plan: ComparisonPlan) -> ComparisonPlan:
@@ -117,10 +118,11 @@ def find_event_uses(scenario: Scenario, *, has_bytes: bool) -> Iterator[Use]:
     """
     source = _build_source(scenario)
     for fault in scenario.faults:
+        kind_name = to_name("fault", fault.kind)
         if fault.is_simulated_only:
-            yield Use("faults.simulated-only", _locate_item(source, fault.line), fault.id, fault.kind)
+            yield Use("faults.simulated-only", _locate_item(source, fault.line), fault.id, kind_name)
         elif fault.kind == "garble" and not has_bytes:
-            yield Use("faults.garble", _locate_item(source, fault.line), fault.id, fault.kind)
+            yield Use("faults.garble", _locate_item(source, fault.line), fault.id, kind_name)
     for step in scenario.steps:
         feature = f"steps.{step.verb}"
         if feature in SCENARIO_FEATURES:

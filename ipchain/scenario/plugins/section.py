@@ -18,7 +18,7 @@ _MEANINGS: Final = {
     "check": "an invariant, for 'always' and 'violates'; checked in any case",
     "metric": "a metric, for 'limit' and 'compare'; measured in any case",
     "governance": "who has how many votes, for 'governance'",
-    "load": "when requests arrive, for 'model' in 'load'",
+    "load": "when requests arrive, for 'arrivals' in 'load'",
     "delay": "how long each message takes, for 'shape' in 'network'",
     "voter": "how an office votes, for 'model' in 'voters'",
     "liar": "a Byzantine behaviour, for 'behaviour' in 'byzantine'",

@@ -45,6 +45,7 @@ from ipchain.scenario.yaml.writing import YamlLine, format_inline_list
 from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
 from ipchain.suggestions import format_short_list
+from ipchain.vocabulary import to_name
 
 RELAY_WINDOW_US: Final[Micros] = 50 * MILLISECOND
 
@@ -95,7 +96,7 @@ MODEL_KEYWORDS: Final = OneOf(
 
 def _declare_timer(key: str, meaning: str) -> Key:
     """Declare the interval of a repeating timer. Below a millisecond, its events would swamp the run."""
-    minimum = ExclusiveMinimum(MILLISECOND - 1, f"'{key}' is at least 1 ms", "write '250 ms'")
+    minimum = ExclusiveMinimum(MILLISECOND - 1, f"'{to_name('consensus', key)}' is at least 1 ms", "write '250 ms'")
     return Key(key, Scalar("duration"), meaning, is_always_written=True, exclusive_minimum=minimum)
 
 
@@ -130,7 +131,7 @@ def _check_raft(fields: Fields, block: ParsedMapping, context: ReadContext) -> N
     if fields.get("heartbeat_us", defaults.heartbeat_us) >= min_election_timeout_us:
         key = "election_timeout" if "election_timeout" in block.key_positions else "heartbeat"
         message = "the heartbeat is not shorter than the election timeout, so every leader would time out"
-        note = "write 'heartbeat: 250 ms' and 'election_timeout: [1 s, 2 s]'"
+        note = "write 'heartbeat_interval: 250 ms' and 'election_timeout: [1 s, 2 s]'"
         context.report.add("E603", block.locate_key(key), message, note)
 
 
@@ -151,7 +152,7 @@ _BLOCK_KEYS: Final = (
         exclusive_minimum=_require_positive("block_size"),
     ),
 )
-_FIRST_LEADER: Final = Key("first_leader", Scalar("office"), "who leads first", default="by the model's own rule")
+_FIRST_LEADER: Final = Key("first_leader", Scalar("office"), "who leads first", default="by the protocol's own rule")
 _STATUS_INTERVAL: Final = _declare_timer("status_interval", "how often status is exchanged")
 
 
@@ -306,7 +307,7 @@ _RELAY_KEYS: Final = document_defaults(
         Scalar("duration"),
         "how long an office waits for its entry's block before it sends the entry again",
         default="2 s, or twice the leader's timeout if that is less",
-        exclusive_minimum=ExclusiveMinimum(MILLISECOND - 1, "'relay_again' is at least 1 ms", "write '2 s'"),
+        exclusive_minimum=ExclusiveMinimum(MILLISECOND - 1, "'resend_timeout' is at least 1 ms", "write '2 s'"),
     ),
 )
 
@@ -400,7 +401,8 @@ def _check_foreign_settings(
             continue
         declaration = CONSENSUS.find_key(key)
         if declaration and declaration.models and model not in declaration.models:
-            message = f"'{key}' is a setting of {' and '.join(declaration.models)}, not of {model}"
+            name = to_name(CONSENSUS.name, key)
+            message = f"'{name}' is a setting of {' and '.join(declaration.models)}, not of {model}"
             report.add("E201", position, message, "remove it")
 
 
@@ -411,8 +413,8 @@ def _check_members_key(
     if MODELS[model].next_epoch is not None or (model == "hub" and all_offices):
         return
     message = f"under {model} all offices are members, as long as the network runs"
-    alternative = "'governance: {members: all}'" if model == "hub" else "'model: raft'"
-    report.add("E608", block.key_positions["members"], message, f"remove 'members', or write {alternative}")
+    alternative = "'governance: {members: all}'" if model == "hub" else "'protocol: raft'"
+    report.add("E608", block.key_positions["members"], message, f"remove 'validators', or write {alternative}")
 
 
 def _check_first_leader(block: ParsedMapping, members: tuple[OfficeId, ...], report: ProblemReport) -> None:

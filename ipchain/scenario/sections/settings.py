@@ -203,7 +203,7 @@ def check_emergency(top: ParsedMapping, report: ProblemReport, *, is_lone: bool,
 
         position = step.key_positions["refound"]
         if is_lone:
-            report.add("E614", position, "a lone server has no members that could go on", "choose a consensus model")
+            report.add("E614", position, "a lone server has no members that could go on", "choose a consensus protocol")
         elif has_non_validators:
             message = "a ledger with members that do not order cannot be refounded"
             report.add("E614", position, message, "remove 'members' under 'governance'")

@@ -42,6 +42,7 @@ from ipchain.scenario.sections.link_motions import LINK_DRAFT_KEYS, draft_link_m
 from ipchain.scenario.sections.settings import read_proposed_settings, read_schema
 from ipchain.scenario.sections.steps.word import AT_OFFICE, VerbDeclaration
 from ipchain.structs import replaceable
+from ipchain.vocabulary import to_name
 
 
 @replaceable
@@ -197,7 +198,7 @@ def _check_motion_keys(details: ParsedMapping, kind: str, required_keys: Sequenc
             report.add("E203", details.fields["decision"].position, f"'{kind}' needs the key '{key}': {meaning}")
     for key, position in details.key_positions.items():
         if key not in (*_COMMON_KEYS, *required_keys, *_OPTIONAL_KEYS.get(kind, ())):
-            report.add("E209", position, f"'{key}' says nothing about '{kind}'", "remove it")
+            report.add("E209", position, f"'{to_name(PROPOSE.name, key)}' says nothing about '{kind}'", "remove it")
 
 
 def _read_motion_content(
