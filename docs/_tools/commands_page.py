@@ -12,6 +12,7 @@ from markdown_text import escape, format_code_list, format_fence, format_page, f
 from rich.console import Console, ConsoleOptions
 
 from ipchain.cli.app import VERBS, build_app
+from ipchain.cli.help_panels import hide_other_spellings
 from ipchain.cli.node_run import FAILPOINT_VARIABLE
 from ipchain.node.broker.program import PREFERENCE_VARIABLE
 from ipchain.scenario.files import ALLOW_CODE
@@ -22,7 +23,7 @@ This page lists every command with its options and exit codes, and the [environm
 For example, this runs a shipped scenario under PBFT and opens its HTML report:
 
 ```sh
-ipchain run cable-cut --set consensus.model=pbft --open
+ipchain run cable-cut --set consensus.protocol=pbft --open
 ```
 """
 _VARIABLES_INTRODUCTION: Final = """
@@ -63,7 +64,7 @@ class CommandHelp:
 
     def __call__(self, console: Console, options: ConsoleOptions, panel: HelpPanel) -> None:
         """Collect a list of parameters or subcommands."""
-        self.panels.append(panel)
+        self.panels.append(hide_other_spellings(panel))
 
     def render_usage(self, console: Console, options: ConsoleOptions, usage: Any) -> None:
         """Collect the usage line."""

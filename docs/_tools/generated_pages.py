@@ -7,6 +7,7 @@ from typing import Final
 from commands_page import format_commands_page
 from errors_page import format_errors_page
 from glossary_page import format_glossary_page
+from ids_table import format_results_page
 from metrics_page import format_metrics_page
 from modes_page import format_modes_page
 
@@ -20,6 +21,7 @@ FORMATTERS: Final[Mapping[str, Callable[[], str]]] = {
     "glossary.md": format_glossary_page,
     "metrics.md": format_metrics_page,
     "modes.md": format_modes_page,
+    "results.md": format_results_page,
     "scenario-format.md": format_reference,
 }
 

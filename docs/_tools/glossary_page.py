@@ -4,7 +4,9 @@ from typing import Final
 
 from markdown_text import escape, format_code_list, format_page, format_table
 
+from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.sentences.glossary import GlossaryEntry, load_glossary
+from ipchain.vocabulary import to_name
 
 _INTRODUCTION: Final = """
 This table links the terms of lawyers, the terms of engineers and the keys of scenario files.
@@ -38,5 +40,16 @@ def _format_row(entry: GlossaryEntry, term_by_key: dict[str, str]) -> tuple[str,
         meaning += f" *See also:* {', '.join(term_by_key[key] for key in entry.related)}."
 
     # A tag only helps the workbench's search to find scenarios on the topic.
-    keys = [key.replace("=", ": ") for key in entry.format_keys if not key.startswith("tags=")]
+    keys = [_format_key(key) for key in entry.format_keys if not key.startswith("tags=")]
     return f"**{escape(entry.term)}** ({entry.area})", meaning, format_code_list(keys)
+
+
+def _format_key(format_key: str) -> str:
+    """Format `KEY` or `KEY=VALUE` with names. The glossary has the ids, and does not say where a key is written."""
+    key_id, _, value_id = format_key.partition("=")
+    value = to_name("metric", to_name("invariant", value_id))
+
+    uses = build_lexicon().get(key_id, ())
+    key_names = [use.name for use in uses if value in use.write and use.write] or [use.name for use in uses]
+    key = key_names[0] if key_names and key_id not in key_names else key_id
+    return f"{key}: {value}" if value else key

@@ -7,6 +7,7 @@ from markdown_text import escape, format_code_list, format_page, format_table
 
 from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS, Metric
 from ipchain.sentences.sentence import Section
+from ipchain.vocabulary import to_name
 
 _THIS_PAGE: Final = "docs/reference/metrics.md"
 _GOVERNANCE_PAGE: Final = "docs/concepts/governance.md"
@@ -23,15 +24,16 @@ _GROUP_BY_SOURCE: Final = {
 _TERMS: Final = Section("word-figure")
 
 _INTRODUCTION: Final = """
-This page defines every metric of a run, under its usual term and with the name that files and programs use.
+This page defines every metric of a run, under its usual term and with the name that scenarios use.
+Stored results use [ids](results.md#names-and-ids).
 For example, this expectation requires a median commit latency below two seconds:
 
 ```yaml
 expect:
-  - limit: {metric: time_to_final, stat: median, below: 2 s}
+  - limit: {metric: commit_latency, stat: median, below: 2 s}
 ```
 
-In Python, the same value is `result.metrics["time_to_final"].median`.
+In Python, the same value is `result.metrics["commit_latency"].median`.
 
 ## How metrics are measured
 
@@ -132,7 +134,7 @@ _NOTES: Final = {
     "the end and none was served since a fault last began or ended.",
     "messages_per_final": "Lost messages count too. With few requests, it describes an idle protocol.",
     "messages_per_decision": "With few requests, it describes an idle protocol. "
-    "A comparison also has each kind of message, as in `messages_per_decision.Prepare`.",
+    "A comparison also has each kind of message, as in `messages_per_block.Prepare`.",
     "proposal_to_first_commit": _PROPOSAL_NOTE,
     "proposal_to_last_commit": _PROPOSAL_NOTE,
     "recovery_time": "An episode counts from the end of its last fault, unless an earlier recovery within it took "
@@ -170,7 +172,7 @@ def format_metrics_page() -> str:
 def _format_metric(metric: Metric) -> Iterator[str]:
     term = _TERMS(metric.name).text()
     yield f"### {term[0].upper()}{term[1:]}"
-    yield f"**`{metric.name}`**. {escape(metric.definition)} {_NOTES.get(metric.name, '')}".rstrip()
+    yield f"**`{to_name('metric', metric.name)}`**. {escape(metric.definition)} {_NOTES.get(metric.name, '')}".rstrip()
 
     filters = ["at_office"] if metric.has_office_filter else []
     if metric.has_verb_filter:

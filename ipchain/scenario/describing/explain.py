@@ -25,8 +25,13 @@ from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.describing.fit_forecast import describe_fits
 from ipchain.scenario.describing.legal_facts import ALL_FACTS_TOPIC, describe_fact, describe_facts, list_fact_patterns
 from ipchain.scenario.describing.lexicon import LexiconEntry as WordEntry
-from ipchain.scenario.describing.lexicon import build_lexicon, collect_reason_texts, load_alarm_entries
-from ipchain.scenario.describing.metric_names import describe_metric_names, find_metrics_by_name, index_metric_names
+from ipchain.scenario.describing.lexicon import (
+    collect_reason_texts,
+    find_entries,
+    index_metric_labels,
+    list_names,
+    load_alarm_entries,
+)
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, is_governed
 from ipchain.scenario.loader import load_cells, to_scenario_text
 from ipchain.scenario.model import Scenario
@@ -183,33 +188,36 @@ def explain_code(code: str) -> str:
 def explain_word(word: str) -> str:
     """Explain a word as a keyword, an alarm, a reason for refusal and a glossary term, or else as a legal fact.
 
-    Raises UsageError if it is unknown.
+    A keyword is explained under its name, however it is spelled. Raises UsageError if the word is unknown.
     """
     keyword = word.strip()
-    entries = _drop_repetitions(build_lexicon().get(keyword, ()))
-    glossary_senses = find_meanings(word)
+    # A legal fact, such as `licence.effect`, may look like a path of keys.
+    if "." in keyword and (facts := describe_facts(keyword)):
+        return _format_entry(*facts) + "\n"
+
+    entries = _drop_repetitions(find_entries(keyword))
+    glossary_terms = dict.fromkeys((*(entry.name for entry in entries), word))
+    glossary_senses = dict.fromkeys(sense for term in glossary_terms for sense in find_meanings(term))
     if alarm := load_alarm_entries().get(keyword):
         entries = (*entries, alarm)
     explained_meanings = {entry.meaning for entry in entries}
     refusals = [meaning for meaning in collect_reason_texts().get(keyword, ()) if meaning not in explained_meanings]
-    named_metrics = [metric for metric in find_metrics_by_name(word) if metric.name != keyword]
 
-    if not entries and not glossary_senses and not refusals and not named_metrics:
+    if not entries and not glossary_senses and not refusals:
         if facts := describe_facts(keyword):
             return _format_entry(*facts) + "\n"
         known_words = (
-            *build_lexicon(),
+            *list_names(),
             *collect_reason_texts(),
             *load_alarm_entries(),
-            *index_metric_names(),
+            *index_metric_labels(),
             *(sense.term for sense in load_glossary()),
             *(list_fact_patterns() if "." in keyword else ()),
         )
         note = did_you_mean(word, known_words) or "'ipchain list' shows what there is"
         raise UsageError(f"'{truncate(word)}' is not a key, code, legal fact or glossary term; {note}")
 
-    paragraphs = [_format_entry(keyword, entry) for entry in entries]
-    paragraphs += [_format_entry(metric.name, WordEntry("metric", metric.meaning)) for metric in named_metrics]
+    paragraphs = [_format_entry(entry.name or keyword, entry) for entry in entries]
     paragraphs += [_format_entry(keyword, WordEntry("reason", meaning)) for meaning in refusals]
     paragraphs += map(_format_glossary_sense, glossary_senses)
     if keyword == ASSUME.name:
@@ -222,7 +230,7 @@ def _drop_repetitions(entries: Iterable[WordEntry]) -> tuple[WordEntry, ...]:
     """Leave out each entry that has nothing but the meaning of an earlier one."""
     distinct_entries: list[WordEntry] = []
     for entry in entries:
-        has_details = entry != WordEntry(entry.location, entry.meaning)
+        has_details = entry != WordEntry(entry.location, entry.meaning, name=entry.name)
         if has_details or all(entry.meaning != earlier.meaning for earlier in distinct_entries):
             distinct_entries.append(entry)
     return tuple(distinct_entries)
@@ -243,8 +251,6 @@ def _format_entry(word: str, entry: WordEntry) -> str:
     width = max((len(key) for key, _ in entry.children), default=0)
     lines += [f"    {key:<{width}}  {meaning}" for key, meaning in entry.children]
     lines += [f"  {note}" for note in entry.notes]
-    if entry.location == "metric":
-        lines += [f"  {sentence}" for sentence in describe_metric_names(word)]
     return "\n".join(lines)
 
 

@@ -7,7 +7,7 @@ from typing import Final, assert_never
 from ipchain.names import DAY
 from ipchain.scenario.checking.limits import LONGEST_RUN_US, MAX_FAULTS, MAX_REQUESTS, MAX_STEPS
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, MAX_OFFICES, list_real_offices
-from ipchain.scenario.describing.lexicon import is_unavailable
+from ipchain.scenario.describing.lexicon import is_unavailable, list_named_keys, list_named_keywords
 from ipchain.scenario.reading.binding import (
     MAX_LISTED_KEYWORDS,
     Key,
@@ -29,6 +29,7 @@ from ipchain.scenario.sections.guarantee_words import GUARANTEE_BY_VIOLATION
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS, MAX_NESTING_DEPTH, SCENARIO_LIMITS
 from ipchain.scenario.yaml.values import MAX_DURATION_US, MAX_NAME_LENGTH, MAX_TEXT_LENGTH
+from ipchain.vocabulary import to_name
 
 _INTRODUCTION: Final = """\
 # Scenario format
@@ -120,13 +121,16 @@ def _collect_groups(name: str, shape: Shape | None) -> Iterator[tuple[str, tuple
     """Yield the title and the keys of every group below a key."""
     match shape:
         case KeyGroup():
-            yield f"`{name}`", shape.fields
-            for field in shape.fields:
+            fields = list_named_keys(shape.name, shape.fields)
+            yield f"`{name}`", fields
+            for field in fields:
                 yield from _collect_groups(f"{name}.{field.name}", field.shape)
         case TaggedGroup():
-            yield f"`{name}`", shape.common_keys
-            yield f"One {shape.noun} per entry", shape.keywords
-            for field in (*shape.common_keys, *shape.keywords):
+            common_keys = list_named_keys(shape.name, shape.common_keys)
+            type_keys = list_named_keys(shape.name, shape.keywords)
+            yield f"`{name}`", common_keys
+            yield f"One {shape.noun} per entry", type_keys
+            for field in (*common_keys, *type_keys):
                 yield from _collect_groups(field.name, field.shape)
         case ListOf():
             yield from _collect_groups(name, shape.item_shape)
@@ -177,7 +181,8 @@ def _format_type(shape: Shape) -> str:
             return f"see `ipchain explain '{shape.noun}'`"
         case OneOf():
             return ", ".join(
-                f"`{word}`{_UNAVAILABLE_MARK if word in shape.unavailable_keywords else ''}" for word in shape.keywords
+                f"`{word}`{_UNAVAILABLE_MARK if word in shape.unavailable_keywords else ''}"
+                for word in list_named_keywords(shape)
             )
         case ListOf():
             return f"[{_format_type(shape.item_shape)}]"
@@ -201,7 +206,8 @@ def _format_type(shape: Shape) -> str:
 
 def _format_guarantees_and_metrics() -> Iterator[str]:
     yield from (_GUARANTEES, "`never` | is the same as `always`", "---|---")
-    yield from (f"`{event}` | `{guarantee}`" for event, guarantee in GUARANTEE_BY_VIOLATION.items())
+    for event, guarantee in GUARANTEE_BY_VIOLATION.items():
+        yield f"`{to_name('event', event)}` | `{to_name('invariant', guarantee)}`"
     yield from ("", _METRICS)
 
 
