@@ -49,7 +49,7 @@ def _format_key(format_key: str) -> str:
     key_id, _, value_id = format_key.partition("=")
     value = to_name("metric", to_name("invariant", value_id))
 
-    uses = build_lexicon().get(key_id, ())
-    key_names = [use.name for use in uses if value in use.write and use.write] or [use.name for use in uses]
+    key_uses = [use for use in build_lexicon().get(key_id, ()) if use.write or use.children]
+    key_names = [use.name for use in key_uses if value in use.write]
     key = key_names[0] if key_names and key_id not in key_names else key_id
     return f"{key}: {value}" if value else key

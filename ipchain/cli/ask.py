@@ -12,7 +12,6 @@ from cyclopts import Parameter
 from msgspec.structs import replace
 
 from ipchain.answers.asking import (
-    QUESTION_NAMES,
     Offers,
     answer_question,
     build_question,
@@ -40,12 +39,13 @@ from ipchain.sentences.visible_text import encode_json_file
 from ipchain.vocabulary import to_name
 
 _MAX_QUESTIONS_PER_KIND: Final = 4
+_KIND_NAMES: Final = ", ".join(to_name("question", kind) for kind in QUESTION_SLOTS)
 _say: Final = Section("asking")
 
 
 def ask(
     run: Annotated[Path, Parameter(help="The folder of a run, or its name, such as latest.")],
-    kind: Annotated[str, Parameter(help=f"{', '.join(QUESTION_NAMES)}. Without it, the questions are listed.")] = "",
+    kind: Annotated[str, Parameter(help=f"{_KIND_NAMES}. Without it, the questions are listed.")] = "",
     value: Annotated[
         str, Parameter(help="The right, step, party, invariant or metric. Without it, those of this kind are listed.")
     ] = "",
@@ -89,14 +89,13 @@ def ask(
     folder = find_run_folder(run, runs)
     folder_argument = f"./{folder}" if str(folder).startswith("-") else str(folder)
     command = ("ipchain", "ask", folder_argument)
-    kind_name = to_name("question", question_kind or "")
-    list_command = (*command, kind_name) if question_kind else command
+    list_command = (*command, question_kind) if question_kind else command
     hint = f"\nMore: {shlex.join(list_command)}"
 
     for slot in slots:
         if question_kind and slot not in QUESTION_SLOTS[question_kind]:
-            kinds = ", ".join(to_name("question", other) for other in QUESTION_SLOTS if slot in QUESTION_SLOTS[other])
-            raise UsageError(f"'{kind_name}' takes no {_format_flag(slot)}; leave it out, or ask one of {kinds}")
+            kinds = ", ".join(name for name, accepted_slots in QUESTION_SLOTS.items() if slot in accepted_slots)
+            raise UsageError(f"'{question_kind}' takes no {_format_flag(slot)}; leave it out, or ask one of {kinds}")
     # A question needs a subject. That is the value, or an option that takes its place.
     subject_slots = {"deal", QUESTION_SLOTS[question_kind][0] if question_kind else ""}
     is_list = not value and subject_slots.isdisjoint(slots)

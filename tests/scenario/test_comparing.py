@@ -192,7 +192,7 @@ def test_a_mistake_in_a_variant_that_no_cell_has_is_found_too():
     (one,) = told(
         VARIANTS.replace("pbft: {model: pbft}", "pbft: {model: pbft, heartbeat: 1 s}") + AXES.replace(", pbft", "")
     )
-    assert "'heartbeat' is a setting of raft, not of pbft" in one
+    assert "'heartbeat_interval' is a setting of raft, not of pbft" in one
 
 
 def test_an_expectation_is_not_asked_where_it_does_not_apply():

@@ -30,7 +30,8 @@ DOCS = Path(__file__).parents[2] / "docs"
 def test_the_reference_has_a_row_for_every_key():
     rows = {(row.split(" | ")[0].strip("*`\u2020"), row.split(" | ")[-1]) for row in format_reference().splitlines()}
     for field in fields_below(TOP_LEVEL_KEYS):
-        assert any(key == field.name and meaning.endswith(field.meaning) for key, meaning in rows), field.name
+        names = {entry.name for entry in build_lexicon()[field.name]}
+        assert any(key in names and meaning.endswith(field.meaning) for key, meaning in rows), field.name
 
 
 def read_examples(page):

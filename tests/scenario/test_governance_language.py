@@ -262,7 +262,7 @@ CASES = [
     (
         "E205",
         f"{VOTE}{{id: v, vote: {{proposal: it, ballots: {{EM: no}}}}}}\nexpect:\n  - outcome: {{step: v, is: ⟦final⟧}}",
-        "never ends as 'final'",
+        "never ends as 'committed'",
     ),
 ]  # fmt: skip
 

@@ -81,7 +81,7 @@ CASES = [
     ("E301", "seed: ⟦4.2⟧", "is not a whole number"),
     ("E302", "load:\n  - {register: {kind: patent}, rate: ⟦0 / s⟧}", "a rate is above 0"),
     ("E302", "duration: ⟦0 s⟧\nsteps: []", "the duration of a run must be above 0"),
-    ("E302", "consensus: {heartbeat: ⟦999 us⟧}", "'heartbeat' is at least 1 ms"),
+    ("E302", "consensus: {heartbeat: ⟦999 us⟧}", "'heartbeat_interval' is at least 1 ms"),
     ("E302", f"consensus: {{model: pbft, status_interval: ⟦0 s⟧}}\n{FOUR}", "'status_interval' is at least 1 ms"),
     ("E302", f"consensus: {{model: pbft, view_change_timeout: ⟦1 us⟧}}\n{FOUR}", "is at least 1 ms"),
     ("E302", f"consensus: {{model: pbft, rotate_after: ⟦0⟧}}\n{FOUR}", "'rotate_after' is above 0"),

@@ -91,7 +91,7 @@ def test_a_word_of_the_format_is_explained_first_and_its_glossary_row_after_it()
 
 
 def test_an_unknown_word_gets_the_nearest_of_the_glossary_too():
-    with pytest.raises(UsageError, match="did you mean 'heartbeat'"):
+    with pytest.raises(UsageError, match="did you mean 'heartbeat_interval'"):
         explain("heartbeet")
     with pytest.raises(UsageError, match="did you mean 'membership proof'"):
         explain("membership-prof")

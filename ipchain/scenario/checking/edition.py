@@ -5,10 +5,11 @@ from collections.abc import Iterator
 from ipchain.problems import Position
 from ipchain.scenario.reading.binding import KeyGroup, ListOf, MappingOf, OneOf, Shape, ShapeByYamlForm, TaggedGroup
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ParsedValue
+from ipchain.vocabulary import to_name
 
 
 def find_newer_keys(shape: Shape | None, value: ParsedValue | None) -> Iterator[tuple[str, Position, str]]:
-    """Yield (text, position, edition) for each key or keyword in `value` that a later edition introduced.
+    """Yield (name, position, edition) for each key or keyword in `value` that a later edition introduced.
 
     `shape` is the schema of `value`. A nested key is yielded only if it is newer than the keys that contain it.
     """
@@ -29,7 +30,7 @@ def find_newer_keys(shape: Shape | None, value: ParsedValue | None) -> Iterator[
                 if key is None:
                     continue
                 if key.since_edition:
-                    yield name, position, key.since_edition
+                    yield to_name(block_shape.name, name), position, key.since_edition
                 for nested_text, nested_position, edition in find_newer_keys(key.shape, block.fields.get(name)):
                     if edition > key.since_edition:
                         yield nested_text, nested_position, edition

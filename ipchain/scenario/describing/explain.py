@@ -26,10 +26,11 @@ from ipchain.scenario.describing.fit_forecast import describe_fits
 from ipchain.scenario.describing.legal_facts import ALL_FACTS_TOPIC, describe_fact, describe_facts, list_fact_patterns
 from ipchain.scenario.describing.lexicon import LexiconEntry as WordEntry
 from ipchain.scenario.describing.lexicon import (
+    build_lexicon,
     collect_reason_texts,
     find_entries,
+    find_name,
     index_metric_labels,
-    list_names,
     load_alarm_entries,
 )
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, is_governed
@@ -57,7 +58,7 @@ from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.glossary import GlossaryEntry, find_meanings, load_glossary
 from ipchain.sentences.sentence import Count
-from ipchain.suggestions import did_you_mean
+from ipchain.suggestions import did_you_mean, find_nearest_word
 
 _KEYS_AFFECTING_VOTES: Final = frozenset({"governance", "offices", "steps", "duration"})
 
@@ -207,7 +208,7 @@ def explain_word(word: str) -> str:
         if facts := describe_facts(keyword):
             return _format_entry(*facts) + "\n"
         known_words = (
-            *list_names(),
+            *build_lexicon(),
             *collect_reason_texts(),
             *load_alarm_entries(),
             *index_metric_labels(),
@@ -215,6 +216,8 @@ def explain_word(word: str) -> str:
             *(list_fact_patterns() if "." in keyword else ()),
         )
         note = did_you_mean(word, known_words) or "'ipchain list' shows what there is"
+        if nearest_word := find_nearest_word(word, known_words):
+            note = note.replace(f"'{nearest_word}'", f"'{find_name(nearest_word)}'")
         raise UsageError(f"'{truncate(word)}' is not a key, code, legal fact or glossary term; {note}")
 
     paragraphs = [_format_entry(entry.name or keyword, entry) for entry in entries]

@@ -1,0 +1,66 @@
+"""A message on a scenario uses a word's name, even if the file has its id."""
+
+import pytest
+from ids import find_ids
+from small_scenario import whole
+
+from ipchain.scenario.describing.json_schema import build_scenario_schema
+from ipchain.scenario.loader import parse
+
+LOSS = "faults: [{id: drop, at: 1 min, for: 1 min, lose: {share: 10 %}}]\n"
+COMPARISON = "variants: {consensus: {a: {model: raft}, b: {model: hub}}}\ncompare: {axes: {consensus: [a, b]}"
+
+
+@pytest.mark.parametrize(
+    ("piece", "phrase"),
+    [
+        ("consensus: {model: hub, heartbeat: 1 s}", "'heartbeat_interval' is a setting of raft"),
+        ("consensus: {heartbeat: 0 s}", "'heartbeat_interval' is at least"),
+        ("consensus: {heartbeat: 5 s}", "write 'heartbeat_interval: 250 ms'"),
+        ("consensus: {relay_again: 0 s}", "'resend_timeout' is at least"),
+        ("consensus: {model: hub, members: [EM, RU]}", "remove 'validators'"),
+        (f"consensus: {{relay_again: 1 s}}\n{COMPARISON}}}", "no cell has 'resend_timeout'"),
+        (f"{COMPARISON}, metrics: [messages_per_final.p95]}}", "write 'messages_per_entry' or"),
+        ("faults: [{at: 1 s, slow: {delay: +1 s}}]", "'latency' needs an office"),
+        ("faults: [{at: 1 s, skew: {office: EM}}]", "write 'offset: +3 s'"),
+        ("expect: [{outcome: {step: file-mark, is: valid}}]", "write one of committed"),
+        ("expect: [{ranks_from: {right: aurora-mark, day: 2027-01-01}, within: 1 s}]", "beside 'priority_date'"),
+        ("expect: [{limit: {metric: weakest_link, above: 1 %}, during: [1 s, 2 s]}]", "'lowest_pass_rate' is measured"),
+        ("expect: [{limit: {metric: weakest_link, stat: p95, above: 1 %}}]", "'lowest_pass_rate' has no statistic"),
+        ("expect: [{limit: {metric: bytes_per_final, of: assign, below: 1 kB}}]", "'payload_bytes_per_entry' is one"),
+        (f"{LOSS}expect: [{{limit: {{metric: office_lag, except_hit_by: drop, below: 1}}}}]", "narrows commit_latency"),
+        ("law: 2026-12\nexpect: [{ranks_from: {right: aurora-mark, day: 2027-01-01}}]", "has no 'priority_date'"),
+        ("expect: [{always: taken-once}]", "'at-most-once' needs several ledgers"),
+        ("ask: [{always: taken-once}]", "'at-most-once' needs several ledgers"),
+        ("built_in: off\nask: [{always: same-ledger}]", "add '- always: agreement'"),
+        ("ask: [{metric: busy_share}]", "nothing that 'cpu_utilisation' could measure"),
+        (f"{LOSS}ask: [{{owner: aurora-mark, but_for: drop.say=x}}]", "'label' changes nothing"),
+        (f"{LOSS}ask: [{{owner: aurora-mark, but_for: drop.probabilty=1 %}}]", "did you mean 'probability'"),
+        ("ask: [{owner: aurora-mark, but_for: file-mark.say=x}]", "'label' changes nothing"),
+        ("consensus: {model: raft}\nswitched_off: [consensus.heartbeat]", "Known here: file-mark, consensus.protocol"),
+    ],
+)
+def test_a_message_has_the_name(piece, phrase):
+    _, problems = parse(whole(piece), "names")
+    text = " ".join(part for problem in problems for part in (problem.message, problem.note, *problem.advice))
+
+    assert phrase in text
+    assert find_ids(text) == set()
+
+
+def list_offered_words(schema):
+    """List the keys and keywords of a JSON Schema that an editor completes."""
+    if isinstance(schema, list):
+        return [word for part in schema for word in list_offered_words(part)]
+    if not isinstance(schema, dict) or schema.get("doNotSuggest"):
+        return []
+    keys = [key for key, value in schema.get("properties", {}).items() if not value.get("doNotSuggest")]
+    return [*keys, str(schema.get("const", "")), *list_offered_words(list(schema.values()))]
+
+
+@pytest.mark.slow
+def test_an_editor_offers_names_and_no_ids():
+    offered_words = list_offered_words(build_scenario_schema())
+
+    assert {"protocol", "agreement", "commit_latency", "model"} <= set(offered_words)
+    assert find_ids(" ".join(offered_words)) == set()
