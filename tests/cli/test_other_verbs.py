@@ -152,10 +152,10 @@ def test_no_word_of_the_format_is_the_name_of_an_office():
     ("what", "some"),
     [
         ("offices", ["EM", "RU", "AU", "CN", "US"]),
-        ("models", list(MODELS)),
-        ("faults", ["partition", "crash", "pause", "slow", "lose", "duplicate", "reorder"]),
+        ("protocols", list(MODELS)),
+        ("faults", ["partition", "crash", "pause", "latency", "loss", "duplicate", "reorder"]),
         ("checks", ["always", "outcome", "at_end", "limit", "one-owner"]),
-        ("metrics", ["time_to_final", "availability"]),
+        ("metrics", ["commit_latency", "availability"]),
         ("reasons", ["not-owner", "right-exists", "frozen"]),
         ("examples", ["rights/cable-cut", "basics/healthy"]),
         ("languages", ["en", "zh", "fr", "es", "ru", "ar"]),
@@ -166,9 +166,8 @@ def test_list_shows_every_word_with_its_meaning(what, some, tmp_path):
     assert said.code == 0
     rows = dict(line.split(maxsplit=1) for line in said.out.splitlines())
     assert set(some) <= set(rows)
-    assert json.loads(ipchain("list", what, "--json", cwd=tmp_path).out) == [
-        {"name": name, "meaning": meaning} for name, meaning in rows.items()
-    ]
+    entries = json.loads(ipchain("list", what, "--json", cwd=tmp_path).out)
+    assert [(entry["term"], entry["meaning"]) for entry in entries] == list(rows.items())
 
 
 def test_list_says_what_is_not_available_yet(tmp_path):

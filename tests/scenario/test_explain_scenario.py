@@ -19,6 +19,7 @@ from ipchain.scenario.describing.explain import explain, explain_scenario, expla
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.sections.steps import STEP, License
+from ipchain.vocabulary import to_name
 
 DATA = Path(__file__).parent / "data"
 
@@ -240,7 +241,7 @@ def test_a_word_is_explained_wherever_it_stands():
     page = explain("assign")
     assert "assign  (action of a step)" in page
     for key in STEP.word("assign").shape.fields:
-        assert re.search(rf"^ +{key.name} +{re.escape(key.meaning)}$", page, re.MULTILINE)
+        assert re.search(rf"^ +{to_name('assign', key.name)} +{re.escape(key.meaning)}$", page, re.MULTILINE)
 
 
 @pytest.mark.parametrize(

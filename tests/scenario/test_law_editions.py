@@ -207,7 +207,7 @@ def test_the_new_words_are_written_out_and_an_older_edition_names_each():
     assert again.offices == scenario.offices
     assert [(one.act, one.received_on) for one in again.steps] == [(one.act, one.received_on) for one in scenario.steps]
     errors = [one.message for one in parse(f"{NEW_WORDS}law: 2026-12", "s")[1] if one.code == "E209"]
-    keys = ("closed", "dated_by", "received_on", "route", "transforms", "goods", "ranks_from")
+    keys = ("closed", "dated_by", "received_on", "route", "transforms", "goods", "priority_date")
     assert errors == [f"the law 2026-12 has no '{key}'" for key in keys]
 
 
