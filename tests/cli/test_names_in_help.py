@@ -15,7 +15,8 @@ from ipchain.vocabulary import TERMS, to_name
 
 pytestmark = pytest.mark.slow
 
-SCENARIO_TERMS = [term for term in TERMS if term.scope not in {"flag", "list"}]
+# The other scopes have no declared keys or keywords.
+SCENARIO_TERMS = [term for term in TERMS if term.scope not in {"flag", "list", "role"}]
 
 
 @pytest.fixture

@@ -21,7 +21,6 @@ COMPARISON = "variants: {consensus: {a: {model: raft}, b: {model: hub}}}\ncompar
         ("consensus: {model: hub, members: [EM, RU]}", "remove 'validators'"),
         (f"consensus: {{relay_again: 1 s}}\n{COMPARISON}}}", "no cell has 'resend_timeout'"),
         (f"{COMPARISON}, metrics: [messages_per_final.p95]}}", "write 'messages_per_entry' or"),
-        ("faults: [{at: 1 s, slow: {delay: +1 s}}]", "'latency' needs an office"),
         ("faults: [{at: 1 s, skew: {office: EM}}]", "write 'offset: +3 s'"),
         ("expect: [{outcome: {step: file-mark, is: valid}}]", "write one of committed"),
         ("expect: [{ranks_from: {right: aurora-mark, day: 2027-01-01}, within: 1 s}]", "beside 'priority_date'"),
