@@ -17,7 +17,7 @@ _PLACE_BY_SCOPE: Final = {
     "way for a step to end": "outcome",
     "mark of a step": "`reaches`",
     "rule of a decision": "`decisions`",
-    "rule": "`decisions` of a needs file",
+    "rule": "`rule` of a needs file",
     "kind of fault": "`chaos`",
     "step": "`steps`",
     "fault": "`faults`",

@@ -8,6 +8,7 @@ from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.loader import parse
 
 LOSS = "faults: [{id: drop, at: 1 min, for: 1 min, lose: {share: 10 %}}]\n"
+DRIFT = "faults: [{id: clock, at: 1 min, for: 1 min, skew: {office: EM, drift: 100 ppm}}]\n"
 COMPARISON = "variants: {consensus: {a: {model: raft}, b: {model: hub}}}\ncompare: {axes: {consensus: [a, b]}"
 
 
@@ -35,7 +36,7 @@ COMPARISON = "variants: {consensus: {a: {model: raft}, b: {model: hub}}}\ncompar
         ("ask: [{metric: busy_share}]", "nothing that 'cpu_utilisation' could measure"),
         (f"{LOSS}ask: [{{owner: aurora-mark, but_for: drop.say=x}}]", "'label' changes nothing"),
         (f"{LOSS}ask: [{{owner: aurora-mark, but_for: drop.probabilty=1 %}}]", "did you mean 'probability'"),
-        ("ask: [{owner: aurora-mark, but_for: file-mark.say=x}]", "'label' changes nothing"),
+        (f"{DRIFT}ask: [{{owner: aurora-mark, but_for: clock.by}}]", "'clock' has no 'offset' to leave out"),
         ("consensus: {model: raft}\nswitched_off: [consensus.heartbeat]", "Known here: file-mark, consensus.protocol"),
     ],
 )
