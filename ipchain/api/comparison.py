@@ -1,11 +1,11 @@
 """`ipchain.compare`: run every cell of a scenario with the same seeds.
 
     comparison = ipchain.compare(scenario, jobs=8, progress=True)
-    comparison.summary("time_to_final.p95")
-    comparison.difference("time_to_final.p95", baseline={"consensus": "raft"})
+    comparison.summary("commit_latency.p95")
+    comparison.difference("commit_latency.p95", baseline={"consensus": "raft"})
     ipchain.compare("latest")  # opens a stored comparison, and runs nothing
 
-A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `time_to_final.p95`.
+A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `commit_latency.p95`.
 Each run is one sample. Cells share their seeds, so differences are paired.
 """
 
@@ -125,7 +125,7 @@ def compare(
         >>> filings = {"register": {"kind": "trade-mark"}, "rate": "2 / s", "until": "3 s"}
         >>> scenario = ipchain.load({"offices": 4, "duration": "8 s", "load": [filings]})
         >>> comparison = ipchain.compare(scenario.sweep({"consensus": ["raft", "pbft"]}, seeds=[1, 2]), jobs=1)
-        >>> comparison.summary("time_to_final.median")["cell"]
+        >>> comparison.summary("commit_latency.median")["cell"]
         ('raft', 'pbft')
     """
     plugins = PluginArguments(models, checks, metrics, governance, loads, delays, liars, voters)
@@ -188,7 +188,7 @@ class Comparison:
     """The results of all cells and seeds, as `compare` returns them.
 
     A *cell* is one combination of the compared settings. Each compared key is an *axis*, and its values are *variants*.
-    The parameter `figure` names one statistic of a metric, such as `"time_to_final.p95"`. Each run gives one sample of
+    The parameter `figure` names one statistic of a metric, such as `"commit_latency.p95"`. Each run gives one sample of
     it.
     """
 
@@ -287,7 +287,7 @@ class Comparison:
         """Estimate a statistic in each cell, as the mean and the median over its runs, with confidence intervals.
 
         Args:
-            figure: A name from `figures`, such as `"time_to_final.p95"`. If empty, all that the scenario lists under
+            figure: One of `figures`, by name or id: `"commit_latency.p95"`. If empty, all that the scenario lists under
                 `compare.metrics` are estimated.
 
         Returns:
@@ -309,9 +309,9 @@ class Comparison:
         """Estimate each cell's mean difference from a baseline, paired by seed, with a confidence interval.
 
         Args:
-            figure: A name from `figures`, such as `"time_to_final.p95"`.
+            figure: One of `figures`, by name or id: `"commit_latency.p95"`.
             baseline: The name of a cell, or values of some axes or swept paths. `{"consensus": "raft"}` or
-                `{"consensus.model": "raft"}` compares every cell with the one that differs from it in that alone. If
+                `{"consensus.protocol": "raft"}` compares every cell with the one that differs from it in that alone. If
                 empty, it is the comparison's `baseline`.
             paired: Must be `True`. The cells share their seeds, and ignoring that would only widen the intervals.
 

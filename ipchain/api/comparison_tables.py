@@ -1,6 +1,6 @@
 """The tables of a comparison: estimates with confidence intervals for each cell, and differences between cells.
 
-A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `time_to_final.p95`.
+A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `commit_latency.p95`.
 The statistics are computed in `ipchain.metrics` and `ipchain.experiment.comparisons.estimates`.
 """
 
@@ -90,7 +90,7 @@ class BaselineSelector:
     """Selects the cell that each cell is compared with."""
 
     def __init__(self, comparison: Comparison, selector: str | Mapping[str, str]) -> None:
-        """Select a cell by name, or by the values of some axes or swept paths, such as `consensus.model`.
+        """Select a cell by name, or by the values of some axes or swept paths, such as `consensus.protocol`.
 
         An empty name selects the comparison's baseline. Raises NoSuchName for an unknown cell, axis, path or value.
         """

@@ -107,7 +107,7 @@ def run(
         >>> result = ipchain.run("cable-cut", seed=42)
         >>> result.verdict
         'holds'
-        >>> latency_ms = result.metrics["time_to_final"].median / 1000
+        >>> latency_ms = result.metrics["commit_latency"].median / 1000
     """
     loaded = asked_of(
         scenario,

@@ -2,7 +2,7 @@
 
 result = ipchain.run("cable-cut", seed=42)
 result.answer, result.verdict, result.expectations
-result.metrics["time_to_final"].p95
+result.metrics["commit_latency"].p95
 result.right("aurora-mark").history
 """
 
@@ -464,7 +464,7 @@ class Result:
     def metrics(self) -> Metrics:
         """The metrics of the run, by name.
 
-        For example, `metrics["time_to_final"].p95` is the 95th percentile of the commit latency, in microseconds.
+        For example, `metrics["commit_latency"].p95` is the 95th percentile of the commit latency, in microseconds.
         """
         return Metrics(self._played.measurements)
 

@@ -212,7 +212,7 @@ class Scenario:
                 becomes one cell, which is then repeated with each seed.
             seeds: The seeds of every cell, such as `range(1, 11)`. `None` keeps those of a comparison, and otherwise
                 means 1 to 30.
-            metrics: The statistics on which the comparison's answer reports, such as `["time_to_final.p95"]`.
+            metrics: The statistics on which the comparison's answer reports, such as `["commit_latency.p95"]`.
 
         Returns:
             A scenario to pass to `compare`.

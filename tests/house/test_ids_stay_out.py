@@ -15,6 +15,7 @@ PASSAGES_WITH_IDS = {
         r"(?s)<!-- generated -->.*?<!-- end -->",  # the table of ids
         r"`messages_per_final\.mean`",  # a column of the table `runs`
     ),
+    "docs/reference/certificate-format.md": (r"(?m)^\| `\w+` \| \d+ \|.*",),  # the fields of encoded acts
     "docs/project/upgrading.md": (r"(?s).+",),  # it quotes earlier releases
 }
 
