@@ -36,14 +36,16 @@ from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.vocabulary import to_name
 
 _MAX_QUESTIONS_PER_KIND: Final = 4
+_KIND_NAMES: Final = ", ".join(to_name("question", kind) for kind in QUESTION_SLOTS)
 _say: Final = Section("asking")
 
 
 def ask(
     run: Annotated[Path, Parameter(help="The folder of a run, or its name, such as latest.")],
-    kind: Annotated[str, Parameter(help=f"{', '.join(QUESTION_SLOTS)}. Without it, the questions are listed.")] = "",
+    kind: Annotated[str, Parameter(help=f"{_KIND_NAMES}. Without it, the questions are listed.")] = "",
     value: Annotated[
         str, Parameter(help="The right, step, party, invariant or metric. Without it, those of this kind are listed.")
     ] = "",

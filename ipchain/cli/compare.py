@@ -53,7 +53,7 @@ def compare(
     baseline: Annotated[
         str, flag("--baseline", help="The cell the others are compared with, or a comparison's variant: offices=four.")
     ] = "",
-    metrics: Annotated[str, flag("--metrics", help="The metrics to compare: time_to_final.p95,throughput.")] = "",
+    metrics: Annotated[str, flag("--metrics", help="The metrics to compare: commit_latency.p95,throughput.")] = "",
     out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
     lang: Annotated[str, flag("--lang", help="The language of the answers: en or zh.")] = "",
     runs_folder: RunsFolder = DEFAULT_RUNS,
