@@ -7,6 +7,7 @@ import re
 import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import accumulate
 from typing import Final, Literal, TypedDict
 from unicodedata import east_asian_width
 
@@ -145,7 +146,7 @@ class Problem:
     edits: tuple[Edit, ...] = ()
     """The changes that remove the problem. `ipchain check --fix` applies those of advice.
 
-    Those of an error are a guess, so they are only shown, as the corrected line.
+    Those of an error are a guess, so they are only shown, as the corrected line. The loader tries them first.
     """
     refusing_mode: str = field(default="", compare=False, repr=False)
     """The mode, such as `dated`, that refuses what would be valid without it. Empty for a mistake."""
@@ -402,17 +403,46 @@ def _format_spellings(advice: Sequence[Problem]) -> Iterator[str]:
         yield f"... and {len(by_message) - MAX_PROBLEMS_SHOWN} more spellings."
 
 
-def _group_by_lines(edits: Iterable[Edit]) -> list[list[Edit]]:
-    """Group the edits that touch the same lines, in the order of the text. Insertions keep their given order."""
+def merge_edits(edits: Iterable[Edit]) -> list[Edit]:
+    """Sort the edits of one source, and fold each into the one that rewrites the passage around it, if any."""
+    merged: list[Edit] = []
+    line_starts: list[int] = []
+    previous_end = 0
+    for edit in _sort_edits(edits):
+        line_starts = line_starts or list_line_starts(edit.spot.source.lines)
+        start = line_starts[edit.spot.line - 1] + edit.spot.column - 1
+        if start >= previous_end:
+            merged.append(edit)
+            previous_end = start + edit.spot.length
+        elif edit.spot.length and edit.spot.marked:
+            # The value has moved within the rewritten passage.
+            old_value = rf"(?<=[ \[]){re.escape(edit.spot.marked)}(?=[,}}\]]| +#|$)"
+            text = edit.text.join(re.split(old_value, merged[-1].text, flags=re.MULTILINE))
+            merged[-1] = replace(merged[-1], text=text)
+    return merged
+
+
+def list_line_starts(lines: Iterable[str]) -> list[int]:
+    """List the offset of each line in a text whose line ends count as one character, and then its length."""
+    return [0, *accumulate(len(line) + 1 for line in lines)]
+
+
+def _sort_edits(edits: Iterable[Edit]) -> list[Edit]:
+    """Sort edits in the order of the text, without duplicates. Insertions keep their given order."""
 
     def position(edit: Edit) -> tuple[str, tuple[str, ...], int, int, bool, int]:
         spot = edit.spot
         # Each override is a source of its own, and all have the same name.
         return spot.source.name, spot.source.lines[:1], spot.line, spot.column, spot.length > 0, -spot.length
 
+    return sorted(dict.fromkeys(edits), key=position)
+
+
+def _group_by_lines(edits: Iterable[Edit]) -> list[list[Edit]]:
+    """Group the edits that touch the same lines, in the order of the text."""
     groups: list[list[Edit]] = []
     last_line = 0
-    for edit in sorted(dict.fromkeys(edits), key=position):
+    for edit in _sort_edits(edits):
         if groups and edit.spot.source == groups[-1][0].spot.source and edit.spot.line <= last_line:
             groups[-1].append(edit)
             last_line = max(last_line, edit.last_line)
@@ -433,16 +463,11 @@ def _format_correction(edits: Sequence[Edit]) -> str:
 
     corrected = ""
     copied_until = 0
-    for edit in edits:
+    for edit in merge_edits(edits):
         line_offset = sum(len(line) + 1 for line in source.lines[first_line - 1 : edit.spot.line - 1])
         start = line_offset + edit.spot.column - 1
-        if start >= copied_until:
-            corrected += original[copied_until:start] + edit.text
-            copied_until = start + edit.spot.length
-        elif edit.spot.length and edit.spot.marked:
-            # An earlier edit rewrote the passage in braces, so the value has moved.
-            old_value = rf"(?<=[ \[]){re.escape(edit.spot.marked)}(?=[,}}\]])"
-            corrected = edit.text.join(re.split(old_value, corrected))
+        corrected += original[copied_until:start] + edit.text
+        copied_until = start + edit.spot.length
     corrected += original[copied_until:]
     lines = [printable(line) for line in corrected.split("\n") if line.strip()]
 

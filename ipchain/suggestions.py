@@ -1,13 +1,18 @@
 """Suggest the known word that the author probably meant.
 
-Synonyms come first, because spelling does not lead from `sell` to `assign`. Then `difflib` compares spellings,
-ignoring case, spaces and underscores.
+Synonyms come first, because spelling does not lead from `sell` to `assign`. Spelling counts only for a typing error or
+another form of the same word: `remove-office` resembles `readmit-office`, and means the opposite. A word with several
+meanings gets a choice.
+
+Known words are ids. Given their `scope` in `ipchain.vocabulary`, their names match too, and suggestions use the names.
 """
 
+import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from difflib import SequenceMatcher, get_close_matches
 from types import MappingProxyType
 from typing import Final
+
+from ipchain.vocabulary import TERMS, to_name
 
 SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
     {
@@ -33,7 +38,8 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "object": ("oppose",),
         "opposition": ("oppose",),
         "certificate": ("certify", "certificate_of"),
-        "check": ("verify",),
+        "check": ("verify", "always"),
+        **dict.fromkeys(("property", "holds", "ensure"), ("always",)),
         "secret": ("confidential",),
         "encrypted": ("confidential",),
         **dict.fromkeys(("reveal", "retrieve", "fetch"), ("disclose",)),
@@ -43,7 +49,6 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         **dict.fromkeys(("delete", "erasure", "forget", "purge"), ("erase",)),
         **dict.fromkeys(("defer", "deferment", "embargo"), ("release",)),
         "access-code": ("code",),
-        "lapse": ("surrender",),
         "withdraw": ("surrender",),
         "block": ("freeze", "partition"),
         "wait": ("jump",),
@@ -99,7 +104,7 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "timeline": ("steps",),
         "actions": ("steps",),
         **dict.fromkeys(("events", "transactions", "operations"), ("steps",)),
-        "latency": ("delay", "slow", "time_to_final"),
+        "latency": ("delay", "slow"),
         **dict.fromkeys(("drop", "packet-loss", "drop-rate"), ("lose", "loss")),
         "kill": ("crash",),
         "stop": ("crash",),
@@ -115,14 +120,15 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         **dict.fromkeys(("payment", "fee", "annuity", "maintain", "declare", "declare-use"), ("pay",)),
         **dict.fromkeys(("bankrupt", "bankruptcy", "insolvent", "liquidation", "receivership"), ("insolvency",)),
         **dict.fromkeys(("trustee", "liquidator", "receiver"), ("administrator",)),
-        **dict.fromkeys(("revoke", "revocation", "cancel", "cancellation", "disuse"), ("challenge", "non-use")),
+        **dict.fromkeys(("revoke", "revocation", "disuse"), ("challenge", "non-use")),
+        **dict.fromkeys(("cancel", "cancellation"), ("challenge",)),
         **dict.fromkeys(("invalidate", "invalidation", "invalidity", "nullity", "annul"), ("challenge", "invalidity")),
         **dict.fromkeys(("entitlement", "ownership", "vindication", "vindicate"), ("challenge", "title")),
         **dict.fromkeys(("non-use", "attack", "contest", "sue"), ("challenge",)),
         **dict.fromkeys(("bad-faith", "absolute", "relative", "novelty"), ("invalidity",)),
         **dict.fromkeys(("terminate", "termination", "terminate-licence", "revoke-licence"), ("end-licence",)),
         **dict.fromkeys(("allow", "approve", "accept", "granted", "issue"), ("grant",)),
-        **dict.fromkeys(("reinstate", "reinstatement", "restoration", "revive", "re-establish"), ("restore",)),
+        **dict.fromkeys(("reinstatement", "restoration", "revive", "re-establish"), ("restore",)),
         **dict.fromkeys(("advertisement", "publication", "gazette"), ("advertise",)),
         **dict.fromkeys(("reject", "rejection", "refusal", "deny"), ("refuse",)),
         **dict.fromkeys(("judgment", "judgement", "ruling", "dismiss", "uphold"), ("decide",)),
@@ -135,9 +141,11 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         **dict.fromkeys(("court-order", "by-order"), ("ordered",)),
         "delay": ("slow",),
         "malicious": ("byzantine",),
-        "less_than": ("below",),
-        "max": ("at_most", "p99"),
-        "min": ("at_least",),
+        **dict.fromkeys(("less_than", "under", "lt"), ("below",)),
+        **dict.fromkeys(("greater_than", "more_than", "over", "gt"), ("above",)),
+        **dict.fromkeys(("max", "maximum"), ("at_most", "max")),
+        **dict.fromkeys(("min", "minimum"), ("at_least", "min")),
+        **dict.fromkeys(("statistic", "percentile"), ("stat",)),
         "equals": ("exactly",),
         "validators": ("offices",),
         **dict.fromkeys(("trademark", "trade-mark", "mark"), ("trade-mark", "right", "words")),
@@ -157,41 +165,70 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "votes": ("weights", "ballots"),
         "suspend": ("suspend-office",),
         "expel": ("expel-office",),
-        "exclude": ("expel-office",),
         "readmit": ("readmit-office",),
-        "reinstate": ("readmit-office",),
-        "admit": ("admit-office",),
+        "reinstate": ("restore", "readmit-office"),
+        **dict.fromkeys(("admit", "add-office", "add-member", "admit-member"), ("admit-office",)),
         "majority": ("one-office-one-vote", "quota"),
         "double-majority": ("two-chamber",),
         "bicameral": ("two-chamber",),
         "chair": ("rotating-chair", "order"),
-        "leader": ("lead", "lead-office"),
+        "leader": ("lead", "lead-office", "first_leader"),
         "threshold": ("quota",),
-        "quorum": ("present", "quota"),
         "veto_power": ("veto",),
         "voting_period": ("open_for",),
         "committed": ("final",),
         "rejected": ("refused",),
         "denied": ("refused",),
         "single-owner": ("one-owner",),
-        **dict.fromkeys(("agreement", "safety", "consistency", "no-fork", "no-forks"), ("same-ledger",)),
+        **dict.fromkeys(("agreement", "no-fork", "no-forks"), ("same-ledger",)),
         **dict.fromkeys(("liveness", "progress", "convergence"), ("registers-agree-after-faults",)),
         "eventual-consistency": ("registers-agree-after-faults",),
         **dict.fromkeys(("durability", "no-data-loss"), ("nothing-lost",)),
         **dict.fromkeys(("linearizability", "linearisability", "linearizable"), ("one-order",)),
         "election-safety": ("one-leader",),
         **dict.fromkeys(("no-double-spend", "no-double-spending"), ("one-owner",)),
-        "latency-p95": ("time_to_final",),
+        **dict.fromkeys(("elections", "leader-elections", "view-changes"), ("leader_changes",)),
+        **dict.fromkeys(("committed-transactions", "commits"), ("final_entries",)),
         "finality": ("time_to_final",),
         "tps": ("throughput", "rate"),
         **dict.fromkeys(("commit-latency", "commit-time"), ("time_to_final",)),
     }
 )
 
+_BYTES_PER_ENTRY: Final = ("bytes_per_final", "wire_bytes_per_final")
+_BYTES_PER_BLOCK: Final = ("bytes_per_decision", "wire_bytes_per_decision")
 
-CUT_OFF = 0.6
-_CUT_OFF_WITH_OTHER_INITIAL: Final = 0.82
-"""Typing errors seldom hit the first letter: `owner` is no misspelt `power`."""
+AMBIGUOUS_WORDS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
+    {
+        **dict.fromkeys(("safety", "correctness"), ("same-ledger", "nothing-lost", "one-owner")),
+        "consistency": ("same-ledger", "one-order", "registers-agree-after-faults"),
+        **dict.fromkeys(("validity", "integrity"), ("signed-by-its-office", "register-rules")),
+        "quorum": ("quota", "present"),
+        **dict.fromkeys(("bytes", "bytes-per-entry", "bytes-per-transaction"), _BYTES_PER_ENTRY),
+        "bytes-per-block": _BYTES_PER_BLOCK,
+        **dict.fromkeys(("messages", "message-count"), ("messages_per_final", "messages_per_decision")),
+        **dict.fromkeys(("latency", "delay"), ("time_to_final", "time_to_everywhere", "time_to_reply")),
+        **dict.fromkeys(("failover", "failover-time"), ("time_without_leader", "downtime", "recovery_time")),
+        **dict.fromkeys(
+            ("remove", "remove-office", "remove-member", "exclude", "exclude-office", "ban", "ban-office"),
+            ("expel-office", "suspend-office"),
+        ),
+        **dict.fromkeys(("failed", "fails", "defeated"), ("refused", "rejected", "lapsed")),
+        "approved": ("final", "adopted"),
+        **dict.fromkeys(("cancel", "cancellation"), ("non-use", "invalidity")),
+        "revoked": ("cancelled", "invalidated"),
+        "lapsed": ("expired", "in-grace", "ceased"),
+        **dict.fromkeys(("active", "valid", "granted"), ("registered", "in-force")),
+        "bft": ("pbft", "hotstuff", "tendermint"),
+    }
+)
+"""Words with several meanings. Where two of these are known, the author must choose."""
+
+_MIN_LENGTH_FOR_TWO_TYPOS: Final = 8
+_MIN_LENGTH_FOR_WRONG_INITIAL: Final = 6
+_MAX_COMPARED_LENGTH: Final = 80
+_ARTICLES: Final = frozenset({"a", "an", "the"})
+_INFLECTION: Final = re.compile(r"(?<=[a-z]{4})(?:ions?|ing|als?|e[ds]?|s)$")
 
 _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
     "inheritance": ("inherit", "bequeath", "heir"),
@@ -200,38 +237,169 @@ _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
 """Dealings that the registers lack, with the beginnings of their words. A similar spelling would mislead."""
 
 
-def find_nearest_word(word: str, known: Iterable[str]) -> str | None:
-    """Return the known word that was probably meant, or None."""
-    words = list(dict.fromkeys(known))
-    return find_synonym(word, words) or _find_similar(word, words)
+def find_nearest_word(word: str, known: Iterable[str], scope: str = "") -> str | None:
+    """Return the known word that was probably meant. None if there is none, or more than one."""
+    words_by_spelling = index_spellings(known, scope)
+    if list_meanings(word, words_by_spelling):
+        return None
+    spelling = find_synonym(word, words_by_spelling)
+    if spelling:
+        return words_by_spelling[spelling]
+
+    closest_words = {words_by_spelling[spelling] for spelling in _list_closest_spellings(word, words_by_spelling)}
+    return closest_words.pop() if len(closest_words) == 1 else None
+
+
+def index_spellings(known: Iterable[str], scope: str) -> dict[str, str]:
+    """Map each known word, and its name and exact synonyms in this scope, to that word."""
+    words_by_spelling = {word: word for word in known}
+    for term in TERMS:
+        if term.scope == scope and term.id in words_by_spelling:
+            words_by_spelling.update(dict.fromkeys((term.name, *term.synonyms), term.id))
+    return words_by_spelling
 
 
 def find_synonym(word: str, known: Collection[str]) -> str | None:
     """Find the known word of which this one is a synonym."""
-    synonyms = SYNONYMS.get(_normalise(word).replace("-", "_"), SYNONYMS.get(_normalise(word), ()))
-    return next((synonym for synonym in synonyms if synonym in known), None)
+    return next(iter(_select_known(_list_synonyms(word), known)), None)
 
 
-def _find_similar(word: str, known: Sequence[str]) -> str | None:
-    by_spelling = {_normalise(candidate): candidate for candidate in reversed(known)}
-    written = _normalise(word)[:80]
-    for spelling in get_close_matches(written, list(by_spelling), cutoff=CUT_OFF):
-        is_part = written in spelling.split("-") or spelling in written.split("-")
-        is_very_close = SequenceMatcher(None, spelling, written).ratio() >= _CUT_OFF_WITH_OTHER_INITIAL
-        if spelling[:1] == written[:1] or is_part or is_very_close:
-            return by_spelling[spelling]
-    return None
+def list_meanings(word: str, known: Collection[str]) -> list[str]:
+    """List the known words that an ambiguous word can mean. Empty unless there are several."""
+    meanings = _select_known(AMBIGUOUS_WORDS.get(_normalise(word), ()), known)
+    return meanings if len(meanings) > 1 else []
 
 
-def did_you_mean(word: str, known: Iterable[str]) -> str:
-    """Return the suggestion that is shown beside an error's marker; empty if no known word is similar."""
+def list_related_words(word: str, known: Iterable[str]) -> list[str]:
+    """List the known words that have a part in common with this one, those with the most first."""
+    stems = {stem for stem in _list_stems(word) if len(stem) > len("per")}
+    shared_counts = {candidate: len(stems.intersection(_list_stems(candidate))) for candidate in known}
+    return sorted(filter(shared_counts.get, shared_counts), key=lambda candidate: -shared_counts[candidate])
+
+
+def _list_synonyms(word: str) -> tuple[str, ...]:
+    spelling = _normalise(word)
+    return SYNONYMS.get(spelling.replace("-", "_"), SYNONYMS.get(spelling, ()))
+
+
+def _select_known(ids: Iterable[str], known: Collection[str]) -> list[str]:
+    """Select the ids that are known. A caller may know a metric or an invariant only by its name."""
+    selected = []
+    for word_id in ids:
+        spellings = (word_id, to_name("metric", word_id), to_name("invariant", word_id))
+        selected += [spelling for spelling in spellings if spelling in known][:1]
+    return selected
+
+
+def _list_closest_spellings(word: str, known: Collection[str]) -> list[str]:
+    """List the words that equal this one but for case and separators, else its ending, else one or two typos."""
+    parts = _split_parts(word)
+    parts_by_word = {candidate: _split_parts(candidate) for candidate in known}
+    if matches := [candidate for candidate in known if "".join(parts_by_word[candidate]) == "".join(parts)]:
+        return matches
+    stems = _list_stems(word)
+    if matches := [candidate for candidate in known if _list_stems(candidate) == stems]:
+        return matches
+
+    # A word of the field is spelt as intended: `licensor` is no misspelt `licensee`.
+    for max_typos in (1,) if _list_synonyms(word) else (1, 2):
+        if matches := [candidate for candidate in known if _is_mistyped(parts, parts_by_word[candidate], max_typos)]:
+            return matches
+    return []
+
+
+def _is_mistyped(written_parts: Sequence[str], known_parts: Sequence[str], max_typos: int) -> bool:
+    """Return whether a word is a known one with typing errors.
+
+    Two errors must be likely in their part of the word: `max_share` is no misspelt `min_share`.
+    """
+    written = "".join(written_parts)
+    known = "".join(known_parts)
+    if not _is_within_distance(written, known, max_typos):
+        return False
+    if max_typos == 1:
+        return _is_mistyped_part(written, known)
+    return len(written_parts) == len(known_parts) and all(map(_is_mistyped_part, written_parts, known_parts))
+
+
+def _is_mistyped_part(written: str, known: str) -> bool:
+    """Return whether the difference is small for the length of the word, and in none of its numbers."""
+    written_numbers = re.findall(r"\d+", written)
+    known_numbers = re.findall(r"\d+", known)
+    if written_numbers and known_numbers and written_numbers != known_numbers:
+        return False
+
+    length = max(len(written), len(known))
+    if length <= len("on"):
+        return written == known
+    if written[:1] == known[:1]:
+        return _is_within_distance(written, known, 2 if length >= _MIN_LENGTH_FOR_TWO_TYPOS else 1)
+
+    # Another beginning mostly makes another word: `block` and `clock`, `register` and `unregister`.
+    is_replaced = len(written) == len(known) and written[1:] == known[1:]
+    if is_replaced and length < _MIN_LENGTH_FOR_WRONG_INITIAL:
+        return False
+    return _is_within_distance(written, known, 1)
+
+
+def _is_within_distance(first: str, second: str, limit: int) -> bool:
+    """Return whether `limit` insertions, deletions, replacements or swaps of neighbours make the texts equal."""
+    if first == second:
+        return True
+    if limit == 0 or abs(len(first) - len(second)) > limit:
+        return False
+
+    start = 0
+    while first[start : start + 1] == second[start : start + 1]:
+        start += 1
+    first, second = first[start:], second[start:]
+    remainders = [(first[1:], second), (first, second[1:]), (first[1:], second[1:])]
+    if first[:2] == second[:2][::-1]:
+        remainders.append((first[2:], second[2:]))
+    return any(_is_within_distance(*remainder, limit - 1) for remainder in remainders)
+
+
+def _split_parts(word: str) -> list[str]:
+    return re.split(r"[-.]", _normalise(word)[:_MAX_COMPARED_LENGTH])
+
+
+def _list_stems(word: str) -> list[str]:
+    return [_INFLECTION.sub("", part) for part in _split_parts(word) if part not in _ARTICLES]
+
+
+def did_you_mean(word: str, known: Iterable[str], scope: str = "") -> str:
+    """Return the suggestion that is shown beside an error's marker; empty if no known word is a safe guess."""
     words = list(known)
-    meant = find_nearest_word(word, words)
+    if meanings := list_meanings(word, words):
+        *others, last = (f"'{to_name(scope, meaning)}'" for meaning in meanings)
+        return f"did you mean {', '.join(others)} or {last}?"
+
+    meant = find_nearest_word(word, words, scope)
+    if dealing := find_unmodelled_dealing(word, meant or ""):
+        return f"ipchain does not model {dealing}"
+    return f"did you mean '{to_name(scope, meant)}'?" if meant else ""
+
+
+def describe_candidates(word: str, meanings: Mapping[str, str], scope: str) -> tuple[str, ...]:
+    """Describe each keyword that an ambiguous word can mean, or else list those that have a part in common with it.
+
+    `meanings` has the meaning of each known keyword. The result is empty if one of them is a safe guess.
+    """
+    if candidates := list_meanings(word, meanings):
+        return tuple(f"'{to_name(scope, candidate)}': {meanings[candidate]}." for candidate in candidates)
+    if find_nearest_word(word, meanings, scope):
+        return ()
+    related_names = list_related_words(word, (to_name(scope, keyword) for keyword in meanings))
+    return (f"Related: {format_short_list(related_names, 6)}.",) if related_names else ()
+
+
+def find_unmodelled_dealing(word: str, nearest_word: str) -> str:
+    """Find the dealing that the word names and the registers lack. Empty if there is none."""
     for dealing, stems in _NOT_MODELLED.items():
         # The user's own names may have such a stem.
-        if _normalise(word).startswith(stems) and not any(stem in _normalise(meant or "") for stem in stems):
-            return f"ipchain does not model {dealing}"
-    return f"did you mean '{meant}'?" if meant else ""
+        if _normalise(word).startswith(stems) and not any(stem in _normalise(nearest_word) for stem in stems):
+            return dealing
+    return ""
 
 
 def format_short_list(words: Iterable[str], limit: int = 12) -> str:

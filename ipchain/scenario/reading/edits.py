@@ -5,10 +5,16 @@ Each function returns no edits if the layout leaves doubt: showing no correction
 
 import json
 import re
+from collections.abc import Sequence
 from dataclasses import replace
+from typing import Final
 
 from ipchain.problems import OVERRIDE_SOURCE, Edit, Position
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
+
+_QUOTED_TEXT: Final = r"""(?<![^\s\[{,:])(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')"""
+_BRACKET_OR_COMMENT: Final = re.compile(rf"{_QUOTED_TEXT}|(?P<comment>(?<!\S)#.*)|(?P<open>[\[{{])|(?P<close>[\]}}])")
+"""Matches quoted texts too, so that the brackets and hash signs in them are skipped."""
 
 
 def format_scalar(text: str, node: ScalarNode) -> str:
@@ -23,6 +29,25 @@ def is_editable(node: ScalarNode) -> bool:
     return source_text == node.text
 
 
+def find_span(node: Node) -> Position | None:
+    """Find the characters of a scalar, or of a list or mapping in brackets. None unless they are on one line."""
+    start = node.spot
+    if isinstance(node, ScalarNode):
+        if node.quoted:
+            return start if re.fullmatch(_QUOTED_TEXT, start.marked) else None
+        continues_below = start.length == 1 and node.text.startswith(start.marked) and " " in node.text
+        return start if node.text and not continues_below else None
+    if start.marked not in {"[", "{"}:
+        return None
+
+    depth = 0
+    for match in _BRACKET_OR_COMMENT.finditer(start.source.lines[start.line - 1], start.column - 1):
+        depth += bool(match["open"]) - bool(match["close"])
+        if depth == 0:
+            return replace(start, length=match.end() - start.column + 1)
+    return None
+
+
 def replace_scalar(node: ScalarNode, text: str) -> tuple[Edit, ...]:
     """Replace a key or a scalar value."""
     return (Edit(node.spot, format_scalar(text, node)),) if is_editable(node) else ()
@@ -35,13 +60,25 @@ def insert_before(position: Position, text: str) -> tuple[Edit, ...]:
     insertion_point = replace(position, length=0)
     if position.before.rstrip().endswith(("{", "[")):
         return (Edit(insertion_point, f"{text}, "),)
-    if position.before.strip() in {"", "-"} and not _follows_open_bracket(position):
+    if position.before.strip() in {"", "-"} and not _follows_line_ending_with(position, ("{", "[")):
         return (Edit(insertion_point, f"{text}\n{position.before}"),)
     return ()
 
 
+def insert_after(entry: Entry, text: str) -> tuple[Edit, ...]:
+    """Insert a key with its value after an entry that is on one line."""
+    key = entry.key.spot
+    value = find_span(entry.value)
+    if value is None or value.line != key.line or value.column <= key.column or _is_json(key):
+        return ()
+    if _is_in_brackets(key):
+        return (Edit(replace(value, column=value.column + value.length, length=0), f", {text}"),)
+    line_end = replace(key, column=len(key.source.lines[key.line - 1]) + 1, length=0)
+    return (Edit(line_end, f"\n{' ' * len(key.before)}{text}"),)
+
+
 def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
-    """Add a key to a mapping: at the end if a closing brace follows the last value, or else at the start."""
+    """Add a key to a mapping: at the end if it is in braces, or else at the start."""
     # Entries that come from a base file or from `--set` have another source.
     entries = [entry for entry in group.entries if entry.key.spot.source == group.spot.source]
     if not entries or _is_json(group.spot):
@@ -49,14 +86,10 @@ def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
     first_key = entries[0].key.spot
     last_value = entries[-1].value
 
-    if isinstance(last_value, ScalarNode) and last_value.text:
-        if last_value.spot == first_key:
-            return ()  # `guesses` built this mapping; the source has only its value
-        if is_editable(last_value) and group.spot.marked == "{":
-            end = replace(last_value.spot, column=last_value.spot.column + last_value.spot.length, length=0)
-            next_characters = replace(end, length=2).marked
-            if next_characters.lstrip().startswith("}"):
-                return (Edit(end, f", {key}: {value}"),)
+    if last_value.spot == first_key and isinstance(last_value, ScalarNode) and last_value.text:
+        return ()  # this mapping was built from a single value; the source has only that
+    if group.spot.marked == "{" and (edits := insert_after(entries[-1], f"{key}: {value}")):
+        return edits
 
     if first_key.before.strip() == "-":
         indent = " " * len(first_key.before)
@@ -64,32 +97,67 @@ def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
     return insert_before(first_key, f"{key}: {value}")
 
 
-def replace_item(item: Node, text: str) -> tuple[Edit, ...]:
-    """Replace all lines of a list item that begins with a hyphen. An empty text deletes them."""
+def replace_item(item: MapNode, entries: Sequence[str]) -> tuple[Edit, ...]:
+    """Replace a list item with a mapping of these entries, in the item's style. Its comments stay."""
+    in_braces = f"{{{', '.join(entries)}}}"
+    if span := find_span(item):
+        return () if _is_json(span) else (Edit(span, in_braces),)
+
     start = item.spot
     if start.before.strip() != "-":
         return ()
-    return _replace_lines(start, start.before.index("-") + 1, text)
+    lines = _find_lines(start, start.before.index("-") + 1)
+    text = in_braces if start.marked == "{" else f"\n{' ' * len(start.before)}".join(entries)
+    return (Edit(lines, start.before + text + _collect_comments(lines)),)
+
+
+def delete_item(item: Node) -> tuple[Edit, ...]:
+    """Delete a list item, with its lines or its comma."""
+    start = item.spot
+    if start.before.strip() == "-":
+        return (Edit(_find_lines(start, start.before.index("-") + 1), ""),)
+    span = find_span(item)
+    return _delete_with_comma(span) if span else ()
+
+
+def delete_entry(entry: Entry) -> tuple[Edit, ...]:
+    """Delete a key and its value, with their lines or their comma."""
+    key = entry.key.spot
+    if not _is_in_brackets(key):
+        return () if key.before.strip() else (Edit(_find_lines(key, len(key.before) + 1), ""),)
+    value = find_span(entry.value)
+    if value is None or value.line != key.line:
+        return ()
+    return _delete_with_comma(replace(key, length=value.column + value.length - key.column))
+
+
+def _delete_with_comma(span: Position) -> tuple[Edit, ...]:
+    if comma := re.search(r", *$", span.before):
+        return (Edit(replace(span, column=comma.start() + 1, length=span.length + len(comma[0])), ""),)
+    text_after = span.source.lines[span.line - 1][span.column - 1 + span.length :]
+    comma = re.match(r" *, *", text_after)
+    return (Edit(replace(span, length=span.length + (comma.end() if comma else 0)), ""),)
 
 
 def replace_block(group: MapNode, text: str) -> tuple[Edit, ...]:
     """Replace all lines of a mapping that begins on a line of its own."""
     start = group.spot
-    return _replace_lines(start, len(start.before), text) if start.before.isspace() else ()
+    if not start.before.isspace():
+        return ()
+    lines = _find_lines(start, len(start.before))
+    return (Edit(lines, start.before + text + _collect_comments(lines)),)
 
 
 def replace_braces(group: MapNode, text: str) -> tuple[Edit, ...]:
-    """Replace a mapping in braces that fills the rest of its line."""
-    start = group.spot
-    rest_of_line = start.source.lines[start.line - 1][start.column - 1 :].rstrip()
-    is_complete_mapping = re.fullmatch(r"\{(?:[^{}#'\"]|\{[^{}#'\"]*\})*\}", rest_of_line)
-    if not is_complete_mapping or _is_json(start) or start.source.name == OVERRIDE_SOURCE:
+    """Replace a mapping in braces on one line."""
+    span = find_span(group)
+    if span is None or _is_json(span) or span.source.name == OVERRIDE_SOURCE:
         return ()
-    return (Edit(replace(start, length=len(rest_of_line)), text),)
+    return (Edit(span, text),)
 
 
-def _replace_lines(start: Position, min_indent: int, text: str) -> tuple[Edit, ...]:
-    """Replace the line of `start`, and the following lines that are indented by at least `min_indent`."""
+def _find_lines(start: Position, min_indent: int) -> Position:
+    """Find the line of `start`, and the following lines that are indented by at least `min_indent`."""
     lines = start.source.lines
     last_line = start.line
     for line_number in range(start.line + 1, len(lines) + 1):
@@ -102,15 +170,28 @@ def _replace_lines(start: Position, min_indent: int, text: str) -> tuple[Edit, .
         last_line = line_number
 
     length = len("\n".join(lines[start.line - 1 : last_line]))
-    replacement = start.before + text if text else ""
-    return (Edit(Position(start.source, start.line, 1, length), replacement),)
+    return Position(start.source, start.line, 1, length)
 
 
-def _follows_open_bracket(position: Position) -> bool:
-    """Return whether the nearest line above that is not blank ends with `{` or `[`, apart from a comment."""
+def _collect_comments(passage: Position) -> str:
+    """Collect the comments of these lines, for the end of the line that replaces them."""
+    lines = passage.source.lines[passage.line - 1 : Edit(passage, "").last_line]
+    matches = (match for line in lines for match in _BRACKET_OR_COMMENT.finditer(line))
+    return "".join(f"  {match['comment']}" for match in matches if match["comment"])
+
+
+def _is_in_brackets(key: Position) -> bool:
+    """Return whether the key at this position belongs to a mapping in braces."""
+    if key.before.strip(" -"):
+        return True
+    return "-" not in key.before and _follows_line_ending_with(key, ("{", "[", ","))
+
+
+def _follows_line_ending_with(position: Position, characters: tuple[str, ...]) -> bool:
+    """Return whether the nearest line above that is not blank ends with one of these, apart from a comment."""
     for line in reversed(position.source.lines[: position.line - 1]):
         if content := line.partition(" #")[0].rstrip():
-            return content.endswith(("{", "["))
+            return content.endswith(characters)
     return False
 
 

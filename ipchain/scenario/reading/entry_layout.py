@@ -1,7 +1,7 @@
 """Guess the intended layout of a step, fault or expectation whose keys are nested on the wrong level.
 
 A valid entry has common keys, such as `at`, and one type key, such as `assign` or `crash`, with details below it.
-`Choice.words` declares the type keys. Typical mistakes, and their corrections:
+`TaggedGroup.keywords` declares the type keys. Typical mistakes, and their corrections:
 
     {action: assign, at: 5 s, right: P1}      ->  {at: 5 s, assign: {right: P1}}
     {crash: {office: US, for: 20 s}}          ->  {for: 20 s, crash: US}
@@ -17,13 +17,15 @@ from itertools import permutations
 from typing import Final, NamedTuple
 
 from ipchain.problems import truncate
-from ipchain.scenario.reading.binding import Key, KeyGroup, Scalar, ShapeByYamlForm, TaggedGroup
+from ipchain.scenario.reading.binding import Key, KeyGroup, OneOf, Scalar, ShapeByYamlForm, TaggedGroup
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
 from ipchain.scenario.reading.reader import NOTE_PREFIX, lacks_space_after_colon, list_allowed_keywords
-from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
-from ipchain.suggestions import did_you_mean, find_nearest_word, find_synonym
+from ipchain.scenario.reading.remedies import KEY_REMEDIES
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
+from ipchain.suggestions import find_nearest_word, find_synonym, find_unmodelled_dealing, index_spellings
+from ipchain.vocabulary import to_id, to_name
 
-_KEYS_NAMING_A_TYPE: Final = frozenset({"action", "type", "kind", "op", "operation", "do", "event", "fault", "check"})
+KEYS_NAMING_A_TYPE: Final = frozenset({"action", "type", "kind", "op", "operation", "do", "event", "fault", "check"})
 _KEYS_NAMING_A_VALUE: Final = frozenset({"is", "equals", "value", "party"})
 
 
@@ -35,17 +37,23 @@ class GuessedLayout(NamedTuple):
     message: str
 
 
-def guess_key(text: str, free_keys: Collection[str], written_keys: Collection[str] = ()) -> str:
-    """Guess which of the unused keys an unknown key stands for.
+def guess_key(text: str, free_keys: Collection[str], written_keys: Collection[str] = (), *, scope: str) -> str:
+    """Guess which of the unused keys of the group named `scope` an unknown key stands for.
 
     Return an empty string if none is close, if a key that is already written is closer, or if the text names something
     that ipchain does not model.
     """
     all_keys = [*free_keys, *written_keys]
-    guess = find_equivalent_keyword(text, all_keys) or find_synonym(text, free_keys)
-    if not guess and did_you_mean(text, all_keys).endswith("?"):
-        guess = find_nearest_word(text, all_keys)
-    return guess if guess is not None and guess in free_keys else ""
+    guess = find_same_key(text, all_keys, scope) or find_synonym(text, free_keys)
+    if not guess:
+        guess = find_nearest_word(text, all_keys, scope) or ""
+    return guess if guess in free_keys and not find_unmodelled_dealing(text, guess) else ""
+
+
+def find_same_key(text: str, keys: Collection[str], scope: str) -> str:
+    """Find the id of the key that the text spells in an accepted way, by its name or its id. Empty if there is none."""
+    keys_by_spelling = index_spellings(keys, scope)
+    return keys_by_spelling.get(find_equivalent_keyword(text, keys_by_spelling), "")
 
 
 def find_subkey_group(key: Key) -> KeyGroup | None:
@@ -68,12 +76,82 @@ def guess_layout(node: MapNode, shape: TaggedGroup) -> GuessedLayout | None:
 
     if type_entries:
         layout = _move_between_levels(node, type_entries[0], unknown_entries, shape)
-        return layout or _move_to_other_type(node, type_entries[0], shape)
+        return (
+            layout
+            or _move_to_other_type(node, type_entries[0], shape)
+            or _rename_type_by_details(node, type_entries[0], shape)
+        )
     return (
         _nest_under_named_type(node, unknown_entries, shape)
         or _nest_under_implied_type(node, unknown_entries, shape)
         or _nest_key_as_value(node, unknown_entries, shape)
+        or _nest_keyword(node, unknown_entries, shape)
     )
+
+
+def _nest_keyword(node: MapNode, unknown_entries: Sequence[Entry], shape: TaggedGroup) -> GuessedLayout | None:
+    """Rearrange an entry whose key is an invariant or a metric: `agreement: true`, `throughput: {above: 5/s}`."""
+    if len(unknown_entries) != 1:
+        return None
+    entry = unknown_entries[0]
+    is_affirmed = isinstance(entry.value, ScalarNode) and entry.value.text in {"true", "yes", "holds", "always"}
+
+    details: Node
+    if is_affirmed and _has_keyword(shape.find_key("always"), entry.key.text):
+        type_key = "always"
+        details = entry.key
+    elif isinstance(entry.value, MapNode) and _has_keyword(_find_subkey(shape, "limit", "metric"), entry.key.text):
+        type_key = "limit"
+        metric = Entry(replace(entry.key, text="metric"), entry.key)
+        details = MapNode(entry.value.spot, (metric, *entry.value.entries))
+    else:
+        return None
+
+    new_entry = Entry(replace(entry.key, text=type_key), details)
+    message = f"'{entry.key.text}' belongs under '{type_key}'"
+    return GuessedLayout(_replace_entry(node, entry, new_entry), entry.key, message)
+
+
+def _find_subkey(shape: TaggedGroup, type_name: str, name: str) -> Key | None:
+    type_key = shape.find_key(type_name)
+    group = find_subkey_group(type_key) if type_key else None
+    return group.find_key(name) if group else None
+
+
+def _has_keyword(key: Key | None, word: str) -> bool:
+    return key is not None and isinstance(key.shape, OneOf) and to_id(key.shape.noun, word) in key.shape.keywords
+
+
+def _rename_type_by_details(node: MapNode, type_entry: Entry, shape: TaggedGroup) -> GuessedLayout | None:
+    """Replace the type key with the only one that has all the details: `at_end: {converged: all}`.
+
+    This is for expectations. Steps and faults have many details in common, and their type is what the author meant.
+    """
+    group = find_subkey_group(shape.word(type_entry.key.text))
+    if shape.name != "expectation" or group is None or not isinstance(type_entry.value, MapNode):
+        return None
+    details = type_entry.value.entries
+    unknown_details = [entry for entry in details if _is_unknown(entry, group)]
+    own_keys = [key.name for key in group.fields]
+    if not unknown_details or any(guess_key(entry.key.text, own_keys, scope=group.name) for entry in unknown_details):
+        return None
+
+    candidates = [key for key in shape.keywords if all(_has_subkey(key, entry.key.text) for entry in details)]
+    if len(candidates) != 1:
+        return None
+    cause = unknown_details[0].key
+    new_entry = Entry(replace(type_entry.key, text=candidates[0].name), type_entry.value)
+    message = _describe_other_type(cause, candidates[0].name, type_entry, shape)
+    return GuessedLayout(_replace_entry(node, type_entry, new_entry), cause, message)
+
+
+def _describe_other_type(detail: ScalarNode, type_key: str, written_type: Entry, shape: TaggedGroup) -> str:
+    written_name = to_name(shape.name, written_type.key.text)
+    return f"'{detail.text}' belongs under '{to_name(shape.name, type_key)}', not under '{written_name}'"
+
+
+def _replace_entry(node: MapNode, old_entry: Entry, new_entry: Entry) -> MapNode:
+    return MapNode(node.spot, tuple(new_entry if entry is old_entry else entry for entry in node.entries))
 
 
 def _nest_key_as_value(node: MapNode, unknown_entries: Sequence[Entry], shape: TaggedGroup) -> GuessedLayout | None:
@@ -106,13 +184,11 @@ def _move_to_other_type(node: MapNode, type_entry: Entry, shape: TaggedGroup) ->
 
     detail_keys = [key.name for key in group.fields]
     for subject, result in permutations(type_entry.value.entries):
-        if not isinstance(result.value, ScalarNode) or guess_key(subject.key.text, detail_keys):
+        if not isinstance(result.value, ScalarNode) or guess_key(subject.key.text, detail_keys, scope=group.name):
             continue
         for candidate in _find_types_with_result(shape, result.value.text):
             if subject.key.text == candidate.subject or find_synonym(subject.key.text, [candidate.subject]):
-                message = (
-                    f"'{subject.key.text}' belongs under '{candidate.type_key}', not under '{type_entry.key.text}'"
-                )
+                message = _describe_other_type(subject.key, candidate.type_key, type_entry, shape)
                 rearranged = _replace_with_type(node, type_entry, candidate, subject.value, result.value)
                 return GuessedLayout(rearranged, subject.key, message)
     return None
@@ -141,9 +217,13 @@ def _find_types_with_result(shape: TaggedGroup, result: str) -> list[_SubjectAnd
             continue
         subject_key, result_key = required_keys
         allowed_results = list_allowed_keywords(result_key)
-        if isinstance(subject_key.shape, Scalar) and result in allowed_results:
+        if isinstance(subject_key.shape, Scalar) and to_id(_get_noun(result_key), result) in allowed_results:
             candidates.append(_SubjectAndResult(type_key.name, subject_key.name, result_key.name, len(allowed_results)))
     return sorted(candidates, key=lambda candidate: candidate.result_count)
+
+
+def _get_noun(key: Key) -> str:
+    return key.shape.noun if isinstance(key.shape, OneOf) else ""
 
 
 def _replace_with_type(
@@ -154,7 +234,7 @@ def _replace_with_type(
     result_entry = Entry(replace(old_entry.key, text=keys.result), result)
     details = MapNode(old_entry.key.spot, (subject_entry, result_entry))
     new_entry = Entry(replace(old_entry.key, text=keys.type_key), details)
-    return MapNode(node.spot, tuple(new_entry if entry is old_entry else entry for entry in node.entries))
+    return _replace_entry(node, old_entry, new_entry)
 
 
 def _move_between_levels(
@@ -163,8 +243,7 @@ def _move_between_levels(
     """Move misplaced details down below the type key, and misplaced common keys up beside it."""
     type_key = shape.word(type_entry.key.text)
     group = find_subkey_group(type_key)
-    is_empty = isinstance(type_entry.value, ScalarNode) and not type_entry.value.text
-    if group is None or not (isinstance(type_entry.value, MapNode) or is_empty):
+    if group is None or isinstance(type_entry.value, ListNode):
         return None
     details = type_entry.value.entries if isinstance(type_entry.value, MapNode) else ()
     unknown_details = [entry for entry in details if _is_unknown(entry, group)]
@@ -174,30 +253,52 @@ def _move_between_levels(
     written_details = {entry.key.text for entry in details}
     free_details = [field.name for field in group.fields if field.name not in written_details]
     free_common = [field.name for field in shape.common_keys if node.get_entry(field.name) is None]
-    moved_down = [entry for entry in unknown_entries if _should_move_down(entry, free_details, free_common)]
+    moved_down = [entry for entry in unknown_entries if _should_move_down(entry, group, free_details, free_common)]
+    if isinstance(type_entry.value, ScalarNode) and type_entry.value.text:
+        details = _key_single_value(type_entry.value, group, moved_down)
+        if not details:
+            return None
     moved_up = [entry for entry in unknown_details if _should_move_up(entry, free_details, free_common)]
     outer_entries = [entry for entry in node.entries if entry is not type_entry and entry not in moved_down]
 
+    type_name = to_name(shape.name, type_key.name)
     if not moved_down and not moved_up:
         # `crash: {node: US}` becomes `crash: US`: with its key corrected, the mapping would still lack another.
         is_incomplete = len(details) == 1 and sum(field.is_required for field in group.fields) > 1
         if unknown_entries or not is_incomplete or not _takes_single_value(type_key):
             return None
         rearranged = _build_entry(node, shape, outer_entries, type_entry.key, details)
-        return GuessedLayout(rearranged, type_entry.key, f"'{type_key.name}' needs no keys for that")
+        return GuessedLayout(rearranged, type_entry.key, f"'{type_name}' needs no keys for that")
 
     misplaced_key = (moved_down or moved_up)[0].key
     preposition = "under" if moved_down else "beside"
-    message = f"'{truncate(misplaced_key.text)}' belongs {preposition} '{type_key.name}'"
+    message = f"'{truncate(misplaced_key.text)}' belongs {preposition} '{type_name}'"
     inner_entries = [entry for entry in details if entry not in moved_up]
     rearranged = _build_entry(node, shape, [*outer_entries, *moved_up], type_entry.key, [*inner_entries, *moved_down])
     return GuessedLayout(rearranged, misplaced_key, message)
 
 
-def _should_move_down(entry: Entry, free_details: Collection[str], free_common: Collection[str]) -> bool:
+def _key_single_value(value: ScalarNode, group: KeyGroup, moved_down: Sequence[Entry]) -> tuple[Entry, ...]:
+    """Give the value of `byzantine: QM` the first key that the details beside it leave open, required keys first."""
+    keys = [key.name for key in sorted(group.fields, key=lambda key: not key.is_required)]
+    taken_keys = {guess_key(entry.key.text, keys, scope=group.name) for entry in moved_down}
+    open_keys = [key for key in keys if key not in taken_keys]
+    if not moved_down or not open_keys:
+        return ()
+    return (Entry(ScalarNode(value.spot, open_keys[0]), value),)
+
+
+def _should_move_down(
+    entry: Entry, group: KeyGroup, free_details: Collection[str], free_common: Collection[str]
+) -> bool:
     """Return whether an unknown key beside the type key is one of its details."""
-    return _belongs_to(entry, free_details, rather_than=free_common) and not find_equivalent_keyword(
-        entry.key.text, free_common
+    text = entry.key.text
+    if find_equivalent_keyword(text, free_common) or (
+        looks_like_time(entry) and find_synonym(text, free_common) == "at"
+    ):
+        return False
+    return bool(find_same_key(text, free_details, group.name)) or _belongs_to(
+        entry, free_details, rather_than=free_common
     )
 
 
@@ -212,18 +313,19 @@ def _nest_under_named_type(node: MapNode, unknown_entries: Sequence[Entry], shap
     """Rearrange a flat entry that gives its type as a value: `action: register`."""
     type_keys = [word.name for word in shape.keywords]
     for naming_entry in unknown_entries:
-        if naming_entry.key.text not in _KEYS_NAMING_A_TYPE or not isinstance(naming_entry.value, ScalarNode):
+        if naming_entry.key.text not in KEYS_NAMING_A_TYPE or not isinstance(naming_entry.value, ScalarNode):
             continue
-        type_key = find_equivalent_keyword(naming_entry.value.text, type_keys) or find_synonym(
-            naming_entry.value.text, type_keys
-        )
+        written_type = naming_entry.value.text
+        type_key = find_same_key(written_type, type_keys, shape.name) or find_synonym(written_type, type_keys)
         if not type_key:
             continue
 
         other_entries = [entry for entry in node.entries if entry is not naming_entry]
         outer_entries, inner_entries = _split_levels(other_entries, shape, type_key)
         type_node = replace(naming_entry.value, text=type_key)
-        message = f"'{type_key}' is written as a key, not as the value of '{naming_entry.key.text}'"
+        message = (
+            f"'{to_name(shape.name, type_key)}' is written as a key, not as the value of '{naming_entry.key.text}'"
+        )
         return GuessedLayout(
             _build_entry(node, shape, outer_entries, type_node, inner_entries), naming_entry.key, message
         )
@@ -241,7 +343,9 @@ def _nest_under_implied_type(
     common_keys = [key.name for key in shape.common_keys]
     for detail in unknown_entries:
         candidates = [word.name for word in shape.keywords if _has_subkey(word, detail.key.text)]
-        if len(candidates) != 1 or guess_key(detail.key.text, common_keys):
+        if (shape.name, detail.key.text) in KEY_REMEDIES:
+            continue
+        if len(candidates) != 1 or guess_key(detail.key.text, common_keys, scope=shape.name):
             continue
         type_key = candidates[0]
 
@@ -250,14 +354,14 @@ def _nest_under_implied_type(
             flat_entries.extend(_flatten(entry) if entry is detail else (entry,))
         outer_entries, inner_entries = _split_levels(flat_entries, shape, type_key)
         type_node = replace(detail.key, text=type_key)
-        message = f"'{detail.key.text}' belongs under '{type_key}'"
+        message = f"'{detail.key.text}' belongs under '{to_name(shape.name, type_key)}'"
         return GuessedLayout(_build_entry(node, shape, outer_entries, type_node, inner_entries), detail.key, message)
     return None
 
 
 def _has_subkey(key: Key, name: str) -> bool:
     group = find_subkey_group(key)
-    return group is not None and group.find_key(name) is not None
+    return group is not None and group.find_key(to_id(group.name, name)) is not None
 
 
 def _flatten(detail: Entry) -> Sequence[Entry]:
@@ -325,7 +429,7 @@ def _build_entry(
             free_keys = [
                 key.name for key in shape.common_keys if key.name not in entries and node.get_entry(key.name) is None
             ]
-            name = guess_key(name, free_keys) or name
+            name = guess_key(name, free_keys, scope=shape.name) or name
         entries[name] = Entry(replace(entry.key, text=name), entry.value)
 
     details: Node = MapNode(type_node.spot, tuple(inner_entries))
@@ -341,7 +445,7 @@ def _takes_single_value(key: Key) -> bool:
 
 
 def _is_unknown(entry: Entry, shape: KeyGroup | TaggedGroup) -> bool:
-    return shape.find_key(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
+    return shape.find_key(to_id(shape.name, entry.key.text)) is None and not entry.key.text.startswith(NOTE_PREFIX)
 
 
 def looks_like_time(entry: Entry) -> bool:

@@ -71,6 +71,7 @@ class ParsedMapping(Struct, frozen=True):
     key_positions: Mapping[str, Position] = {}
     fields: Mapping[str, "ParsedValue"] = {}
     type_key: str = ""
+    has_unknown_key: bool = False
 
     def get(self, key: str, kind: type[ValueT]) -> ValueT | None:
         """Return the scalar value of a key, or None if it is absent or not of this Python type."""
