@@ -1,25 +1,20 @@
 """A scenario written without the manual loads once its corrected lines are pasted, and one mistake gives one error."""
 
-import re
 from pathlib import Path
 
 import pytest
+from pasted_corrections import meaning_of, paste_corrections
 from small_scenario import whole
 
 import ipchain
 from ipchain.cli.check import check
 from ipchain.experiment.plan import RunSelection, plan_runs, select_cells
 from ipchain.problems import render
-from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.reading.repair import rewrite_with_fixes
 from ipchain.suggestions import find_nearest_word
 
 GUESSES = Path(__file__).parent / "data" / "first_guesses"
-CORRECTION = re.compile(
-    r"^  (?:Replace|Delete) lines? (\d+)(?: to (\d+))?(?: with:|\.)\n((?:(?!  (?:Replace|Delete) line).+\n)*)",
-    re.MULTILINE,
-)
 FILED = "register: {right: m, kind: patent, at_office: EM, owner: aurora}"
 SOLD = "assign: {right: m, at_office: EM, from: aurora, to: borealis}"
 STEPS = f"steps:\n  - {FILED}\n  - "
@@ -45,21 +40,6 @@ for second_name, name in {
     "nodes": "offices", "transfer": "assign", "uspto": "US", "USPTO": "US", "IP Australia": "AU", "JPO": "JP",
 }.items():  # fmt: skip
     LONG = LONG.replace(second_name, name)
-
-
-def paste_corrections(text):
-    """Do what the printed messages say, from the bottom up."""
-    lines = text.splitlines()
-    corrections = CORRECTION.findall(render(parse(text, "x")[1]))
-    for first, last, replacement in sorted(corrections, key=lambda correction: -int(correction[0])):
-        lines[int(first) - 1 : int(last or first)] = replacement.splitlines()
-    return "\n".join(lines) + "\n"
-
-
-def meaning_of(text, *overrides):
-    scenario, problems = parse(text, "x", overrides=overrides)
-    assert scenario is not None, render(problems)
-    return [line.partition(" #")[0].rstrip() for line in dump_resolved_yaml(scenario).splitlines() if line[:1] != "#"]
 
 
 @pytest.mark.parametrize("file", sorted(path.name for path in GUESSES.iterdir()))
@@ -207,7 +187,7 @@ ADMITTED = "steps:\n  - propose: {at_office: EM, decision: admit-office, office:
 @pytest.mark.parametrize(
     ("written", "corrected"),
     [
-        ("faults:\n  - {at: 0 s, for: 9 s, loss: 10 %}", "lose: {share: 10 %}"),
+        ("faults:\n  - {at: 0 s, for: 9 s, loss: 10 %}", "loss: {probability: 10 %}"),
         ("load: {rate: 1 per second, kind: trade-mark}", "register: {kind: trade-mark}"),
         ("load:\n  - {rate: 1 / second, register: trade-mark}", "register: {kind: trade-mark}"),
         (PROPOSED + "adopted: m", "decision: {proposal: m, is: adopted}"),
@@ -225,7 +205,7 @@ def test_a_value_is_moved_under_the_key_that_it_fits(written, corrected):
     [
         ("faults:\n  - {at: 0 s, byzantine: US}", "'behaviour' is one of equivocate"),
         ("faults:\n  - {at: 0 s, byzantine: US}", "QM: {name: Examplia, near: US}"),
-        ("faults:\n  - {at: 0 s, lose: much}", "write {share: ...}"),
+        ("faults:\n  - {at: 0 s, lose: much}", "write {probability: ...}"),
         ("steps:\n  - motion: {at_office: EM}", "did you mean 'propose'?"),
         ("steps:\n  - vote: {proposal: m, ballots: {EM: yes}}", "a step is named with 'id:'"),
         (ADMITTED % "CA", "A candidate is listed under 'offices'"),

@@ -29,6 +29,8 @@ _GROUPS: Final = {_TOP: TOP_LEVEL_KEYS} | {
 }
 """The top level and the sections of settings, by their key."""
 
+_METRICS_ARE_OPTIONAL: Final = "Or remove it: a run reports its metrics without being asked."
+
 
 class _Move(NamedTuple):
     """An entry of the section `origin` that belongs in `destination`, under the key with the id `key`."""
@@ -60,7 +62,8 @@ def report_misplaced_settings(top: MapNode, report: ProblemReport) -> MapNode:
         insertion = _insert(top, [other for other in moves if other.destination == move.destination])
         deletion = _delete(top, move)
         edits = (*insertion, *deletion) if insertion and deletion else ()
-        report.add("E201", move.entry.key.spot, message, f"write it {place}, as '{move.name}'", edits=edits)
+        advice = [_METRICS_ARE_OPTIONAL] if move.key == "metrics" else []
+        report.add("E201", move.entry.key.spot, message, f"write it {place}, as '{move.name}'", *advice, edits=edits)
     return _mark_as_notes(top, [move.entry for move in moves]) if moves else top
 
 

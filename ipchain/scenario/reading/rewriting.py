@@ -1,5 +1,6 @@
 """Format a rearranged part of a scenario for a corrected line: as its author wrote it, and with names for the rest."""
 
+import re
 from collections.abc import Iterator
 from functools import cached_property
 
@@ -37,7 +38,8 @@ class Rewriter:
         span = find_span(node)
         if span is None or self._texts_by_position.get(node.spot) != [node.text]:
             return format_inline_yaml(named_node.text)
-        return span.marked if node.quoted else format_inline_yaml(span.marked)
+        needs_quotes_in_braces = not node.quoted and re.search(r"[,:?\[\]{}]", span.marked)
+        return format_inline_yaml(span.marked) if needs_quotes_in_braces else span.marked
 
     def _format_entries(self, node: MapNode, named_node: Node) -> list[str]:
         assert isinstance(named_node, MapNode), named_node

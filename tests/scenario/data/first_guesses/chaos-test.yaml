@@ -11,4 +11,4 @@ failures:
   - {type: partition, nodes: [QN], start: 30s, end: 40s}
 checks:
   - invariant: no-fork
-  - {metric: latency, stat: p95, less_than: 20s}
+  - {metric: finality, stat: p95, less_than: 20s}
