@@ -22,6 +22,9 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "assignment": ("assign",),
         "licence": ("license", "licensees"),
         "licensing": ("license",),
+        "lease": ("license",),
+        "replay": ("duplicate",),
+        "stall": ("pause", "slow"),
         "file": ("register",),
         "filing": ("register",),
         "apply": ("register",),
@@ -219,6 +222,7 @@ AMBIGUOUS_WORDS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "revoked": ("cancelled", "invalidated"),
         "lapsed": ("expired", "in-grace", "ceased"),
         **dict.fromkeys(("active", "valid", "granted"), ("registered", "in-force")),
+        "stall": ("silent", "just-in-time", "trickle"),
         "bft": ("pbft", "hotstuff", "tendermint"),
     }
 )

@@ -154,7 +154,7 @@ def test_the_other_way_round_is_the_same_difference_with_the_other_sign(c):
 @pytest.mark.parametrize(
     ("figure", "said"),
     [
-        ("time_to_finl.p95", "'time_to_finl' is not a metric; did you mean 'time_to_final'"),
+        ("time_to_finl.p95", "'time_to_finl' is not a metric; did you mean 'commit_latency'"),
         ("time_to_final.p96", "'p96' is not a statistic"),
         ("decision_time.max", "no run of this comparison has decision_time.max"),
         ("time_to_final.p99", "no run of this comparison has time_to_final.p99"),

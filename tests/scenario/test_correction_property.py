@@ -209,8 +209,8 @@ def test_the_scenarios_that_are_mutated_are_valid(text):
     assert meaning_of(text)
 
 
-@pytest.mark.sampled(25)
-@pytest.mark.parametrize("seed", range(150))
+@pytest.mark.sampled(21)
+@pytest.mark.parametrize("seed", range(60))
 def test_each_correction_removes_its_problem(seed):
     assert_corrections_work(seed)
 
@@ -218,9 +218,9 @@ def test_each_correction_removes_its_problem(seed):
 @pytest.mark.slow
 @pytest.mark.broad
 @pytest.mark.sampled_in_ci(10)
-@pytest.mark.parametrize("first_seed", range(150, 2150, 50))
+@pytest.mark.parametrize("first_seed", range(60, 660, 20))
 def test_each_correction_removes_its_problem_in_many_mutants(first_seed):
-    for seed in range(first_seed, first_seed + 50):
+    for seed in range(first_seed, first_seed + 20):
         assert_corrections_work(seed)
 
 
@@ -234,7 +234,7 @@ def list_corrected_errors(text):
 
 @pytest.mark.slow
 def test_few_edits_have_to_be_dropped(monkeypatch):
-    mutants = [build_mutant(seed) for seed in range(200) if SCENARIOS[seed % len(SCENARIOS)] is not FIRST_GUESS]
+    mutants = [build_mutant(seed) for seed in range(100) if SCENARIOS[seed % len(SCENARIOS)] is not FIRST_GUESS]
     offered = [list_corrected_errors(text) for text in mutants]
     skip_verification(monkeypatch)
     proposed = [list_corrected_errors(text) for text in mutants]

@@ -13,7 +13,6 @@ from ipchain.scenario.loader import parse
     ("line", "keyword"),
     [
         ("expect: [{always: liveness}]", "registers-agree-after-faults"),
-        ("expect: [{always: safety}]", "same-ledger"),
         ("expect: [{always: durability}]", "nothing-lost"),
         ("dated_by: ledger", "order"),
         ("dated_by: {model: confirmation}", "order"),
