@@ -108,7 +108,7 @@ expect:
   - limit: {metric: view_changes, above: 0}
 metrics: [commit_latency, throughput, messages]
 """
-SCENARIOS = (FLOW, BLOCK, FLOW, BLOCK, FIRST_GUESS)
+SCENARIOS = (*(FLOW, BLOCK) * 4, FIRST_GUESS)
 WRONG_FORMS = (
     (r"\[(\w+(?:, \w+)*)\]", r"\1"),
     (r"\{\w+: ([^{},]+)\}", r"\1"),

@@ -20,7 +20,6 @@ from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import Key, KeyGroup, OneOf, Scalar, ShapeByYamlForm, TaggedGroup
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
 from ipchain.scenario.reading.reader import NOTE_PREFIX, lacks_space_after_colon, list_allowed_keywords
-from ipchain.scenario.reading.remedies import KEY_REMEDIES
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.suggestions import find_nearest_word, find_synonym, find_unmodelled_dealing, index_spellings
 from ipchain.vocabulary import to_id, to_name
@@ -293,13 +292,12 @@ def _should_move_down(
 ) -> bool:
     """Return whether an unknown key beside the type key is one of its details."""
     text = entry.key.text
-    if find_equivalent_keyword(text, free_common) or (
-        looks_like_time(entry) and find_synonym(text, free_common) == "at"
-    ):
+    is_start_time = looks_like_time(entry) and find_synonym(text, free_common) == "at"
+    if is_start_time or find_equivalent_keyword(text, free_common):
         return False
-    return bool(find_same_key(text, free_details, group.name)) or _belongs_to(
-        entry, free_details, rather_than=free_common
-    )
+    if find_same_key(text, free_details, group.name):
+        return True
+    return _belongs_to(entry, free_details, rather_than=free_common)
 
 
 def _should_move_up(entry: Entry, free_details: Collection[str], free_common: Collection[str]) -> bool:
@@ -343,8 +341,6 @@ def _nest_under_implied_type(
     common_keys = [key.name for key in shape.common_keys]
     for detail in unknown_entries:
         candidates = [word.name for word in shape.keywords if _has_subkey(word, detail.key.text)]
-        if (shape.name, detail.key.text) in KEY_REMEDIES:
-            continue
         if len(candidates) != 1 or guess_key(detail.key.text, common_keys, scope=shape.name):
             continue
         type_key = candidates[0]

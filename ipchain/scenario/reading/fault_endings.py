@@ -1,7 +1,9 @@
 """Report the end of a fault that is written as an entry of its own, and move it into the fault that it ends.
 
-- {at: 5 s, crash: GB}        ->  - {at: 5 s, until: 20 s, crash: GB}
-- {at: 20 s, restart: GB}
+    - {at: 5 s, crash: GB}        ->  - {at: 5 s, until: 20 s, crash: GB}
+    - {at: 20 s, restart: GB}
+
+If no fault fits, or several do, the error has no edit.
 """
 
 from collections.abc import Iterator

@@ -1,7 +1,9 @@
 """Report a setting that stands in a neighbouring section or at the top level, with the edits that move it.
 
-consensus: raft               ->  consensus: {protocol: raft, heartbeat_interval: 100 ms}
-heartbeat_interval: 100 ms
+    consensus: raft               ->  consensus: {protocol: raft, heartbeat_interval: 100 ms}
+    heartbeat_interval: 100 ms
+
+Not here: keys on the wrong level of a step, fault or expectation (`entry_layout`).
 """
 
 from collections.abc import Iterator, Sequence
