@@ -55,6 +55,7 @@ def list_errors(piece):
         ),
         ("election_timeout: [1 s, 2 s]", "consensus: {election_timeout: [1 s, 2 s]}"),
         ("network: {delay: 5 ms, heartbeat: 90 ms}", "consensus: {heartbeat_interval: 90 ms}\nnetwork: {delay: 5 ms}"),
+        ("network:\n  block_size: 9\n  pre_vote: no", "consensus: {block_size: 9, pre_vote: no}"),
         ("network:\n  delay: 5 ms\n  seed: 3", "seed: 3\nnetwork:\n  delay: 5 ms"),
         ("network: {delay: 5 ms}\njitter: 1 ms", "network: {delay: 5 ms, jitter: 1 ms}"),
         (
@@ -176,6 +177,7 @@ def test_a_word_without_a_safe_guess_gets_the_related_words():
 @pytest.mark.parametrize(
     ("template", "written", "offered"),
     [
+        ("%s", "rate: 2/s", "load: [{rate: 2/s, register: {kind: trade-mark}}]"),
         (LICENSED, "royalty: 5%", "royalty: {amount: 1000 USD, every: 1 year}"),
         (FILED + "expect:\n  - %s", "at_end: {right: nova, owner: {one_of: [Ann, Bob]}}", "always: one-owner"),
         (

@@ -62,7 +62,7 @@ def report_misplaced_settings(top: MapNode, report: ProblemReport) -> MapNode:
 
         # All moves to one section share their insertion, since it may have to create the section.
         insertion = _insert(top, [other for other in moves if other.destination == move.destination])
-        deletion = _delete(top, move)
+        deletion = _delete(top, move, moves)
         edits = (*insertion, *deletion) if insertion and deletion else ()
         advice = [_METRICS_ARE_OPTIONAL] if move.key == "metrics" else []
         report.add("E201", move.entry.key.spot, message, f"write it {place}, as '{move.name}'", *advice, edits=edits)
@@ -132,12 +132,13 @@ def _insert(top: MapNode, moves: Sequence[_Move]) -> tuple[Edit, ...]:
     return (Edit(span, f"{{{to_name(group.name, 'model')}: {span.marked}, {settings}}}"),)
 
 
-def _delete(top: MapNode, move: _Move) -> tuple[Edit, ...]:
-    """Build the edit that deletes a setting, or its whole section if nothing else is in it."""
-    section_entry = top.get_entry(move.origin) if move.origin else None
-    if section_entry is not None and isinstance(section_entry.value, MapNode) and len(section_entry.value.entries) == 1:
-        return delete_entry(section_entry)
-    return delete_entry(move.entry)
+def _delete(top: MapNode, move: _Move, moves: Sequence[_Move]) -> tuple[Edit, ...]:
+    """Build the edit that deletes a setting, or its whole section if these moves leave nothing in it."""
+    section = top.get_entry(move.origin) if move.origin else None
+    if section is None or not isinstance(section.value, MapNode):
+        return delete_entry(move.entry)
+    leaving_count = sum(other.origin == move.origin for other in moves)
+    return delete_entry(section if leaving_count == len(section.value.entries) else move.entry)
 
 
 def _mark_as_notes(section: MapNode, misplaced_entries: Sequence[Entry]) -> MapNode:
