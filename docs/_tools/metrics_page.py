@@ -148,7 +148,7 @@ def format_metrics_page() -> str:
     """Format the whole page."""
     metrics_by_group: dict[str, list[Metric]] = {group: [] for group in _GROUP_BY_SOURCE.values()}
     for metric in ALL_METRICS.values():
-        if not metric.is_plugin and not metric.is_unavailable:
+        if not metric.is_plugin:
             source = _GOVERNANCE_PAGE if metric.prerequisite == "motions" else metric.source
             metrics_by_group[_GROUP_BY_SOURCE[source]].append(metric)
 
@@ -162,8 +162,6 @@ def format_metrics_page() -> str:
         for metric in metrics:
             blocks += _format_metric(metric)
 
-    reserved_names = [metric.name for metric in ALL_METRICS.values() if metric.is_unavailable]
-    blocks += ["## Reserved names", f"Reserved, and not measured: {format_code_list(reserved_names)}."]
     return format_page("Metrics", blocks)
 
 

@@ -27,7 +27,7 @@ from ipchain.metrics.legal_calendar import LegalCalendar
 from ipchain.names import DAY, SECOND, Micros
 from ipchain.plugins.mistakes import CodeNotAllowed
 from ipchain.scenario.changes import CounterfactualChange, InvalidChange, apply_change, parse_change
-from ipchain.scenario.completing.guarantees import find_byzantine_offices
+from ipchain.scenario.completing.guarantees import has_byzantine_faults
 from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.loader import reread
 from ipchain.scenario.model import Scenario
@@ -431,7 +431,7 @@ def _is_settled_by_steps(scenario: Scenario, question: Question) -> bool:
 
     That holds if only steps make entries on the rights that the scenario names, and only jumps move the calendar.
     """
-    if any((scenario.ledgers, scenario.holdings, scenario.voting, scenario.plugins, find_byzantine_offices(scenario))):
+    if any((scenario.ledgers, scenario.holdings, scenario.voting, scenario.plugins, has_byzantine_faults(scenario))):
         return False
     if any(load.acts for load in scenario.load):
         return False

@@ -11,7 +11,7 @@ from ipchain.answers.deciding_facts import list_notices
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros
 from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.scenario.completing.guarantees import find_byzantine_offices
+from ipchain.scenario.completing.guarantees import has_byzantine_faults
 from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
@@ -118,7 +118,7 @@ def _list_setting_changes(question: Question, scenario: Scenario) -> Iterator[st
     if dates_matter and (scenario.faults or any(step.received_on for step in scenario.steps)):
         is_dated_by_receipt = scenario.offices[0].legal.dated_by.model == "receipt"
         yield "dated_by=order" if is_dated_by_receipt else "dated_by=receipt"
-    if any(map(find_byzantine_offices, split_by_ledger(scenario))):
+    if any(map(has_byzantine_faults, split_by_ledger(scenario))):
         yield "consensus.model=pbft"
 
     if question.proposal and scenario.governance.constitution.default.present:

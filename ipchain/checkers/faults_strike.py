@@ -11,6 +11,7 @@ did not need the link is a result. A fault that could not be applied leaves the 
 A scenario that names the guarantee is not tested after any miss.
 """
 
+from collections.abc import Collection
 from typing import Final
 
 from ipchain.checkers.verdict import CheckTally, observation_sentence
@@ -18,7 +19,17 @@ from ipchain.names import Micros, OfficeId
 from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Always
-from ipchain.trace import Event, FaultBegan, FaultHit, FaultMissed, FaultRecounted, OfficeStarted, OfficeStopped
+from ipchain.sentences.sentence import Sentence
+from ipchain.trace import (
+    Event,
+    FaultBegan,
+    FaultHit,
+    FaultMissed,
+    FaultRecounted,
+    LeaderChosen,
+    OfficeStarted,
+    OfficeStopped,
+)
 
 _MESSAGE_FAULT_KINDS: Final = frozenset({"busy", "clog", "garble"})
 """The faults that count affected messages. They miss an office that is down, and are applied even without a hit.
@@ -36,12 +47,15 @@ class FaultImpactGuarantee:
     """Checks that every injected fault that could miss has taken effect at least once.
 
     With `is_requested`, the scenario names this guarantee, and a fault that reports no miss counts as a check too.
+    `leader_only_faults` have an effect only while their office leads.
     """
 
     __slots__ = (
         "_begun_faults",
         "_byzantine_by_fault",
         "_is_requested",
+        "_leader_only_faults",
+        "_leaders",
         "_message_faults",
         "_missed_faults",
         "_stopped_offices",
@@ -56,15 +70,18 @@ class FaultImpactGuarantee:
         FaultHit,
         FaultMissed,
         FaultRecounted,
+        LeaderChosen,
         OfficeStarted,
         OfficeStopped,
     )
 
-    def __init__(self, *, is_requested: bool = False) -> None:
+    def __init__(self, *, is_requested: bool = False, leader_only_faults: Collection[str] = ()) -> None:
         self.tally = CheckTally()
         self.has_hit_elsewhere = False
         """Whether a fault hit on another ledger of the run. Set it before `close`."""
         self._is_requested = is_requested
+        self._leader_only_faults = leader_only_faults
+        self._leaders: set[OfficeId] = set()
         self._begun_faults: set[str] = set()
         self._message_faults: set[str] = set()
         self._unapplied_faults: set[str] = set()
@@ -97,7 +114,10 @@ class FaultImpactGuarantee:
         return tuple(fault for fault in self._missed_faults if fault not in self._begun_faults)
 
     def observe(self, _now: Micros, event: Event) -> None:
-        """Handle the start of a fault, its count of hits, or an office that stops or restarts."""
+        """Handle the start of a fault, its count of hits, or an office that leads, stops or restarts."""
+        if isinstance(event, LeaderChosen):
+            self._leaders.add(event.office)
+            return
         if isinstance(event, OfficeStopped):
             self._stopped_offices.add(event.office)
             return
@@ -150,11 +170,15 @@ class FaultImpactGuarantee:
         untested_faults = self._list_untested_faults()
         self.tally.is_gap_excused = not untested_faults
         faults = untested_faults or tuple(self._missed_faults)
-        if all(fault in self._byzantine_by_fault for fault in faults):
-            offices = tuple(dict.fromkeys(self._byzantine_by_fault[fault] for fault in faults))
-            self.tally.coverage_gap = observation_sentence("strikes.never-lied", faults=faults, offices=offices)
-        else:
-            self.tally.coverage_gap = observation_sentence("strikes.missed", faults=faults)
+        self.tally.coverage_gap = self._explain_misses(faults)
+
+    def _explain_misses(self, faults: tuple[str, ...]) -> Sentence:
+        if not all(fault in self._byzantine_by_fault for fault in faults):
+            return observation_sentence("strikes.missed", faults=faults)
+        offices = tuple(dict.fromkeys(self._byzantine_by_fault[fault] for fault in faults))
+        if self._leaders.isdisjoint(offices) and all(fault in self._leader_only_faults for fault in faults):
+            return observation_sentence("strikes.never-led", faults=faults, offices=offices, office=offices[0])
+        return observation_sentence("strikes.never-lied", faults=faults, offices=offices)
 
     def _list_untested_faults(self) -> tuple[str, ...]:
         """List the missed faults that leave the run not tested."""

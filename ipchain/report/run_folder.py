@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, reduce
+from itertools import chain
 from operator import or_
 from pathlib import Path
 from typing import Final
@@ -18,6 +19,7 @@ from ipchain.report.folder import INPUTS, SUMMARY
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.summary import Summary
+from ipchain.scenario.byzantine_leaders import with_struck_leaders
 from ipchain.scenario.files import NO_CODE, ScenarioText
 from ipchain.scenario.loader import load_as_recorded, load_cell, load_text, to_scenario_text
 from ipchain.scenario.model import Scenario
@@ -58,13 +60,18 @@ def read_run(folder: Path, *, reads_holdings: bool = True) -> SavedRun:
     def read_events(subfolder: str) -> Sequence[tuple[Micros, Event]] | None:
         return files.read(subfolder + EVENTS, _decode_events) if (folder / EVENTS).exists() else None
 
+    events = read_events("")
+    events_by_ledger = {ledger.name: read_events(f"ledgers/{ledger.name}/") for ledger in scenario.ledgers}
+    records = chain.from_iterable(filter(None, (events, *events_by_ledger.values())))
+    scenario = with_struck_leaders(scenario, (event for _, event in records))
+
     ledger_runs = {}
     if scenario.ledgers:
         for ledger_scenario in split_by_ledger(expand_random_faults(scenario)):
-            subfolder = f"ledgers/{ledger_scenario.ledger}/"
-            ledger_summary = files.json(subfolder + SUMMARY, Summary)
-            ledger_runs[ledger_scenario.ledger] = SavedRun(ledger_summary, ledger_scenario, read_events(subfolder))
-    return SavedRun(summary, scenario, read_events(""), ledger_runs)
+            name = ledger_scenario.ledger
+            ledger_summary = files.json(f"ledgers/{name}/{SUMMARY}", Summary)
+            ledger_runs[name] = SavedRun(ledger_summary, ledger_scenario, events_by_ledger[name])
+    return SavedRun(summary, scenario, events, ledger_runs)
 
 
 def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Scenario:

@@ -3,12 +3,15 @@
 A role such as `leader` is resolved when the fault begins. `office_faults` and `link_faults` apply the fault.
 """
 
+from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Final, assert_never
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream
+from ipchain.scenario.data.offices import is_real_office
 from ipchain.scenario.sections.faults import Byzantine, Fault, LinkFault, OfficeFault, Target, TargetRole
 from ipchain.scenario.tolerance import ValidatorHistory
 from ipchain.scenario_driver.host import FaultTarget
@@ -37,7 +40,7 @@ class TargetResolver:
         offices = self._offices
         match target.role:
             case "leader":
-                return (self._find_leader(),)
+                return (self._find_leader(offices),)
             case "minority":
                 return self._draw_minority()
             case "all":
@@ -46,6 +49,10 @@ class TargetResolver:
                 return tuple(sorted(self._stream.sample(offices, min(target.count, len(offices)))))
             case _:
                 assert_never(target.role)
+
+    def resolve_byzantine(self, details: Byzantine) -> OfficeId:
+        """Return the office that turns Byzantine. If nobody leads, the choice still never falls on a real office."""
+        return details.office or self._find_leader([office for office in self._offices if not is_real_office(office)])
 
     def _draw_minority(self) -> tuple[OfficeId, ...]:
         """Draw up to f of the current validators, such that the ledger stays live without them."""
@@ -61,10 +68,10 @@ class TargetResolver:
                 minority.add(office)
         return tuple(sorted(minority))
 
-    def _find_leader(self) -> OfficeId:
+    def _find_leader(self, offices: Sequence[OfficeId]) -> OfficeId:
         """Return the leader of the highest round, or else the first running validator, or else the first validator."""
         non_validators = self._world.scenario.governance.constitution.non_validators
-        validators = [office for office in self._offices if office not in non_validators]
+        validators = [office for office in offices if office not in non_validators]
         running = []
         leaders = []
         for office in validators:
@@ -126,6 +133,8 @@ class Faults:
         self._office_faults.restart_unless_faulted(now, office)
 
     def _begin(self, now: Micros, fault: Fault) -> None:
+        if isinstance(fault.what, Byzantine):
+            fault = replace(fault, what=replace(fault.what, office=self._resolver.resolve_byzantine(fault.what)))
         targets = self._resolver.resolve(fault.target)
         self._world.record(now, FaultBegan(fault.id, fault.kind, targets))
         self._world.at(now + fault.for_us, partial(self._end, fault=fault, targets=targets))

@@ -38,11 +38,13 @@ from ipchain.scenario.completing.guarantees import (
     changes_keys,
     find_byzantine_offices,
     find_initial_schemas,
+    has_byzantine_faults,
     is_audited,
 )
 from ipchain.scenario.data.law_editions import InvalidLaw, get_edition, load_profiles_under
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.costs import SignatureSizes
+from ipchain.scenario.sections.faults import Byzantine
 from ipchain.scenario.unsupported import refuse_signature_sizes
 from ipchain.scenario_driver.office_keys import derive_initial_keys, format_simulated_network
 
@@ -53,7 +55,7 @@ InputHandler = Office | EquivocationDetector | ByzantineOffice
 def with_equivocation_detector(scenario: Scenario, config: OfficeConfig, office: Office) -> InputHandler:
     """Wrap the office in a detector if the scenario has Byzantine offices and the protocol signs its messages."""
     settings = scenario.consensus.settings
-    if not model_of(settings).message_table.questions or not find_byzantine_offices(scenario):
+    if not model_of(settings).message_table.questions or not has_byzantine_faults(scenario):
         return office
     return EquivocationDetector(office, config.me, settings, office.consensus_keys.verifier)
 
@@ -62,13 +64,16 @@ def make_byzantine(
     scenario: Scenario, config: OfficeConfig, office: Office, durable: Callable[[], Sequence[Record]]
 ) -> ByzantineOffice:
     """Wrap an honest office, with its own signer and a separate random stream. `durable` reads its disk."""
+    # Knowing a later Byzantine `leader` could change who that is, so only offices that faults name are accomplices.
+    faults = (fault.what for fault in scenario.faults)
+    accomplices = {fault.office for fault in faults if isinstance(fault, Byzantine) and not fault.strikes_leader}
     context = AttackContext(
         honest_office=office,
         signer=office.consensus_keys.signer,
         settings=scenario.consensus.settings,
         rng=RandomStream(scenario.seed, f"adversary:{config.me}"),
         other_offices=tuple(sorted(peer.code for peer in scenario.offices if peer.code != config.me)),
-        byzantine_offices=find_byzantine_offices(scenario),
+        byzantine_offices=frozenset({config.me, *accomplices}),
     )
     double_count = 0
 
@@ -182,7 +187,7 @@ def build_core_factory(scenario: Scenario) -> Callable[[CoreContext], Core]:
         make_core = add_auditors(
             make_core, scenario.consensus.settings, find_byzantine_offices(scenario), clocks_are_right=clocks_are_right
         )
-    if not MODELS[scenario.consensus.model].message_table.kinds and find_byzantine_offices(scenario):
+    if not MODELS[scenario.consensus.model].message_table.kinds and has_byzantine_faults(scenario):
         make_core = BlankSignatures(make_core)
     return make_core
 

@@ -119,7 +119,6 @@ def _describe_keys(keys: Iterable[Key]) -> list[Json]:
             "shape": _describe_shape(key.shape),
         }
         for key in keys
-        if not key.is_unavailable
     ]
 
 
@@ -136,7 +135,7 @@ def _describe_shape(shape: Shape) -> Json:
             example = SCALARS[shape.kind].description.partition("such as ")[2].partition(" or ")[0]
             return {"is": "scalar", "kind": shape.kind, "example": example}
         case OneOf():
-            return {"is": "word", "words": [word for word in shape.keywords if word not in shape.unavailable_keywords]}
+            return {"is": "word", "words": list(shape.keywords)}
         case ListOf():
             return {"is": "list", "of": _describe_shape(shape.item_shape), "least": shape.min_length}
         case RangeOf():

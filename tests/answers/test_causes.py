@@ -243,7 +243,7 @@ def under_load(request):
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize("name", [name for name, one in METRICS.items() if not one.is_unavailable])
+@pytest.mark.parametrize("name", METRICS)
 def test_a_replay_measures_a_figure_as_the_run_does(under_load, name):
     question = Question("metric", name=name)
     reply = reply_to(under_load, question)

@@ -272,7 +272,7 @@ def test_a_liar_without_an_occasion_proves_nothing():
     answer = build_answer(RunFacts(result))
     assert result.finding is Finding.NOT_TESTED
     assert answer.law.en.startswith("The 3 honest offices")
-    assert pattern("observed.strikes.never-lied", offices="QX").search(answer.sentences[-1].en)
+    assert pattern("observed.strikes.never-led", offices="QX").search(answer.sentences[-1].en)
 
 
 @pytest.mark.slow

@@ -171,14 +171,9 @@ def test_list_shows_every_word_with_its_meaning(what, some, tmp_path):
     ]
 
 
-def test_list_says_what_is_not_available_yet(tmp_path):
-    def later(what):
-        lines = ipchain("list", what, cwd=tmp_path).out.splitlines()
-        return {line.split()[0] for line in lines if line.endswith("(not available yet)")}
-
-    assert later("metrics") == {"evidence_time"}
-    assert later("faults") == set()
-    assert later("languages") == {"fr", "es", "ru", "ar"}
+def test_list_says_which_languages_have_no_reports(tmp_path):
+    lines = ipchain("list", "languages", cwd=tmp_path).out.splitlines()
+    assert {line.split()[0] for line in lines if "written in English" in line} == {"fr", "es", "ru", "ar"}
     assert len(list_offices_with_file()) >= 18
 
 

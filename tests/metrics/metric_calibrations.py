@@ -10,6 +10,7 @@ from typing import NamedTuple
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import MILLISECOND as MS
 from ipchain.names import SECOND, YEAR
+from ipchain.office.equivocation_detector import COMPARE_EVERY_US
 from ipchain.office.footprint import ECHO_EVERY_S, FRAME_BYTES, PACKET_BYTES, PAGE_BYTES
 
 
@@ -64,6 +65,17 @@ def format_list(key, *items):
 
 def format_filing(at_s, office="JP"):
     return f"{{at: {at_s} s, register: {{right: mark-{at_s}, kind: trade-mark, at_office: {office}, owner: ann}}}}"
+
+
+def build_equivocation(at_s):
+    """Let the primary QM equivocate on the one filing, which is made there."""
+    return (
+        "offices=4",
+        PBFT,
+        "consensus.first_leader=QM",
+        f"faults=[{{at: {at_s} s, byzantine: {{office: QM, behaviour: equivocate}}}}]",
+        format_filings(at_s, office="QM"),
+    )
 
 
 def format_filings(*times_s, office="JP"):
@@ -303,6 +315,14 @@ FAULTS = (
         Case(AU_MISSES_A_BLOCK, 2 * DELAY_US),
         Case((*AU_MISSES_A_BLOCK, LONG_DELAY), 2 * LONG_DELAY_US),
         irrelevant_change=("faults=[{at: 1 s, until: 5 s, crash: AU}, {at: 3 s, until: 4 s, crash: US}]",),
+    ),
+    Calibration(
+        "evidence_time",
+        "median",
+        # The primary equivocates as the filing arrives. The others compare their notes at a fixed time.
+        Case(build_equivocation(2), COMPARE_EVERY_US + DELAY_US - 2 * SECOND),
+        Case((*build_equivocation(4), LONG_DELAY), COMPARE_EVERY_US + LONG_DELAY_US - 4 * SECOND),
+        irrelevant_change=(LONGER_RUN,),
     ),
 )
 

@@ -49,7 +49,7 @@ def passes(calibration, values):
 
 
 def test_every_metric_has_a_calibration():
-    required = {name for name, metric in ALL_METRICS.items() if not metric.is_unavailable}
+    required = set(ALL_METRICS)
     assert required - {calibration.metric for calibration in CALIBRATIONS} == set()
 
 

@@ -17,7 +17,7 @@ def test_every_metric_has_its_sentences(language):
     assert set(load_section(language, "metrics")) == set(ALL_METRICS)
     assert set(load_section(language, "word-figure")) == set(ALL_METRICS)
     assert set(METRICS) - set(load_section(language, "measured")) == set()
-    bounded = {f"metric-{name}" for name, metric in ALL_METRICS.items() if not metric.is_unavailable}
+    bounded = {f"metric-{name}" for name in ALL_METRICS}
     assert {key for key in load_section(language, "required") if key.startswith("metric-")} == bounded
 
 

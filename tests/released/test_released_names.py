@@ -12,10 +12,26 @@ from ipchain.rights.law import build_office_laws
 from ipchain.rights.register import Registers
 from ipchain.scenario.data.law_editions import load_profiles_under
 
+NEVER_ACCEPTED = {
+    "scenario.measure": {"windows"},
+    "scenario.steps.certify": {"format"},
+    "scenario.steps.verify": {"format"},
+    "scenario.steps.propose": {"entry"},
+    "scenario.steps.join": {"office"},
+    "scenario.steps.leave": {"office"},
+    **{f"scenario.{path}": {"join", "leave"} for path in ("steps", "variants.steps")},
+    **{f"scenario.{path}": {"keys"} for path in ("offices", "nodes", "variants.offices", "variants.nodes")},
+}
+"""Words that the schemas of releases listed as reserved. Every release refused a file that used one."""
+
 
 def released(part):
     """Each name of this part with a value that it had in a release."""
-    return [(name, value) for release in LAWS for kind, name, value in public_names.released(release) if kind == part]
+    rows = [(name, value) for release in LAWS for kind, name, value in public_names.released(release) if kind == part]
+    if part != "vocabulary":
+        return rows
+    rows = [(name, sorted(set(words) - NEVER_ACCEPTED.get(name, set()))) for name, words in rows]
+    return [(name, words) for name, words in rows if words]
 
 
 def broken(before, now, is_compatible):

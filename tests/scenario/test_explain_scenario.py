@@ -292,10 +292,8 @@ def test_an_unknown_word_or_code_is_answered_with_the_nearest():
         explain("E999")
 
 
-def test_a_list_of_words_says_which_of_them_cannot_be_used_yet():
+def test_a_key_lists_its_words():
     assert "raft, pbft, hotstuff, tendermint, authority, hub" in explain_word("consensus")
-    assert "revoke-entry (not available yet)" in explain_word("decision")
-    assert "Not available yet." not in explain_word("heartbeat")
 
 
 def test_every_kind_of_right_is_kept_by_a_shipped_office():

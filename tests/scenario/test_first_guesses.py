@@ -129,9 +129,9 @@ def test_an_ambiguous_office_is_one_error_with_the_candidates():
     assert all(part in text for part in ("BR (", "FR (", "Also in line 12.", "1 error."))
 
 
-def test_a_byzantine_role_is_one_error_that_asks_for_a_code():
+def test_a_byzantine_role_is_one_error_that_asks_for_an_invented_office():
     (error,) = parse((GUESSES / "byzantine-leader.yaml").read_bytes(), "x")[1]
-    assert error.message == "'byzantine' needs the code of an office, not the role 'leader'"
+    assert (error.code, bool(error.edits)) == ("E605", True)
 
 
 @pytest.mark.parametrize(("word", "other"), [("id", "kind"), ("owner", "power"), ("leader", "ecuador")])

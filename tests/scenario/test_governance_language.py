@@ -231,7 +231,6 @@ CASES = [
     ("E401", proposing("decision: suspend-office, office: ⟦JP⟧"), "JP takes no part"),
     ("E401", proposing("decision: admit-office, office: ⟦ZZ⟧"), "there is no office code 'ZZ'"),
     ("E401", proposing("decision: change-rules, becomes: {veto: [⟦JP⟧]}"), "JP takes no part"),
-    ("E690", f"{VOTE}propose: {{at_office: EM, decision: ⟦revoke-entry⟧, entry: it}}", "is not available yet"),
     # ---- ballots
     ("E104", f"{VOTE}vote: {{proposal: it, ballots: {{EM: yes, ⟦EM⟧: no}}}}", "appears twice"),
     ("E205", f"{VOTE}vote: {{proposal: it, ballots: {{EM: ⟦maybe⟧}}}}", "is not a ballot"),

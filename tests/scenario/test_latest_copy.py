@@ -44,7 +44,7 @@ def test_an_office_that_is_cut_off_answers_when_it_is_back_although_it_forgot_th
 def test_a_protocol_that_cannot_find_out_says_so(model):
     _, problems = parse(TEXT + f"consensus: {model}\n".encode(), "x")
     (problem,) = [one for one in problems if one.severity == "error"]
-    assert problem.code == "E690"
+    assert problem.code == "E608"
     assert "latest" in problem.text()
 
 

@@ -168,10 +168,10 @@ CASES = [
     ("E609", f"{TWO}links: [{{between: [west, east], signatures: ⟦3⟧}}]", "'west' has 2 members"),
     ("E610", "ledgers: {west: {offices: [EM]}, ids: {offices: [EM, RU, AU], role: ⟦registry⟧}}", "no link joins"),
     ("E614", "governance: {endorse: {assign: ⟦4⟧}}", "only 3 can sign"),
-    ("E690", f"{FILE_FIRST}propose: {{at_office: EM, decision: ⟦revoke-entry⟧, entry: file}}", "not available yet"),
-    ("E691", "steps:\n  - at: 30 s\n    ⟦leave⟧: {office: AU}", "not available yet"),
-    ("E693", "expect:\n  - eventually: {⟦member⟧: EM}", "not available yet"),
-    ("E695", "measure: {⟦windows⟧: 10 s}", "not available yet"),
+    ("E205", f"{FILE_FIRST}propose: {{at_office: EM, decision: ⟦revoke-entry⟧}}", "write a step 'correct'"),
+    ("E202", "steps:\n  - at: 30 s\n    ⟦leave⟧: {office: AU}", "'decision: expel-office'"),
+    ("E201", f"{FILE_FIRST}certify: {{right: aurora-mark, at_office: EM, ⟦format⟧: json}}", "have one format"),
+    ("E201", "measure: {⟦windows⟧: 10 s}", "'during' or 'after'"),
     ("E410", f"{BOTH}\ncompare: {{axes: {{network: [near]}}, ⟦baseline⟧: {{network: far}}}}", "no cell of this"),
     ("E410", f"{BOTH}\ncompare: {{axes: {{network: [near, far]}}, ⟦baseline⟧: {{}}}}", "more than one cell"),
     ("E410", f"{BOTH}\ncompare: {{axes: {{network: [near]}}, exclude: [⟦{{⟧network: far}}]}}", "excludes no cell"),
@@ -182,7 +182,6 @@ CASES = [
     ("E205", f"{NEAR[:-1]}, metrics: [⟦leader_changes.p95⟧]}}", "has no 'p95'"),
     ("E205", f"{NEAR[:-1]}, metrics: [⟦throughputs⟧]}}", "did you mean 'throughput'?"),
     ("E205", f"{NEAR[:-1]}, metrics: [⟦throughput.p42⟧]}}", "'p42' is not a statistic"),
-    ("E693", f"{NEAR[:-1]}, metrics: [⟦evidence_time⟧]}}", "not available yet"),
     ("E408", f"{NEAR[:-1]}, seeds: [{', '.join(map(str, range(20)))}, ⟦7⟧]}}", "appears twice"),
     ("E408", "variants: {network: {near: {}}}\ncompare: {axes: {network: [near, ⟦near⟧]}}", "appears twice"),
     ("E604", f"{NEAR[:-1]}, ⟦seeds⟧: 1-10001}}", "more than 10,000 runs"),
@@ -194,7 +193,6 @@ CASES = [
     ("E209", "measure: {⟦confidence⟧: 90 %}", "about intervals"),
     ("E209", f"{NEAR.replace('near: {}}', 'near: {}}, ⟦seed⟧: {one: 1}')}", "cannot vary"),
     ("W608", "⟦variants⟧: {network: {near: {}}}", "no 'compare' that uses them"),
-    ("E693", "expect:\n  - limit: {metric: ⟦evidence_time⟧, below: 3 s}", "not available yet"),
     (
         "E605",
         "faults:\n  - {id: lie, at: 1 min, for: 1 s, byzantine: {office: ⟦AU⟧, behaviour: censor}}",
@@ -323,8 +321,8 @@ CASES = [
         "no other office records it",
     ),
 ]  # fmt: skip
-BESIDE = {"E690", "E691", "E693", "E695", "W601"}
-"""What may come with another code: parts that are not available yet, and the advice on dishonest offices."""
+BESIDE = {"W601"}
+"""What may come with another code: the advice on dishonest offices."""
 
 
 @pytest.mark.sampled(8)

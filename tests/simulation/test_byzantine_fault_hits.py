@@ -43,7 +43,8 @@ def test_who_never_leads_tells_no_lie_about_proposals_and_the_run_is_not_tested(
     result, strikes, advice = played(model, "QM")
     assert not [event for _, event in result.trace if type(event) is Lied]
     assert result.finding is strikes.finding is Finding.NOT_TESTED
-    assert (strikes.observed.key, strikes.observed.arguments["offices"]) == ("strikes.never-lied", ("QX",))
+    assert (strikes.observed.key, strikes.observed.arguments["offices"]) == ("strikes.never-led", ("QX",))
+    assert "first_leader: QX" in strikes.observed
     assert "W616" in advice
     dossier = collect_run_data(result)
     assert b"dishonest actions: 0" in render_run_page(dossier, "en")

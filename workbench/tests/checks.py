@@ -39,7 +39,7 @@ def acts_and_faults():
     words = (
         (rows, word) for rows in ("steps", "faults") for word in TOP_LEVEL_KEYS.find_key(rows).shape.item_shape.keywords
     )
-    return [(rows, word.name) for rows, word in words if not word.is_unavailable]
+    return [(rows, word.name) for rows, word in words]
 
 
 def text_of(user):

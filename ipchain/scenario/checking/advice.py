@@ -106,7 +106,7 @@ def _warn_of_untested_limits(top: ParsedMapping, scenario: Scenario, report: Pro
     blocks_by_line = {block.position.line: block for block in top.blocks("expect")}
     for expectation in scenario.expect:
         limit = expectation.check
-        if not isinstance(limit, Limit) or ALL_METRICS[limit.metric].is_unavailable:
+        if not isinstance(limit, Limit):
             continue
         if missing_input := _describe_missing_input(limit, verbs, top, scenario):
             message = f"'{expectation.id}' will not be tested: there is {missing_input}"

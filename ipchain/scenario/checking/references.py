@@ -8,13 +8,20 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from ipchain.consensus.catalogue import MODELS
 from ipchain.names import OfficeId
 from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, Position, truncate
 from ipchain.rights.actions import VERBS
 from ipchain.rights.acts import list_verbs_where
 from ipchain.rights.licences import NO_REGIONS, Regions
+from ipchain.scenario.checking.office_edits import WrittenFile
 from ipchain.scenario.checking.step_order import check_step_order
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, index_office_names, is_office_code, report_unknown_office
+from ipchain.scenario.data.offices import (
+    index_office_names,
+    is_office_code,
+    is_real_office,
+    report_unknown_office,
+)
 from ipchain.scenario.reading.edits import insert_before
 from ipchain.scenario.reading.parsed import (
     ParsedList,
@@ -222,7 +229,7 @@ def _report_missing_parties_section(
 def _check_roles_in_faults(top: ParsedMapping, offices: Sequence[OfficeId], report: ProblemReport) -> set[Position]:
     """Report a role such as `leader` in a fault that needs an office code (E401). Return the reported positions.
 
-    The checkers must know before the run whose messages and keys they cannot trust.
+    The checkers must know before the run whose keys they cannot trust.
     """
     positions = set()
     for fault in top.blocks("faults"):
@@ -236,11 +243,10 @@ def _check_roles_in_faults(top: ParsedMapping, offices: Sequence[OfficeId], repo
 
         positions.add(leaf.position)
         message = f"'{fault.type_key}' needs the code of an office, not the role '{truncate(leaf.text)}'"
-        candidates = [code for code in offices if fault.type_key != "byzantine" or code in ALL_INVENTED_CODES]
-        if not candidates:
-            report.add("E401", leaf.position, message, "make an invented office Byzantine: QM to QY are free")
+        if not offices:
+            report.add("E401", leaf.position, message)
             continue
-        code = candidates[0]
+        code = offices[0]
         advice = [f"Write 'first_leader: {code}' under consensus to make it lead."] if leaf.text == "leader" else []
         report.add("E401", leaf.position, message, f"write '{code}'", *advice, edits=[Edit(leaf.position, code)])
     return positions
@@ -297,6 +303,7 @@ def _check_office_keys(top: ParsedMapping, offices: tuple[OfficeId, ...], report
 
 def _check_offices_in_motions(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Check that the office that a motion concerns takes part, unless the motion admits it."""
+    candidates = []
     for step in top.blocks("steps"):
         details = step.get_mapping("propose")
         if details is None:
@@ -310,8 +317,31 @@ def _check_offices_in_motions(top: ParsedMapping, offices: tuple[OfficeId, ...],
         if may_be_admission:
             report_absent_office(leaf.text, leaf.position, (), report)
             _advise_on_candidate(leaf.text, offices, report)
+            candidates.append(OfficeId(leaf.text))
         else:
             report_absent_office(leaf.text, leaf.position, offices, report)
+    _correct_absent_candidates(top, candidates, offices, report)
+
+
+def _correct_absent_candidates(
+    top: ParsedMapping, candidates: Sequence[OfficeId], offices: Sequence[OfficeId], report: ProblemReport
+) -> None:
+    """Give the first error on a candidate that takes no part the edits that declare all such candidates."""
+    code_by_message = {_TAKES_NO_PART.format(code): code for code in candidates if is_real_office(code)}
+    indexes = [index for index, problem in enumerate(report.problems) if problem.message in code_by_message]
+    consensus = top.get_mapping("consensus") or ParsedMapping(top.position)
+    model = MODELS.get(top.get("consensus", str) or consensus.get("model", str) or "raft")
+    if not indexes or model is None or model.next_epoch is None:
+        return
+
+    file = WrittenFile(top)
+    codes = dict.fromkeys(code_by_message[report.problems[index].message] for index in indexes)
+    parts = [file.add_offices(list(codes))]
+    if "members" not in consensus.key_positions:
+        parts.append(file.set_consensus_key("validators", offices))
+    if all(parts) and file.has_one_consensus:
+        edits = tuple(edit for edits in parts for edit in edits)
+        report.problems[indexes[0]] = replace(report.problems[indexes[0]], edits=edits)
 
 
 def _advise_on_candidate(code: str, offices: Sequence[OfficeId], report: ProblemReport) -> None:

@@ -35,6 +35,7 @@ from ipchain.scenario.sections.guarantee_words import (
     VIOLATION_DESCRIPTIONS,
 )
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
+from ipchain.scenario.sections.membership import Membership
 from ipchain.scenario.sections.metric_bounds import format_metric_bound
 from ipchain.scenario.sections.metric_words import ALL_METRICS, OFFICE_COST_METRICS
 from ipchain.scenario.sections.steps import Extend
@@ -70,6 +71,10 @@ def _describe_check(expectation: Expectation, names: DisplayNames) -> Sentence:
             return _add_deadline(expectation, _describe_goal(check, names))
         case AtEnd():
             return _say("at-the-end", what=_describe_final_state(check, names))
+        case Membership() if expectation.kind == "at_end":
+            return _say("at-the-end", what=_describe_membership(check, names))
+        case Membership():
+            return _add_deadline(expectation, _describe_membership(check, names))
         case Limit():
             return _add_time_window(expectation, _describe_limit(check, names))
         case Decision():
@@ -169,6 +174,26 @@ def _describe_goal(check: Eventually, names: DisplayNames) -> Sentence:
             return _say(key, count=check.least, liar=names.office(check.against), lied=offence)
         case _:
             assert_never(check.what)
+
+
+def _describe_membership(check: Membership, names: DisplayNames) -> Sentence:
+    facts = []
+    if check.member is not None:
+        facts.append(_say("is-member", office=names.office(check.member)))
+    if check.not_member is not None:
+        facts.append(_say("is-not-member", office=names.office(check.not_member)))
+    if check.members is not None:
+        facts.append(_say("members-are", offices=names.list_office_names(check.members)))
+    if check.suspended:
+        facts.append(
+            _say("suspended-are", offices=names.list_office_names(check.suspended), count=len(check.suspended))
+        )
+    elif check.suspended is not None:
+        facts.append(_say("none-suspended"))
+
+    if check.at_offices is None:
+        return _say("membership", facts=tuple(facts))
+    return _say("membership-at", facts=tuple(facts), where=names.list_office_names(check.at_offices))
 
 
 def _describe_final_state(check: AtEnd, names: DisplayNames) -> Sentence:

@@ -238,8 +238,6 @@ def _format_entry(word: str, entry: WordEntry) -> str:
         lines.append(f"  Write {entry.write}.")
     if entry.default:
         lines.append(f"  Default: {entry.default}.")
-    if entry.is_unavailable:
-        lines.append("  Not available yet.")
     width = max((len(key) for key, _ in entry.children), default=0)
     lines += [f"    {key:<{width}}  {meaning}" for key, meaning in entry.children]
     lines += [f"  {note}" for note in entry.notes]

@@ -7,7 +7,6 @@ from typing import Final, assert_never
 from ipchain.names import DAY
 from ipchain.scenario.checking.limits import LONGEST_RUN_US, MAX_FAULTS, MAX_REQUESTS, MAX_STEPS
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, MAX_OFFICES, list_real_offices
-from ipchain.scenario.describing.lexicon import is_unavailable
 from ipchain.scenario.reading.binding import (
     MAX_LISTED_KEYWORDS,
     Key,
@@ -54,7 +53,6 @@ expect:
 Required keys are **bold**, `[type]` is a list, and `{key: type}` a group whose keys you name.
 A ledger's `consensus` and `governance` have the keys of the top level's.
 `nodes` is accepted for `offices`, `transfer` for `assign`, and an office's usual name for its code.
-Words marked \u2020 are reserved, and not available.
 """
 _GUARANTEES: Final = """\
 ## Invariants
@@ -66,7 +64,6 @@ _METRICS: Final = """\
 
 [Metrics](metrics.md) lists the names, statistics and filters that `limit` and `metric` take.
 """
-_UNAVAILABLE_MARK: Final = "\u2020"
 _TABLE_HEADER: Final = ("Key | Type = default | Meaning", "---|---|---")
 _INHERITED: Final = "as above"
 """The default of a key that overrides the same key of the enclosing group."""
@@ -163,8 +160,7 @@ def _format_row(key: Key) -> str:
     """Format the rest of a key's row, after its name."""
     default = f" = {key.default}" if key.default else ""
     models = f"{', '.join(key.models)}: " if key.models else ""
-    mark = _UNAVAILABLE_MARK if is_unavailable(key) else ""
-    return f"{mark} | {_format_type(key.shape)}{default} | {models}{key.meaning}"
+    return f" | {_format_type(key.shape)}{default} | {models}{key.meaning}"
 
 
 def _format_type(shape: Shape) -> str:
@@ -172,13 +168,11 @@ def _format_type(shape: Shape) -> str:
         case Scalar():
             return shape.kind
         case OneOf() if shape.keywords == DECISION_KEYWORDS.keywords:
-            return "decision" + "".join(f" (`{word}`{_UNAVAILABLE_MARK})" for word in shape.unavailable_keywords)
+            return "decision"
         case OneOf() if len(shape.keywords) > MAX_LISTED_KEYWORDS:
             return f"see `ipchain explain '{shape.noun}'`"
         case OneOf():
-            return ", ".join(
-                f"`{word}`{_UNAVAILABLE_MARK if word in shape.unavailable_keywords else ''}" for word in shape.keywords
-            )
+            return ", ".join(f"`{word}`" for word in shape.keywords)
         case ListOf():
             return f"[{_format_type(shape.item_shape)}]"
         case RangeOf():

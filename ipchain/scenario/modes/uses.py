@@ -13,7 +13,7 @@ from typing import Final
 
 from ipchain.names import Micros
 from ipchain.problems import OVERRIDE_SOURCE, Position, Source
-from ipchain.scenario.completing.guarantees import find_byzantine_offices, has_refounding
+from ipchain.scenario.completing.guarantees import has_byzantine_faults, has_refounding
 from ipchain.scenario.model import DEFAULT_SEED, Scenario
 from ipchain.scenario.modes.table import SCENARIO_FEATURES, Use
 from ipchain.scenario.reading.dates import KEYS_SET_BY_DATES
@@ -100,7 +100,7 @@ def find_full_trace_uses(top: ParsedMapping, scenario: Scenario) -> Iterator[Use
     if scenario.trace != "short" or scenario.ledgers:
         return
     obstacles = {
-        "Byzantine offices": find_byzantine_offices(scenario),
+        "Byzantine offices": has_byzantine_faults(scenario),
         "plugins": scenario.plugins,
         "'refound'": has_refounding(scenario),
     }

@@ -440,8 +440,8 @@ def check_latest_queries(top: ParsedMapping, model: str, report: ProblemReport) 
     for step in top.blocks("steps"):
         query = step.get_mapping("query")
         if query is not None and query.get("latest", bool) and not MODELS[model].confirms:
-            message = f"under {model} linearizable reads are not available yet"
-            report.add("E690", query.key_positions["latest"], message, "remove 'latest', or write 'consensus: raft'")
+            message = f"under {model} there are no linearizable reads"
+            report.add("E608", query.key_positions["latest"], message, "remove 'latest', or write 'consensus: raft'")
 
 
 def write_consensus_lines(consensus: Consensus, office_count: int) -> Iterator[YamlLine]:

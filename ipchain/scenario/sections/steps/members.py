@@ -26,7 +26,6 @@ from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
     Fields,
     Key,
-    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
@@ -104,7 +103,6 @@ _REQUIRED_KEYS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "change-weight": ("office", "weight"),
         "change-rules": ("becomes",),
         "upgrade": ("version",),
-        "revoke-entry": ("entry",),
     }
 )
 """The required keys of each kind of decision."""
@@ -225,7 +223,7 @@ def _read_motion_content(
             chamber = details.get("chamber", str) or "weights"
             return None if weight is None else ChangeWeight(office, weight, chamber)
         case _:
-            return None  # `revoke-entry` is not available yet, which has been reported
+            raise AssertionError(kind)
 
 
 def _read_rule_change(details: ParsedMapping, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
@@ -261,7 +259,6 @@ _ROTATED_ROLE: Final = Key(
     ),
     "which of its keys",
 )
-_MEMBER_KEYS: Final = (Key("office", Scalar("office"), "the office this is about", is_required=True),)
 
 VOTE_RESULTS: Final = OneOf(
     "result of a vote",
@@ -291,22 +288,6 @@ CONSORTIUM_VERBS: Final = (
             check=_check_vote,
         ),
         outcomes=(*VOTE_RESULTS.keywords, "refused"),
-    ),
-    VerbDeclaration(
-        Key(
-            "join",
-            KeyGroup("join", _MEMBER_KEYS),
-            "an office becomes a member; by a vote: 'propose' with 'admit-office'",
-            is_unavailable=True,
-        )
-    ),
-    VerbDeclaration(
-        Key(
-            "leave",
-            KeyGroup("leave", _MEMBER_KEYS),
-            "an office leaves the consortium; by a vote: 'propose' with 'expel-office'",
-            is_unavailable=True,
-        )
     ),
     VerbDeclaration(
         make_dataclass_key(

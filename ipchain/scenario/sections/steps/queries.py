@@ -84,7 +84,6 @@ _LATEST: Final = Key(
     Scalar("yes-no"),
     "a linearizable read: it reflects every committed entry, and waits while cut off",
 )
-_FORMAT: Final = Key("format", Scalar("text"), "the format of the certificate", is_unavailable=True)
 
 QUERY_VERBS: Final = (
     VerbDeclaration(
@@ -103,7 +102,6 @@ QUERY_VERBS: Final = (
                 default="their holder, at first the owner",
                 attribute="by",
             ),
-            _FORMAT,
             check=_check_goods,
         ),
         outcomes=("issued", "refused"),
@@ -116,7 +114,6 @@ QUERY_VERBS: Final = (
             "an office checks a certificate by itself",
             Key("certificate_of", Scalar("step"), "the step that issued the certificate", is_required=True),
             AT_OFFICE,
-            _FORMAT,
         ),
         outcomes=("valid", "outdated", "invalid", "refused"),
         is_off_ledger=True,

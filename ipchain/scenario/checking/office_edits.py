@@ -1,0 +1,171 @@
+"""Build the corrections that change which offices take part, and therefore reach over several sections of a file.
+
+They work on the file as it is written, with its questions and variants. Each function returns no edits if a part of
+the correction cannot be written, because half of it would not load.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from ipchain.names import OfficeId
+from ipchain.problems import Edit, Position
+from ipchain.scenario.data.offices import find_offices_by_name
+from ipchain.scenario.reading.edits import insert_before, insert_key, is_editable, replace_scalar
+from ipchain.scenario.reading.parsed import ParsedMapping, iter_scalars
+from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.writing import format_inline_list
+
+_ONE_LINE_LIST: Final = re.compile(r"\[[^\[\]#]*\]")
+_EMPTY_MAPPING: Final = re.compile(r"\{ *\}")
+
+_KEYS_THAT_KEEP_REAL_OFFICES: Final = frozenset(
+    {"near", "home", "parties", "owner", "name", "city", "title", "description", "label", "say", "why", "tags"}
+)
+"""The keys below which a code or a name means a place, a party or free text, and not a participant."""
+
+_KEYS_WITH_OTHER_CONSENSUS: Final = ("ledgers", "variants", "compare", "sweep")
+
+
+class WrittenFile:
+    """The text of the file that lists the offices of `top`."""
+
+    def __init__(self, top: ParsedMapping) -> None:
+        self._top = top
+        self._offices_key = top.locate_key("offices")
+        source = self._offices_key.source
+        tree = parse_with_repairs("\n".join(source.lines).encode(), source.name, allow_large=True).tree
+        self._tree = tree if isinstance(tree, MapNode) else MapNode(self._offices_key, ())
+        self._offices = self._find_value_at(self._offices_key)
+
+    @property
+    def has_one_consensus(self) -> bool:
+        """Whether the key `consensus` of this file alone decides the consensus of every run."""
+        if any(self._tree.get(key) is not None for key in _KEYS_WITH_OTHER_CONSENSUS):
+            return False
+        if "consensus" not in self._top.key_positions:
+            return True
+        return isinstance(self._tree.get("consensus"), MapNode) or (
+            isinstance(self._tree.get("consensus"), ScalarNode) and self._top.get_scalar("consensus") is not None
+        )
+
+    def count_mentions(self, office: OfficeId, *sections: str) -> int:
+        """Count how often these sections name the office."""
+        nodes = filter(None, map(self._tree.get, sections))
+        return sum(_is_name_of(scalar, office) for node in nodes for scalar in _walk_scalars(node))
+
+    def replace_offices(self, offices: Sequence[OfficeId], stand_ins: Mapping[OfficeId, OfficeId]) -> list[Edit]:
+        """Replace real offices everywhere with their invented `stand_ins`. `offices` are all that take part."""
+        source = self._offices_key.source
+        if any(leaf.text in stand_ins and leaf.position.source != source for leaf in iter_scalars(self._top)):
+            return []  # a base file or an option names one too
+
+        edits = self._declare_stand_ins(offices, stand_ins)
+        if not edits:
+            return []
+        other_sections = [entry for entry in self._tree.entries if entry.value is not self._offices]
+        for scalar in _walk_scalars(MapNode(self._tree.spot, tuple(other_sections))):
+            for office, stand_in in stand_ins.items():
+                if _is_name_of(scalar, office):
+                    edits += replace_scalar(scalar, stand_in)
+        return edits
+
+    def add_offices(self, codes: Sequence[OfficeId]) -> list[Edit]:
+        """Add real offices to `offices`."""
+        if isinstance(self._offices, MapNode):
+            insertions = [insert_key(self._offices, code, "{}") for code in codes]
+            return [edit for edits in insertions for edit in edits] if all(insertions) else []
+        if not isinstance(self._offices, ListNode) or not self._offices.items:
+            return []
+
+        last_item = self._offices.items[-1].spot
+        end = replace(last_item, column=last_item.column + last_item.length, length=0)
+        separator = f"\n{last_item.before}" if last_item.before.strip() == "-" else ", "
+        return [Edit(end, "".join(separator + code for code in codes))]
+
+    def set_consensus_key(self, key: str, value: str | Sequence[str]) -> list[Edit]:
+        """Add a key that `consensus` lacks."""
+        if not self.has_one_consensus:
+            return []
+        text = value if isinstance(value, str) else format_inline_list(value)
+        consensus = self._tree.get("consensus")
+        if isinstance(consensus, MapNode):
+            return list(insert_key(consensus, key, text))
+        if not isinstance(consensus, ScalarNode):
+            return list(insert_before(self._offices_key, f"consensus: {{protocol: raft, {key}: {text}}}"))
+        if not is_editable(consensus):
+            return []
+        return [Edit(consensus.spot, f"{{protocol: {consensus.text}, {key}: {text}}}")]
+
+    def _find_value_at(self, key: Position) -> Node | None:
+        """Find the value of the top-level key at this position, however the key is spelt."""
+        return next((entry.value for entry in self._tree.entries if entry.key.spot.line == key.line), None)
+
+    def _declare_stand_ins(self, offices: Sequence[OfficeId], stand_ins: Mapping[OfficeId, OfficeId]) -> list[Edit]:
+        """Rewrite the section `offices`. A list becomes a mapping, because an invented office needs a name."""
+        section = self._offices
+        if isinstance(section, MapNode) and len(section.entries) == len(offices):
+            entries = dict(zip(offices, section.entries, strict=True))
+            changes = [_rewrite_entry(entries[office], office, stand_ins) for office in stand_ins]
+            return [edit for edits in changes for edit in edits] if all(changes) else []
+        if not isinstance(section, ListNode) or len(section.items) != len(offices):
+            return []
+
+        declarations = [format_declaration(office, stand_ins) for office in offices]
+        if written_list := _ONE_LINE_LIST.match(_read_rest_of_line(section.spot)):
+            return [Edit(replace(section.spot, length=written_list.end()), f"{{{', '.join(declarations)}}}")]
+        if any(item.spot.before.strip() != "-" for item in section.items):
+            return []
+        return [
+            Edit(replace(item.spot, column=1, length=len(item.spot.before) + item.spot.length), f"  {declaration}")
+            for item, declaration in zip(section.items, declarations, strict=True)
+        ]
+
+
+def format_declaration(office: OfficeId, stand_ins: Mapping[OfficeId, OfficeId]) -> str:
+    """Format the entry under `offices` for this office, or for its stand-in if it has one."""
+    if office not in stand_ins:
+        return f"{office}: {{}}"
+    return f"{stand_ins[office]}: {{name: {_name_stand_in(office, stand_ins)}, near: {office}}}"
+
+
+def _name_stand_in(office: OfficeId, stand_ins: Mapping[OfficeId, OfficeId]) -> str:
+    return "Examplia" if len(stand_ins) == 1 else f"Office {stand_ins[office]}"
+
+
+def _rewrite_entry(entry: Entry, office: OfficeId, stand_ins: Mapping[OfficeId, OfficeId]) -> list[Edit]:
+    """Turn the entry of a real office into that of its stand-in, with the same settings."""
+    details = entry.value
+    if not isinstance(details, MapNode):
+        return []
+
+    identity = f"{_name_stand_in(office, stand_ins)}, near: {office}"
+    if braces := _EMPTY_MAPPING.match(_read_rest_of_line(details.spot)):
+        edits: tuple[Edit, ...] = (Edit(replace(details.spot, length=braces.end()), f"{{name: {identity}}}"),)
+    else:
+        edits = (*insert_key(details, "name", _name_stand_in(office, stand_ins)), *insert_key(details, "near", office))
+    return [*replace_scalar(entry.key, stand_ins[office]), *edits] if edits else []
+
+
+def _read_rest_of_line(start: Position) -> str:
+    return start.source.lines[start.line - 1][start.column - 1 :]
+
+
+def _walk_scalars(node: Node) -> Iterator[ScalarNode]:
+    """Yield the keys and values that can name a participating office."""
+    if isinstance(node, ScalarNode):
+        yield node
+    elif isinstance(node, ListNode):
+        for item in node.items:
+            yield from _walk_scalars(item)
+    elif isinstance(node, MapNode):
+        for entry in node.entries:
+            if entry.key.text not in _KEYS_THAT_KEEP_REAL_OFFICES:
+                yield entry.key
+                yield from _walk_scalars(entry.value)
+
+
+def _is_name_of(scalar: ScalarNode, office: OfficeId) -> bool:
+    return scalar.text == office or find_offices_by_name(scalar.text) == (office,)
