@@ -3,10 +3,12 @@
 import pytest
 from applied_edits import correct, load_valid
 
+from ipchain.checkers.expectations.membership import MembershipChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
+from ipchain.trace import DecisionEnacted, LedgerShown, OfficeStarted, RunEnded
 
 HOLDS, FAILED, NOT_TESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 HEAD = "ipchain: 1\ntitle: Membership\nduration: 15 s\n"
@@ -93,12 +95,19 @@ def test_a_failure_names_the_members_in_both_languages():
     assert "成员为" in observed.text("zh")
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("point", ["after-persist", "before-apply", "after-apply"])
-@pytest.mark.parametrize("at_ms", range(2_000, 4_500, 500))
-def test_a_copy_keeps_a_decision_that_its_office_wrote_just_before_a_crash(point, at_ms):
-    faults = f"faults: [{{at: {at_ms} ms, for: 3 s, crash: {{office: US, when: {point}}}}}]\n"
-    assert list_findings(run(load_valid(write_story(ADMISSION + faults, ["at_end: {member: KR}"])))) == [HOLDS]
+@pytest.mark.parametrize(
+    ("has_reported", "height_on_disk", "finding"),
+    [(True, 3, HOLDS), (True, 2, FAILED), (False, 3, HOLDS), (False, 2, FAILED)],
+)
+def test_after_a_restart_a_copy_has_the_decisions_of_the_blocks_on_its_disk(has_reported, height_on_disk, finding):
+    scenario = load_valid(write_story(ADMISSION, ["at_end: {member: KR, at_offices: [US]}"]))
+    checker = MembershipChecker(scenario.expect[0], scenario)
+    for office in ("EM", "US") if has_reported else ("EM",):
+        checker.observe(1, DecisionEnacted(office, 4, "admit-office", "admit-office", "KR"))
+    checker.observe(2, OfficeStarted("US", height=height_on_disk, head="", again=True))
+    checker.observe(3, LedgerShown("US", up=True, height=height_on_disk, head="", state_root=""))
+    checker.observe(3, RunEnded("completed"))
+    assert checker.evaluate(3).finding is finding
 
 
 @pytest.mark.slow
