@@ -13,7 +13,7 @@ from ipchain.names import OfficeId
 from ipchain.scenario.data.law_editions import format_cited_facts
 from ipchain.scenario.data.offices import index_office_names, is_real_office, list_real_offices
 from ipchain.scenario.describing import explain as explanations
-from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.describing.writer import dump_editable_yaml
 from ipchain.scenario.files import SUFFIX, list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario_driver.random_faults import expand_random_faults
@@ -37,7 +37,7 @@ def explain(
     if resolved:
         if isinstance(sys.stdout, TextIOWrapper) and not sys.stdout.isatty():
             sys.stdout.reconfigure(encoding="utf-8")  # it becomes a scenario file, whatever the locale
-        return _print_text(dump_resolved_yaml(scenario))
+        return _print_text(dump_editable_yaml(scenario))
     if timeline:
         return _print_text("\n".join(explanations.format_timeline(scenario)))
     return _print_text(explanations.explain_scenario(scenario))

@@ -1,6 +1,6 @@
 """`ipchain explore`: model-check a protocol among a few offices.
 
-The options and the code use four terms of their own. A "story" is a schedule of events, a "world" a global state,
+The code uses four terms of their own. A "story" is a schedule of events, a "world" a global state,
 a "ring" a timeout, and a "surprise" a deviation from the default order of events (delay-bounded scheduling).
 """
 
@@ -26,6 +26,7 @@ from ipchain.search.exploration.global_state import ExplorationLimits, Explorati
 from ipchain.search.exploration.search import Progress, SearchResult, StepNotEnabled
 from ipchain.search.exploration.story_file import replay_story, save_story
 from ipchain.sentences.amounts import format_count
+from ipchain.vocabulary import to_name
 
 DEFAULT_LIMITS: Final = ExplorationLimits()
 
@@ -62,7 +63,7 @@ def explore(
             raise UsageError(f"'{truncate(what)}' is neither a protocol ({', '.join(MODELS)}) nor a saved schedule")
         return _replay_story(Path(what))
     if min(surprises, rings, reads) < 0 or worlds < 1:
-        raise UsageError("--surprises, --rings and --reads are 0 or more, --worlds 1 or more")
+        raise UsageError("--max-deviations, --max-timeouts and --reads are 0 or more, --max-states 1 or more")
     if to is not None:
         check_writable(to, "another file with --save FILE")
 
@@ -100,7 +101,7 @@ def _summarise(
     if result.violation:
         step_count = len(result.counterexample)
         return (
-            f"BROKEN   {result.violation}",
+            f"BROKEN   {_name_invariant(result.violation)}",
             f"  {setup}: found after {coverage}",
             f"  it takes {_format_surprises(progress.surprises)}; the shortest schedule has {step_count} steps:",
             "",
@@ -118,6 +119,12 @@ def _summarise(
         f"  {setup}: {coverage}; all with up to {_format_surprises(progress.surprises - 1)} are among them",
         _describe_limits(limits),
     )
+
+
+def _name_invariant(violation: str) -> str:
+    """Replace the id with which a violation begins by its name. A saved schedule keeps the id."""
+    invariant_id, colon, details = violation.partition(":")
+    return to_name("invariant", invariant_id) + colon + details
 
 
 def _describe_limits(limits: ExplorationLimits) -> str:
@@ -141,7 +148,10 @@ def _replay_story(path: Path) -> Exit:
     except StepNotEnabled as error:
         print(f"NOT TESTED  {path}: {error}; the offices now send other messages")
         return Exit.NOT_TESTED
-    print(f"BROKEN   {violation}\n" if violation else "HOLDS    the schedule no longer violates an invariant\n")
+    if violation:
+        print(f"BROKEN   {_name_invariant(violation)}\n")
+    else:
+        print("HOLDS    the schedule no longer violates an invariant\n")
     _print_story(explorer, story, violation)
     return Exit.FAILURE if violation else Exit.SUCCESS
 

@@ -35,7 +35,7 @@ from ipchain.plugins.mistakes import BrokenProgram, PluginError, make_nondetermi
 from ipchain.problems import truncate
 from ipchain.report.build import find_commit
 from ipchain.report.folder import check_writable, prepare_runs_folder, write_atomically
-from ipchain.scenario.describing.writer import dump_resolved_yaml, list_companion_files, list_distinct_expectations
+from ipchain.scenario.describing.writer import dump_editable_yaml, list_companion_files, list_distinct_expectations
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load, load_cells, to_scenario_text
 from ipchain.scenario.model import Scenario
@@ -55,8 +55,9 @@ from ipchain.search.fuzz.law import LAW_TARGET, shrink_story
 from ipchain.search.fuzz.ledgers import LEDGERS_TARGET
 from ipchain.search.fuzz.overlay import is_kept
 from ipchain.search.fuzz.schedule import LATEST_DRAW, Draw, is_at_least, preload
-from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH
+from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, name_check
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.vocabulary import to_name
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
 _SHARD: Final = re.compile(r"(\d{1,6})/(\d{1,6})", re.ASCII)
@@ -139,7 +140,7 @@ def fuzz(
         option = (
             "--guided varies faults"
             if search.guided
-            else f"--draw {search.generator_version} generates no legal scenarios"
+            else f"--generator {search.generator_version} generates no legal scenarios"
         )
         raise UsageError(f"{option}, and '{LAW_TARGET}' runs scenarios without faults; remove it")
 
@@ -190,7 +191,7 @@ def fuzz(
                 digest_lines.append(f"{result.seed} {result.digest}\n")
 
                 if result.breaches:
-                    is_saved = _report_violations(target, cells, lineage, result, search)
+                    is_saved = _report_violations(target, cells, lineage, result, search, expectations)
                     if is_saved:
                         for breach in result.breaches:
                             findings.setdefault((breach.check, breach.kind), lineage)
@@ -227,7 +228,7 @@ def fuzz(
     if output.json:
         print(json.dumps(record, indent=1))
     elif not output.quiet:
-        _print_coverage(campaign, _label_checks(target, first_schedule))
+        _print_coverage(campaign, _label_checks(campaign, first_schedule))
         _print_unchecked_expectations(unchecked, search.generator_version)
         _print_totals(campaign, record, planned_count, search.shard)
         _print_single_seed_hint(search.seeds)
@@ -250,7 +251,7 @@ def _check_byzantine_target(target: str, schedule: Scenario) -> None:
     if not is_model(target) or schedule.ledgers or MODELS[schedule.consensus.model].trust != "may lie":
         byzantine_models = ", ".join(name for name, model in MODELS.items() if model.trust == "may lie")
         raise UsageError(
-            f"--liars needs a Byzantine fault-tolerant protocol ({byzantine_models}), not '{truncate(target)}'"
+            f"--byzantine needs a Byzantine fault-tolerant protocol ({byzantine_models}), not '{truncate(target)}'"
         )
 
 
@@ -300,7 +301,7 @@ def _select_cells(target: str, where: tuple[str, ...]) -> tuple[CellCoordinates,
     try:
         comparison = None if is_model(target) else load(target).compare
     except UsageError as error:
-        raise UsageError(f"{error}; models: {', '.join(MODELS)}; or {LEDGERS_TARGET}, or {LAW_TARGET}") from None
+        raise UsageError(f"{error}; protocols: {', '.join(MODELS)}; or {LEDGERS_TARGET}, or {LAW_TARGET}") from None
     if comparison is not None:
         return tuple(cell.choice for cell in select_cells(comparison, where))
     if where:
@@ -445,21 +446,27 @@ def _check_hash_seeds(
 def _save_schedule(
     target: str, schedule: Scenario, seed: int, failed_checks: tuple[str, ...], file: Path, search: FuzzOptions
 ) -> None:
-    options = f" --draw {search.generator_version}" if is_model(target) else ""
+    options = f" --generator {search.generator_version}" if is_model(target) else ""
     if search.always_byzantine:
-        options += " --liars"
-    header = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {', '.join(failed_checks)}.\n"
-    write_atomically(file, header + dump_resolved_yaml(replace(schedule, ask=())), "another folder with --found DIR")
+        options += " --byzantine"
+    check_names = ", ".join(name_check(check, schedule.expect) for check in failed_checks)
+    header = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {check_names}.\n"
+    write_atomically(file, header + dump_editable_yaml(replace(schedule, ask=())), "another folder with --found DIR")
     for name, raw in list_companion_files(schedule):
         write_atomically(file.parent / name, raw, "another folder with --found DIR")
 
 
 def _report_violations(
-    target: str, cells: tuple[CellCoordinates, ...], lineage: Lineage, result: Played, search: FuzzOptions
+    target: str,
+    cells: tuple[CellCoordinates, ...],
+    lineage: Lineage,
+    result: Played,
+    search: FuzzOptions,
+    expectations: Sequence[Expectation],
 ) -> bool:
     """Print the violations, check that they reproduce, and save the schedule. Return whether a file was written."""
     for breach in result.breaches:
-        print(f"seed {result.seed}: {breach.check}: {breach.observed}", flush=True)
+        print(f"seed {result.seed}: {name_check(breach.check, expectations)}: {breach.observed}", flush=True)
 
     has_crashed = CRASH in result.broken or PLUGIN_CRASH in result.broken
     try:
@@ -511,15 +518,18 @@ def _shrink_findings(
             print(describe_shrunk_scenario(*save_shrunk_scenario(shrunk, REGRESSIONS, search.signatures)), flush=True)
 
 
-def _label_checks(target: str, schedule: Scenario) -> dict[str, str]:
-    """Label each check of a scenario whose id, such as `check-4`, hides the name of its invariant."""
-    if is_model(target):
-        return {}
-    return {
-        expectation.id: f"{expectation.id} ({expectation.check.guarantee})"
-        for expectation in schedule.expect
-        if isinstance(expectation.check, Always) and expectation.id != expectation.check.guarantee
-    }
+def _label_checks(campaign: Campaign, schedule: Scenario) -> dict[str, str]:
+    """Label each tested check. An id that hides the name of its invariant, such as `check-4`, is followed by it."""
+    labels = {check: name_check(check, schedule.expect) for check in campaign.tested}
+    if is_model(campaign.target):
+        return labels
+
+    for expectation in schedule.expect:
+        if isinstance(expectation.check, Always):
+            name = to_name("invariant", expectation.check.guarantee)
+            if expectation.id not in {name, expectation.check.guarantee}:
+                labels[expectation.id] = f"{expectation.id} ({name})"
+    return labels
 
 
 def _print_coverage(campaign: Campaign, check_labels: Mapping[str, str]) -> None:
@@ -527,7 +537,7 @@ def _print_coverage(campaign: Campaign, check_labels: Mapping[str, str]) -> None
         failures = f", violated in {campaign.broken[name]:,}" if campaign.broken[name] else ""
         if campaign.uncounted[name]:
             failures += f", violated in {campaign.uncounted[name]:,} (not guaranteed)"
-        print(f"  {check_labels.get(name, name):<32} tested in {count:,}{failures}")
+        print(f"  {check_labels[name]:<32} tested in {count:,}{failures}")
         for reason, times in campaign.excuses.get(name, {}).items():
             print(f"    no alarm in {times:,}: {reason}")
 
@@ -555,14 +565,15 @@ def _print_unchecked_expectations(unchecked: Sequence[Expectation], draw: Draw) 
         for expectation in expectations:
             print(escape_controls(f"  {expectation.id:<32} {expectation.required}"))
     if any(expectation.kind == "eventually" and expectation.within_us for expectation in unchecked):
-        print(f"To fuzz a limit on recovery, expect 'always: {AGREE_AFTER_FAULTS}' with 'within'.")
+        liveness = to_name("invariant", AGREE_AFTER_FAULTS)
+        print(f"To fuzz a limit on recovery, expect 'always: {liveness}' with 'within'.")
 
 
 def _explain_unchecked(expectation: Expectation, draw: Draw) -> str:
     if is_kept(expectation, draw):
         return "no schedule exercised them"
     if is_kept(expectation, LATEST_DRAW):
-        return f"--draw {draw} drops limits on recovery"
+        return f"--generator {draw} drops limits on recovery"
     return "random faults can change any step, deadline or metric"
 
 

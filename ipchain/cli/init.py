@@ -30,19 +30,19 @@ parties:
 steps:                           # filings, assignments, licences, votes
   - id: filing
     at: 10 s
-    say: Alder registers the design of a lamp in Japan
+    label: Alder registers the design of a lamp in Japan
     register: {right: lamp, kind: design, at_office: JP, owner: alder}
 
   - id: sale
     at: 40 s
-    say: Alder sells the design to Birch
+    label: Alder sells the design to Birch
     assign: {right: lamp, at_office: JP, from: alder, to: birch}
 
 faults:                          # what goes wrong; see: ipchain list faults
   - id: outage
     at: 30 s
     for: 30 s
-    say: The node of the Japanese office crashes
+    label: The node of the Japanese office crashes
     crash: JP                    # try KR, or [KR, GB]: does the sale still wait?
 
 expect:                          # what must hold; see: ipchain list checks
@@ -50,7 +50,7 @@ expect:                          # what must hold; see: ipchain list checks
     at_end: {right: lamp, owner: birch, at_offices: all}
 
   - id: the-sale-waits-under-a-minute
-    outcome: {step: sale, is: final}
+    outcome: {step: sale, is: committed}
     within: 1 min                # try 10 s to see a check fail
 """
 
@@ -61,10 +61,10 @@ filings: {JP: 160000, KR: 250000, GB: 150000, SG: 30000}  # per year; see: ipcha
 entry: 2 KB                # the size of a filing
 # central: GB              # who would host a central database
 # validators: 3            # only the largest offices take part in consensus
-# rule: {quota: 2/3, quota_of: cast, present: 1/2}  # your own voting rule
+# rule: {quota: 2/3, quota_of: cast, participation_quorum: 1/2}  # your own voting rule
 needs:                     # each is optional
   down: 1                  # offices that may be down at the same time
-  wait: 3 s                # latency until a filing is final, without faults
+  wait: 3 s                # latency until a filing is committed, without faults
   wait_in_trouble: 30 s    # the same during faults
   storage: 10 GB           # per year, at the smallest office
   traffic: 50 GB

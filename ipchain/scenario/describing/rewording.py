@@ -16,7 +16,7 @@ from typing import Final
 
 from ipchain.scenario.needs.reading import NEEDS_FILE
 from ipchain.scenario.reading.edits import is_editable
-from ipchain.scenario.reading.translation import translate_tree
+from ipchain.scenario.reading.translation import Lookup, translate_tree
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, parse_tree
@@ -29,15 +29,18 @@ _ALIGNED_COMMENT: Final = re.compile(r"[\]},: ]*?( {3,})#")
 _MIN_COMMENT_GAP: Final = 2
 
 
-def reword_text(text: str) -> str:
-    """Return the text of a scenario or needs file with names in place of ids. Invalid YAML is returned unchanged."""
+def reword_text(text: str, lookup: Lookup = to_name) -> str:
+    """Return the text of a scenario or needs file with names in place of ids, or the reverse with `to_id`.
+
+    Invalid YAML is returned unchanged. A file that it `extends` is not read, so the plugins of that one are unknown.
+    """
     body = text.removeprefix(_BYTE_ORDER_MARK)
     tree, _ = parse_tree(body, "", LARGE_SCENARIO_LIMITS)
     if not isinstance(tree, MapNode):
         return text
 
     is_needs_file = tree.get("filings") is not None and tree.get("offices") is None
-    reworded_tree = translate_tree(tree, NEEDS_FILE if is_needs_file else TOP_LEVEL_KEYS, to_name)
+    reworded_tree = translate_tree(tree, NEEDS_FILE if is_needs_file else TOP_LEVEL_KEYS, lookup)
     scalars_by_line: defaultdict[int, list[tuple[ScalarNode, str]]] = defaultdict(list)
     for scalar, reworded in zip(_iter_scalars(tree), _iter_scalars(reworded_tree), strict=True):
         if scalar.text or scalar.quoted:

@@ -4,6 +4,7 @@ The same check must fail with the same kind of message, and by the same rule. Th
 protocol's fault bound ("fair"): with too many Byzantine or too few healthy offices, checks fail without any bug.
 """
 
+from collections.abc import Iterable
 from dataclasses import replace
 from pathlib import Path
 from traceback import extract_tb
@@ -30,6 +31,7 @@ from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.expectations import Always, Eventually, Expectation, decides_verdict
 from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.sentence import Sentence
+from ipchain.vocabulary import to_name
 
 CRASH: Final = "fault-in-ipchain"
 """The check name of a run that ended with an exception."""
@@ -72,6 +74,15 @@ def classify_failure(observed: object) -> tuple[str, ...]:
         return ()
     rule = [str(observed.arguments["rule"])] if observed.key == "audit.broken" else []
     return (observed.key, *rule, *(key for fact in observed.arguments.values() for key in classify_failure(fact)))
+
+
+def name_check(check: str, expectations: Iterable[Expectation] = ()) -> str:
+    """Return the name of the invariant with this id. An id that an author chose for another check is kept."""
+    name = to_name("invariant", check)
+    for expectation in expectations:
+        if expectation.id in {check, name} and expectation.check != Always(check):
+            return check
+    return name
 
 
 def load_candidate(goal: ShrinkGoal, text: str) -> Scenario | None:

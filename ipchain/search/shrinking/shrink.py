@@ -20,6 +20,7 @@ from ipchain.names import MILLISECOND, SECOND
 from ipchain.problems import InvalidValue
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
 from ipchain.scenario.completing.run_names import build_caption_names
+from ipchain.scenario.describing.rewording import reword_text
 from ipchain.scenario.describing.writer import dump_resolved_yaml, list_companion_files
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import to_scenario_text as source_of
@@ -43,11 +44,13 @@ from ipchain.search.shrinking.reproduction import (
     has_deadline,
     is_fair,
     load_candidate,
+    name_check,
     reproduce_failure,
     run_for_failure,
 )
 from ipchain.search.shrinking.search import ShrinkSearch, TimeLeft, no_time_limit
 from ipchain.version import VERSION
+from ipchain.vocabulary import to_id
 
 DEFAULT_POOL: Final = WorkerPool()
 
@@ -88,6 +91,8 @@ class ShrunkScenario:
     max_bytes: int
     companion_files: tuple[tuple[str, bytes], ...]
     """The files that the scenario names, which belong beside it."""
+    check_name: str
+    """What people read in place of the id `check`, which names the file."""
 
     @property
     def name(self) -> str:
@@ -114,7 +119,7 @@ class ShrunkScenario:
         has_code = any(name.endswith(".py") for name, _ in self.companion_files)
         flag = " --allow-code" if has_code else ""
         full_header = (
-            f"# Written by ipchain shrink. Smallest known scenario that breaks '{self.check}'.{timeout_note}\n"
+            f"# Written by ipchain shrink. Smallest known scenario that breaks '{self.check_name}'.{timeout_note}\n"
             f"# From {self.origin}, ipchain {VERSION}. {self.reduction_summary}.\n"
             f"# Reproduce: ipchain run {shlex.quote(path)}{flag}\n"
         )
@@ -161,14 +166,15 @@ def shrink(
             check = first_failure.check
             goal = ShrinkGoal(check, first_failure.kind, text, signatures, is_fair(scenario, check), has_deadline=False)
             original = replace(original, source=b"")  # the original file would end with the exception
-    file["title"] = json.dumps(f"Breaks {check}")
+    check_name = name_check(check, scenario.expect)
+    file["title"] = json.dumps(f"Breaks {check_name}")
 
     search = ShrinkSearch(goal, file, first_failure, left, where)
-    source = _get_self_contained_source(original, goal)
+    source = reword_text(_get_self_contained_source(original, goal))
     max_bytes = len(source.encode()) or sys.maxsize
     with search.workers:
         is_complete = search.shrink()
-        bodies = map(format_scenario_data, search.iter_results())
+        bodies = (reword_text(format_scenario_data(result)) for result in search.iter_results())
         body = next((candidate for candidate in bodies if len(candidate.encode()) <= max_bytes), source)
 
     # The result must fail twice, with the same trace.
@@ -181,7 +187,7 @@ def shrink(
         check=check,
         observed=first_run.observed,
         body=body,
-        outline_digest=hash_outline(check, parse_scenario_data(body)),
+        outline_digest=hash_outline(check, parse_scenario_data(reword_text(body, to_id))),
         original_size=measure_scenario(scenario),
         shrunk_size=measure_scenario(expand_random_faults(small_scenario)),
         origin=f"{scenario.name}{SUFFIX}, seed {scenario.seed}",
@@ -189,6 +195,7 @@ def shrink(
         is_complete=is_complete,
         max_bytes=max_bytes,
         companion_files=list_companion_files(small_scenario) if small_scenario.plugins else small_scenario.beside,
+        check_name=check_name,
     )
 
 
@@ -230,7 +237,7 @@ def _find_failure_before_crash(
 def _get_self_contained_source(scenario: Scenario, goal: ShrinkGoal) -> str:
     """Return the original file if it alone describes this run, else an empty string.
 
-    The shrunk file is never longer than this one.
+    The shrunk file is never longer than this one, once both are written with names.
     """
     source = scenario.source.decode(errors="replace")
     reloaded = load_candidate(goal, source)
