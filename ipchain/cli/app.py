@@ -27,6 +27,8 @@ from ipchain.sentences.visible_text import escape_controls
 if TYPE_CHECKING:
     from cyclopts import App
 
+    from ipchain.cli.redirects import Redirect
+
 
 class CliCommand(Struct, frozen=True):
     """A top-level command, such as `run`.
@@ -386,7 +388,7 @@ def _describe_surplus_arguments(command_name: str, surplus: Sequence[str]) -> st
 def _move_verb_first(arguments: tuple[str, ...]) -> tuple[str, ...]:
     """Move the verb in front of any output options: `ipchain -q run X` becomes `ipchain run -q X`."""
     for index, argument in enumerate(arguments):
-        if argument not in _OPTIONS_BEFORE_VERB:
+        if argument not in {*_OPTIONS_BEFORE_VERB, _ALLOW_CODE}:
             return (argument, *arguments[:index], *arguments[index + 1 :])
     return arguments
 
@@ -399,8 +401,10 @@ def _check_verb(argument: str) -> None:
         raise UsageError(
             f"a command comes first, for example 'ipchain run'; {argument} follows it{HINT_SEPARATOR}ipchain --help"
         )
-    close_matches = get_close_matches(argument, names, n=1)
-    hint = f"; did you mean '{close_matches[0]}'?" if close_matches else f". Commands: {', '.join(names)}."
+    from ipchain.cli.redirects import guess_command  # noqa: PLC0415 - only a refused command needs it
+
+    command = guess_command(argument, names) or next(iter(get_close_matches(argument, names, n=1)), None)
+    hint = f"; did you mean '{command}'?" if command else f". Commands: {', '.join(names)}."
     raise UsageError(f"there is no command '{argument}'{hint}{HINT_SEPARATOR}ipchain --help")
 
 
@@ -413,7 +417,31 @@ def _run_reporting_errors(command: Callable[[], Exit], arguments: tuple[str, ...
     except KeyboardInterrupt:
         _print_error("interrupted")
         return Exit.INTERRUPTED
+
+    if exit_code is Exit.USAGE_ERROR and (redirect := _find_redirect(arguments, refusal="")):
+        _print_error(f"ipchain: {escape_controls(redirect.reason)}\n  {escape_controls(redirect.hint)}")
     return exit_code
+
+
+def _find_redirect(arguments: tuple[str, ...], refusal: str) -> "Redirect | None":
+    from ipchain.cli.redirects import find_redirect  # noqa: PLC0415 - only a refused command needs it
+
+    if not arguments:
+        return None
+    try:
+        return find_redirect(_move_verb_first(arguments), refusal, [verb.name for verb in VERBS], build_app)
+    except ImportError:  # the commands of real offices cannot be loaded outside Linux
+        return None
+
+
+def _add_redirect(error: Exception, arguments: tuple[str, ...]) -> Exception:
+    """Return the error to print: with the right command as a note, if its arguments belong to another one."""
+    redirect = _find_redirect(arguments, str(error))
+    if redirect is None:
+        return error
+    redirected_error = UsageError(redirect.reason) if redirect.reason else error
+    redirected_error.add_note(redirect.hint)
+    return redirected_error
 
 
 def _report_error(error: Exception, arguments: tuple[str, ...]) -> Exit:
@@ -423,9 +451,9 @@ def _report_error(error: Exception, arguments: tuple[str, ...]) -> Exit:
         case ScenarioError():
             return _report_scenario_error(error, arguments)
         case UsageError():
-            return _report_expected_error(error, Exit.USAGE_ERROR)
+            return _report_expected_error(_add_redirect(error, arguments), Exit.USAGE_ERROR)
         case NothingToRun():
-            return _report_expected_error(error, Exit.NOTHING_TO_RUN)
+            return _report_expected_error(_add_redirect(error, arguments), Exit.NOTHING_TO_RUN)
         case BrokenPipeError():
             # The pipe was closed (`ipchain list offices | head`). Suppress output, including the final flush.
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
@@ -438,7 +466,7 @@ def _report_error(error: Exception, arguments: tuple[str, ...]) -> Exit:
             )
             return _report_expected_error(usage_error, Exit.USAGE_ERROR)
         case ComputerError() | OSError():
-            return _report_expected_error(error, Exit.COMPUTER_ERROR)
+            return _report_expected_error(_add_redirect(error, arguments), Exit.COMPUTER_ERROR)
         case MemoryError():
             _print_error("this computer does not have enough memory for this run")
             return Exit.COMPUTER_ERROR
@@ -457,7 +485,11 @@ def _report_expected_error(error: Exception, exit_code: Exit) -> Exit:
 def _report_scenario_error(error: ScenarioError, arguments: tuple[str, ...]) -> Exit:
     from ipchain.cli.diagnostics import print_problems  # noqa: PLC0415 - only a wrong scenario needs it
 
-    print_problems(error.problems, "text")
+    redirected_error = _add_redirect(error, arguments)
+    if redirected_error is not error:  # the file is no scenario, so its errors would only mislead
+        _report_expected_error(redirected_error, Exit.USAGE_ERROR)
+    else:
+        print_problems(error.problems, "text")
     if not has_errors(error.problems):
         print("With --strict a warning counts as an error, so nothing was run.", file=sys.stderr)
     if "--json" in arguments:

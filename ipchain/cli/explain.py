@@ -31,7 +31,7 @@ def explain(
     """Explain a scenario, a keyword or an error code in plain language."""
     topic = _resolve_local_scenario(what)
     if not _is_scenario(topic):
-        return _print_text(_describe_office(topic) or explanations.explain(topic))
+        return _print_text(explain_topic(topic))
 
     scenario = expand_random_faults(load(topic, allow_large=allow_large))
     if resolved:
@@ -41,6 +41,11 @@ def explain(
     if timeline:
         return _print_text("\n".join(explanations.format_timeline(scenario)))
     return _print_text(explanations.explain_scenario(scenario))
+
+
+def explain_topic(topic: str) -> str:
+    """Explain an office, a keyword or an error code. Raises UsageError for anything else."""
+    return _describe_office(topic) or explanations.explain(topic)
 
 
 def _resolve_local_scenario(topic: str) -> str:

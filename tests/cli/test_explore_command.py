@@ -6,6 +6,7 @@ import re
 import pytest
 
 from ipchain.cli.app import main
+from ipchain.consensus.pbft import committee
 from ipchain.consensus.raft import rules
 
 
@@ -37,6 +38,20 @@ def test_a_broken_rule_is_told_saved_and_lived_again(tmp_path, capsys, monkeypat
         assert "BROKEN" in capsys.readouterr().out
     assert main(["explore", str(story)]) == 3, "the mended office says something else: that is no proof"
     assert "no longer applies at step" in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_a_violation_is_printed_by_its_name_and_saved_by_its_id(tmp_path, capsys, monkeypatch):
+    story = tmp_path / "story.json"
+    monkeypatch.setattr(committee, "byzantine_quorum", lambda _: 2)
+    assert main(["explore", "pbft", "--save", str(story)]) == 1
+    assert "   agreement: the ledgers" in capsys.readouterr().out
+    assert json.loads(story.read_text(encoding="utf-8"))["breaks"].startswith("same-ledger: ")
+
+    assert main(["replay", str(story)]) == 2
+    assert f"Try: ipchain explore {story}\n" in capsys.readouterr().err
+    assert main(["explore", str(story)]) == 1
+    assert "   agreement: the ledgers" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(

@@ -59,7 +59,7 @@ def test_each_kind_of_finding_leaves_its_smallest_case_once(monkeypatch, capsys,
 @pytest.mark.slow
 def test_a_scenario_is_played_with_drawn_faults_on_top(capsys):
     assert main(["fuzz", "healthy", "--seeds", "1-2", "--jobs", "1"]) == 0
-    assert "registers-agree-after-faults     tested in 2" in capsys.readouterr().out
+    assert f"{'liveness':32} tested in 2" in capsys.readouterr().out
 
 
 @pytest.mark.slow
@@ -85,7 +85,7 @@ def test_the_summary_names_the_dropped_expectations_and_the_invariant_behind_an_
     assert main(["fuzz", "limits.ipchain.yaml", "--seeds", "1", "--jobs", "1"]) == 0
     output = capsys.readouterr().out
     checked, _, unchecked = output.partition("Not checked")
-    assert "check-1 (same-ledger)" in checked
+    assert "check-1 (agreement)" in checked
     assert "quick (registers-agree-after-faults)" in checked
     assert "  elected " in unchecked
     assert "quick" not in unchecked
@@ -271,4 +271,4 @@ def test_a_disk_that_is_full_for_findings_loses_no_count(monkeypatch, tmp_path):
 
 def test_a_model_with_a_wrong_name_is_answered_with_the_models(capsys):
     assert main(["fuzz", "paxos"]) == 2
-    assert "; models: raft, pbft, hotstuff, tendermint, authority, hub" in capsys.readouterr().err
+    assert "; protocols: raft, pbft, hotstuff, tendermint, authority, hub" in capsys.readouterr().err

@@ -58,13 +58,20 @@ def test_a_long_story_becomes_a_few_lines_that_break_the_same_check(monkeypatch,
     (file,) = (tmp_path / "regressions").iterdir()
     head = file.read_text(encoding="utf-8").splitlines()[:3]
     assert head[0].startswith("# Written by ipchain shrink.")
-    assert head[0].endswith("'no-final-without-quorum'.")
+    assert head[0].endswith("'commit-quorum'.")
+    assert file.name.startswith("no-final-without-quorum-"), "the name of a known failure stays"
+    assert "protocol: pbft" in file.read_text(encoding="utf-8")
     assert head[1].startswith("# From ado.ipchain.yaml, seed 4, ipchain ")
     assert head[2] == f"# Reproduce: ipchain run regressions/{file.name}"
     assert "no-final-without-quorum" in play(load(file)).broken
 
     # The same finding stays in its file; one that was mended makes room for nothing else.
     assert main([*words, "--time-budget", "60min"]) == 0
+    assert list((tmp_path / "regressions").iterdir()) == [file]
+    (tmp_path / "ado.ipchain.yaml").write_text(STORY.replace("model:", "protocol:"), encoding="utf-8")
+    assert (
+        main(["shrink", "ado.ipchain.yaml", "--check", "commit-quorum", "--jobs", "1", "--time-budget", "60min"]) == 0
+    )
     assert list((tmp_path / "regressions").iterdir()) == [file]
     file.write_text(STORY.replace("expect: []", "built_in: off"), encoding="utf-8")
     assert main([*words, "--time-budget", "60min"]) == 0

@@ -11,12 +11,12 @@ Not here: stored files, such as `scenario.resolved.yaml`, which keep the ids.
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Final
 
 from ipchain.scenario.needs.reading import NEEDS_FILE
 from ipchain.scenario.reading.edits import is_editable
-from ipchain.scenario.reading.translation import Lookup, translate_tree
+from ipchain.scenario.reading.translation import translate_tree
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, parse_tree
@@ -29,7 +29,7 @@ _ALIGNED_COMMENT: Final = re.compile(r"[\]},: ]*?( {3,})#")
 _MIN_COMMENT_GAP: Final = 2
 
 
-def reword_text(text: str, lookup: Lookup = to_name) -> str:
+def reword_text(text: str, lookup: Callable[[str, str], str] = to_name) -> str:
     """Return the text of a scenario or needs file with names in place of ids, or the reverse with `to_id`.
 
     Invalid YAML is returned unchanged. A file that it `extends` is not read, so the plugins of that one are unknown.
