@@ -153,7 +153,7 @@ def test_a_stored_thing_is_sent_to_a_command_that_works(command, exit_code, sugg
         (
             "replay net/backup.db",
             "node restore OFFICE net/backup.db --consortium CONSORTIUM_FILE",
-            ["EM", "net/consortium.yaml"],
+            ["JP", "net/consortium.yaml"],
         ),
     ],
 )

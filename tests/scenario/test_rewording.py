@@ -179,6 +179,12 @@ def test_the_resolved_text_has_names_when_printed_and_ids_when_stored(tmp_path, 
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("path", ["consensus.model", "consensus.protocol"])
+def test_the_origin_of_an_override_has_its_name(path):
+    assert "# --set consensus.protocol=pbft\n" in ipchain.load("healthy").set(path, "pbft").resolved()
+
+
+@pytest.mark.slow
 def test_init_writes_names(tmp_path):
     assert main(["init", str(tmp_path)]) == 0
     assert list_ids((tmp_path / "my-question.ipchain.yaml").read_text(encoding="utf-8")) == []
@@ -187,6 +193,6 @@ def test_init_writes_names(tmp_path):
 @pytest.mark.slow
 def test_advice_writes_names():
     advice = ipchain.advise({"filings": {"JP": 1000, "KR": 1000, "GB": 1000}, "needs": {"down": 1}}, jobs=1)
-    texts = advice.value.replays.values()
+    texts = advice.data.replays.values()
     assert any("protocol: " in text for text in texts)
     assert [list_ids(text) for text in texts] == [[] for _ in texts]
