@@ -86,7 +86,7 @@ def test_the_summary_names_the_dropped_expectations_and_the_invariant_behind_an_
     output = capsys.readouterr().out
     checked, _, unchecked = output.partition("Not checked")
     assert "check-1 (agreement)" in checked
-    assert "quick (registers-agree-after-faults)" in checked
+    assert "quick (liveness)" in checked
     assert "  elected " in unchecked
     assert "quick" not in unchecked
 

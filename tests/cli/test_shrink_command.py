@@ -60,7 +60,7 @@ def test_a_long_story_becomes_a_few_lines_that_break_the_same_check(monkeypatch,
     assert head[0].startswith("# Written by ipchain shrink.")
     assert head[0].endswith("'commit-quorum'.")
     assert file.name.startswith("no-final-without-quorum-"), "the name of a known failure stays"
-    assert "protocol: pbft" in file.read_text(encoding="utf-8")
+    assert "always: commit-quorum" in file.read_text(encoding="utf-8")
     assert head[1].startswith("# From ado.ipchain.yaml, seed 4, ipchain ")
     assert head[2] == f"# Reproduce: ipchain run regressions/{file.name}"
     assert "no-final-without-quorum" in play(load(file)).broken

@@ -218,7 +218,7 @@ def test_the_verb_opens_the_page_when_asked(run, monkeypatch, capsys):
     ("words", "said"),
     [
         (["nowhere"], "there is no run folder nowhere"),
-        (["."], "is no run folder"),
+        (["."], "Try: ipchain report story-7"),
         (["story-7", "--lang", "xx"], "there is no language 'xx'; languages: en (English), zh"),
         (["story-7", "--for", "boss"], '"boss" for --for'),
         ([], "RUN"),
