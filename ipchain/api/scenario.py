@@ -26,7 +26,7 @@ from ipchain.names import Micros
 from ipchain.problems import IGNORED_OPTION_CODE, Problem, ScenarioError
 from ipchain.scenario import model
 from ipchain.scenario.describing.explain import explain_scenario
-from ipchain.scenario.describing.writer import dump_editable_yaml
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import (
     GENERATED_SCENARIO_PATH,
     CodeAccess,
@@ -159,8 +159,8 @@ class Scenario:
         return explain_scenario(self._value)
 
     def resolved(self) -> str:
-        """Format the scenario as YAML with every default filled in, and the origin of each value."""
-        return dump_editable_yaml(self._value)
+        """Format the scenario as YAML with every default and the origin of each value, spelt as a run stores it."""
+        return dump_resolved_yaml(self._value)
 
     def to_yaml(self) -> str:
         """Return the text of the original file. Later changes appear in `overrides` and `resolved()`."""
