@@ -29,14 +29,15 @@ def code_sha256() -> str:
     installed = PACKAGE / "shipped" / "nodes"
     nodes = installed if installed.is_dir() else PACKAGE.parent / "nodes"
     digest = hashlib.sha256()
-    for root, suffix in ((PACKAGE, ".py"), (PACKAGE / "sentences", ".toml"), (nodes, ".yaml"), (nodes, ".csv")):
+    sources = ((PACKAGE, (".py", ".tsv")), (PACKAGE / "sentences", ".toml"), (nodes, ".yaml"), (nodes, ".csv"))
+    for root, suffix in sources:
         for name, path in _walk_files(root, suffix):
             with open(path, "rb", buffering=0) as file:  # noqa: PTH123 - pathlib would double the time
                 digest.update(f"{name}\0{hashlib.sha256(file.read()).hexdigest()}\n".encode())
     return digest.hexdigest()
 
 
-def _walk_files(folder: Path | str, suffix: str, prefix: str = "") -> Iterator[tuple[str, str]]:
+def _walk_files(folder: Path | str, suffix: str | tuple[str, ...], prefix: str = "") -> Iterator[tuple[str, str]]:
     """The relative name and the path of each file below the folder, in the order of names."""
     for entry in sorted(os.scandir(folder), key=lambda entry: entry.name):
         if entry.name.endswith(suffix):

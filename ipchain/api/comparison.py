@@ -53,6 +53,7 @@ from ipchain.report.comparison.tables import build_expectations_table, build_run
 from ipchain.report.comparison.wording import format_verdict_label
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.scenario.files import find_scenario
+from ipchain.vocabulary import to_metric_id
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -368,8 +369,9 @@ class Comparison:
         x = setting_by_name.get(x, x)
         line = setting_by_name.get(line, line)
         kind = require_one_of(kind, "kind", ("lines", "distribution"))
-        metric_names = {name.partition(".")[0] for name in self.figures}
-        is_x_a_figure = x not in settings and x.partition(" ")[0].partition(".")[0] in metric_names
+        metric_ids = {name.partition(".")[0] for name in self.figures}
+        x_metric = to_metric_id(x, self.figures).partition(" ")[0].partition(".")[0]
+        is_x_a_figure = x not in settings and x_metric in metric_ids
         if not is_x_a_figure:
             notes = describe_plotted_shares(self._made, [figure])
             return plot_comparison(summary, self.runs, settings, {}, kind, x, line, log=log, notes=notes)

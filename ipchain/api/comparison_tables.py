@@ -33,6 +33,7 @@ from ipchain.report.comparison.tables import add_swept_columns, append_columns
 from ipchain.report.page.words import Localizer
 from ipchain.report.request_counts import REQUEST_COLUMNS, list_request_values
 from ipchain.report.tables import Column, Table, Value
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.comparison import Compared, add_qualifying_shares
 from ipchain.sentences.catalogue import ENGLISH
 from ipchain.suggestions import did_you_mean
@@ -102,6 +103,7 @@ class BaselineSelector:
             self._baseline_variants: dict[str, str] = self._variants_by_cell[name]
             return
 
+        selector = {translate_setting(str(name)): value for name, value in selector.items()}
         axes = {axis.key for axis in comparison.plan.axes}
         setting_by_path = self._split_axes(comparison, [name for name in selector if name not in axes])
         self._baseline_variants = {setting_by_path.get(name, name): str(value) for name, value in selector.items()}

@@ -13,7 +13,7 @@ from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.swept import read_stated_settings
 from ipchain.problems import ScenarioError, has_errors
 from ipchain.scenario import model
-from ipchain.scenario.reading.binding import ALIASES
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.comparison import MAX_CELLS, MAX_COMBINATIONS
 from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 
@@ -24,7 +24,7 @@ def build_sweep_overrides(
     """Yield the overrides that vary each path over its values. Raises UsageError and ScenarioError."""
     if not isinstance(values, Mapping):
         raise UsageError("sweep takes paths with their values: sweep({'network.loss': ['0 %', '1 %']})")
-    values_by_path = {_resolve_alias(str(path)): _parse_values(path, choices) for path, choices in values.items()}
+    values_by_path = {translate_setting(str(path)): _parse_values(path, choices) for path, choices in values.items()}
 
     cell_count = prod(map(len, values_by_path.values()))
     if cell_count > MAX_COMBINATIONS:
@@ -43,11 +43,6 @@ def build_sweep_overrides(
             variants[_name_variant(combination, variants)] = variant
         yield f"variants.{key}={format_inline_yaml(variants)}"
         yield f"compare.axes.{key}={format_inline_yaml([*variants])}"
-
-
-def _resolve_alias(path: str) -> str:
-    key, dot, rest = path.partition(".")
-    return f"{ALIASES.get(key, key)}{dot}{rest}"
 
 
 def _parse_values(path: object, choices: object) -> list[YamlData]:

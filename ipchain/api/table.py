@@ -24,6 +24,7 @@ from ipchain.report import tables
 from ipchain.report.tables import Kind, Value, encode_csv, encode_parquet
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.vocabulary import to_metric_id
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -185,9 +186,11 @@ class Table:
         return replace(table, rows=tuple(map(self._row, keys)))
 
     def _find_column_index(self, name: str) -> int:
-        if name not in self.columns:
+        """Find a column. That of a metric has the metric's id, but its name finds it too."""
+        column = name if name in self.columns else to_metric_id(name, self.columns)
+        if column not in self.columns:
             raise NoSuchName("column", name, self.columns)
-        return self.columns.index(name)
+        return self.columns.index(column)
 
     def _row(self, key: object) -> tuple[Value, ...]:
         index = require_int(key, "a row")

@@ -36,6 +36,7 @@ from ipchain.report.result_folder import DamagedRun
 from ipchain.report.run_folder import read_run, read_summary
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.report.stored_differences import describe_stored_differences
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.comparison import Compared, add_qualifying_shares
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
@@ -174,6 +175,7 @@ def _parse_baseline(baseline: str, comparison: Comparison) -> str | dict[str, st
     variants = {}
     for choice in baseline.split(","):
         axis, _, variant = map(str.strip, choice.partition("="))
+        axis = translate_setting(axis)
         if axis not in axes:
             raise UsageError(f"--baseline {baseline}: there is no axis '{axis}'; {_suggest_name(axis, axes, 'axes')}")
         if axis in variants:

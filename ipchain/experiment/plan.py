@@ -27,8 +27,8 @@ from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.modes.live import find_live_warnings
 from ipchain.scenario.modes.table import build_flag_use, refuse
-from ipchain.scenario.reading.binding import ALIASES
 from ipchain.scenario.reading.scalars import parse_seed_range
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.cells import applies_to_cell
 from ipchain.scenario.sections.comparison import Cell, ComparisonPlan
 from ipchain.suggestions import did_you_mean
@@ -155,7 +155,7 @@ def select_cells(comparing: ComparisonPlan, where: Sequence[str]) -> tuple[Cell,
     }
     for text in where:
         axis, equals, variant = (part.strip() for part in text.partition("="))
-        axis = ALIASES.get(axis, axis)
+        axis = translate_setting(axis)
         if "," in variant:
             separate_options = " ".join(f"--where {part.strip()}" for part in text.split(","))
             raise UsageError(f"--where {text}: one choice each; repeat the option: {separate_options}")

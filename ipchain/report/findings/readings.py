@@ -14,10 +14,12 @@ from ipchain.report.findings.file import StatedValue, ValueSource
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import build_question
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.amounts import Amount
 from ipchain.sentences.sentence import Sentence
+from ipchain.vocabulary import to_id
 
 
 def run_and_read(scenario: Scenario, seed: int, values: Sequence[StatedValue]) -> list[Any]:
@@ -49,7 +51,8 @@ def _read_source(facts: RunFacts, source: ValueSource) -> object:
         return next(iter(find_listed_causes(facts, but_for_question, reply_to(facts, but_for_question))), None)
 
     if source.expect:
-        verdict = _follow_path(facts.result.verdicts, source.expect)
+        verdicts = facts.result.verdicts
+        verdict = _follow_path(verdicts, source.expect) or _follow_path(verdicts, to_id("invariant", source.expect))
         return verdict and {"value": verdict.finding.value, "said": _collect_sentence_facts((verdict.observed,))}
 
     if " " in source.step:  # several steps
@@ -79,7 +82,7 @@ def _find_but_for_question(scenario: Scenario, key: str) -> Question | None:
         return None
     for question in list_questions(scenario):
         for change in question.but_for:
-            if change.partition("=")[0] == key:
+            if change.partition("=")[0] in {key, translate_setting(key)}:
                 return replace(question, but_for=(change,))
     return None
 

@@ -12,6 +12,7 @@ from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Pro
 from ipchain.scenario.completing.questions import derive_question, list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.answers import find_answering_check
 from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.questions import list_question_blocks, parse_question
@@ -39,8 +40,8 @@ def build_ignored_override_warning(override: str, reason: str) -> Problem:
 
 
 def split_override_path(override: str) -> list[str]:
-    """Split the path of a `path=value` into its keys."""
-    return override.partition("=")[0].strip().split(".")
+    """Split the path of a `path=value` into the ids of its keys."""
+    return translate_setting(override).partition("=")[0].strip().split(".")
 
 
 def downgrade_question_errors(errors: Iterable[Problem]) -> list[Problem]:
