@@ -433,7 +433,8 @@ def answer_always(run: RunFacts, question: Question) -> QuestionReply:
         return QuestionReply(question_text, "unknown", question_clause("unknown"), (question_clause("not-checked"),))
     if verdict.finding is Finding.NOT_TESTED:
         return QuestionReply(question_text, "unknown", question_clause("unknown"), (as_clause(verdict.observed),))
-    if verdict.finding is Finding.DOES_NOT_HOLD and verdict.kind != "violates":
+    finding_if_violated = Finding.HOLDS if verdict.kind == "violates" else Finding.DOES_NOT_HOLD
+    if verdict.finding is finding_if_violated:
         return QuestionReply(question_text, "no", question_clause("no"), (as_clause(verdict.observed),))
 
     grounds: list[Sentence] = []
