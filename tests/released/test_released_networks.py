@@ -58,6 +58,22 @@ def test_a_network_restarts_with_its_stored_settings_after_a_default_has_changed
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("release", LAWS)
+def test_a_network_restarts_with_its_scenario_reworded_to_names(release, tmp_path, monkeypatch):
+    open_samples(release, tmp_path, monkeypatch)
+    before = read_consortium(Path("pbft", "consortium.yaml"))
+    file = Path("pbft.ipchain.yaml")
+    text = file.read_text()
+    for old, new in {"consensus: pbft": "consensus: {protocol: pbft}", "is: final": "is: committed"}.items():
+        assert old in text
+        text = text.replace(old, new)
+    file.write_text(text)
+
+    assert bring_up("pbft") == 0
+    assert read_consortium(Path("pbft", "consortium.yaml")).fingerprint == before.fingerprint
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "second", "is_same"),
     [

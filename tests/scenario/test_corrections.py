@@ -57,17 +57,17 @@ def without_remarks(scenario):
         ),
         ("load: [{register: {kind: design}, rate: %s}]", "20 per minute", "20 / minute"),
         ("consensus: {model: %s, %s: %s}", ("Raft", "pre-vote", "False"), ("raft", "pre_vote", "no")),
-        (f"steps:\n  - {FILING}", ("trademark", "EUIPO", "Aurora Foods"), ("trade-mark", "EM", "aurora")),
+        (f"steps:\n  - {FILING}", ("Trademark", "euipo", "Aurora Foods"), ("trade-mark", "EM", "aurora")),
         ("offices: %s", "EUIPO, \u7279\u8a31\u5e81, au", "[EM, JP, AU]"),
-        ("governance: {model: weighted, weights: {%s: 2}, veto: %s}", ("Rospatent", "RU"), ("RU", "[RU]")),
+        ("governance: {model: weighted, weights: {%s: 2}, veto: %s}", ("Russia", "RU"), ("RU", "[RU]")),
         (INVENTED, ("Singapore", "Examplia"), ("SG", "QX")),
-        ("expect: [limit: {below: %s, metric: %s}]", ("3 seconds", "time to final"), ("3 s", "time_to_final")),
+        ("expect: [limit: {below: %s, metric: %s}]", ("3 seconds", "time to final"), ("3 s", "commit_latency")),
         (
             "variants: {network: {a: {delay: %s}}}\ncompare: {axes: {network: [a]}, seeds: %s}",
             ("5 msec", "1\u201330"),
             ("5 ms", "1-30"),
         ),
-        ("%s: %s", ("date", "31 March 2026"), ("calendar", "2026-03-31")),
+        ("%s: %s", ("Date", "31 March 2026"), ("calendar", "2026-03-31")),
         ("steps:\n  - jump: 1 month\n  - jump: %s", "2 March 2027", "2027-03-02"),
         ("steps:\n  - jump: %s", "to 2027-03-02", "2027-03-02"),
         ("duration: %s", "Ten minutes", "10 min"),
@@ -95,8 +95,8 @@ def without_remarks(scenario):
             ("a", "m"),
         ),
         *(
-            (f"steps: [{{id: a, {FILED}}}]\nexpect: [outcome: {{step: a, is: %s}}]", word, "final")
-            for word in ("confirmed", "committed")
+            (f"steps: [{{id: a, {FILED}}}]\nexpect: [outcome: {{step: a, is: %s}}]", word, "committed")
+            for word in ("Confirmed", "Committed", "Final")
         ),
     ],
 )
@@ -226,7 +226,7 @@ def test_a_tab_that_fits_two_levels_is_not_replaced():
 
 
 def test_json_stays_json():
-    file = {"ipchain": 1, "title": "x", "offices": "EUIPO", "consensus": {"pre_vote": True}}
+    file = {"ipchain": 1, "title": "x", "offices": "EUIPO", "consensus": {"pre_vote": "True"}}
     assert json.loads(fixed(json.dumps(file))) == file | {"offices": ["EM"], "consensus": {"pre_vote": "yes"}}
 
 

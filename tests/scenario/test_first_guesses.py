@@ -91,7 +91,7 @@ def test_a_corrected_first_guess_runs(tmp_path):
         ((STEPS + SOLD).replace(": m,", ": my_mark,"), (STEPS + SOLD).replace(": m,", ": my-mark,")),
         (STEPS + "{at: 1 s, crash: RU}", f"steps:\n  - {FILED}\nfaults: [{{at: 1 s, crash: RU}}]"),
         ("faults:\n  at: 1 s\n  crash: RU", "faults: [{at: 1 s, crash: RU}]"),
-        ("faults:\n  - {at: 1 s, crash: {node: RU}}", "faults: [{at: 1 s, crash: RU}]"),
+        ("faults:\n  - {at: 1 s, crash: {server: RU}}", "faults: [{at: 1 s, crash: RU}]"),
         ("faults:\n- crash:\n    office: RU\n    # soon\n    at: 1 s", "faults: [{at: 1 s, crash: RU}]"),
         ("expect:\n  - owner: {aurora-mark: aurora}", "expect: [at_end: {right: aurora-mark, owner: aurora}]"),
         ("parties: aurora, borealis", "parties: [aurora, borealis]"),
@@ -207,7 +207,7 @@ ADMITTED = "steps:\n  - propose: {at_office: EM, decision: admit-office, office:
 @pytest.mark.parametrize(
     ("written", "corrected"),
     [
-        ("faults:\n  - {at: 0 s, for: 9 s, loss: 10 %}", "lose: {share: 10 %}"),
+        ("faults:\n  - {at: 0 s, for: 9 s, loss: 10 %}", "loss: {share: 10 %}"),
         ("load: {rate: 1 per second, kind: trade-mark}", "register: {kind: trade-mark}"),
         ("load:\n  - {rate: 1 / second, register: trade-mark}", "register: {kind: trade-mark}"),
         (PROPOSED + "adopted: m", "decision: {proposal: m, is: adopted}"),

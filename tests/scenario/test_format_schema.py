@@ -13,6 +13,7 @@ from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.reading.binding import Key
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, read_tree
+from ipchain.vocabulary import to_id
 
 jsonschema = pytest.importorskip("jsonschema", reason="part of the dev group")
 DATA = Path(__file__).parent / "data"
@@ -77,7 +78,7 @@ def test_every_shipped_scenario_and_sample_passes_the_schema(name):
         "expect:\n  - {always: everything}",
         "offices: []",
         "tags: one",
-        "variants: {network: {near: {latency: 5 ms}}}",
+        "variants: {network: {near: {lateness: 5 ms}}}",
         "calendar: 31.12.2026",
     ],
 )
@@ -99,5 +100,5 @@ def test_the_accepted_second_names_and_short_forms_pass_the_schema(parties):
 
 def test_every_top_level_key_has_a_description():
     properties = build_scenario_schema()["properties"]
-    assert set(properties) == {"nodes", *(field.name for field in TOP_LEVEL_KEYS.fields)}
+    assert {to_id("scenario", key) for key in properties} == {field.name for field in TOP_LEVEL_KEYS.fields}
     assert all(properties[field.name]["description"] for field in TOP_LEVEL_KEYS.fields if isinstance(field, Key))

@@ -112,10 +112,10 @@ def test_a_damaged_copy_gives_exactly_its_one_message(name):
     assert str(ScenarioError(problems)) == DAMAGED[name]
 
 
-def test_an_office_by_its_name_is_taken_with_one_piece_of_advice():
-    scenario, (advice,) = parse(sample("damaged/office-by-name"), "cable-cut.ipchain.yaml")
+def test_an_office_by_its_name_is_taken_without_advice():
+    scenario, problems = parse(sample("damaged/office-by-name"), "cable-cut.ipchain.yaml")
     assert [office.code for office in scenario.offices] == ["EM", "RU", "AU"]
-    assert advice.text() == "cable-cut.ipchain.yaml:14:11  warning W607  'EUIPO' is understood; write 'EM'"
+    assert problems == ()
 
 
 def test_a_json_file_is_a_scenario_too():

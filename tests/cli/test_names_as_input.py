@@ -1,0 +1,229 @@
+"""Commands and Python take a name wherever they take its id, and give the same results. Plugins keep their names."""
+
+import json
+
+import pytest
+from commands import ipchain as command
+from commands import write
+
+import ipchain
+from ipchain.cli.app import build_app
+from ipchain.plugins.plugin import list_entry_points
+from ipchain.vocabulary import TERMS
+
+pytestmark = pytest.mark.slow
+
+HEAD = "ipchain: 1\ntitle: Two spellings\nduration: 12 s\nparties: [Ann, Bob]\n"
+WITH_NAMES = f"""{HEAD}\
+offices: [EUIPO, UKIPO, JPO, USPTO]
+consensus: {{protocol: raft, heartbeat_interval: 100 ms, pre_vote: true}}
+governance: {{threshold: 3/4, voting_period: 5 s}}
+workload: [{{rate: 1/s, register: {{kind: trademark}}, arrivals: poisson, until: 6 s}}]
+steps:
+  - {{id: filing, label: Filed, register: {{right: nova, kind: trademark, office: JPO, applicant: Ann}}}}
+  - transfer: {{right: nova, at_office: JPO, seller: Ann, buyer: Bob}}
+faults:
+  - {{id: noise, at: 2 s, duration: 2 s, packet_loss: {{probability: 10 %}}}}
+  - {{at: 5 s, for: 1 s, crash: primary}}
+expect:
+  - invariant: agreement
+  - outcome: {{step: filing, is: committed}}
+  - limit: {{metric: commit_latency, stat: average, less_than: 9 s}}
+ask: {{owner: nova, but_for: [noise.probability=20 %, consensus.protocol=pbft]}}
+"""
+WITH_IDS = f"""{HEAD}\
+offices: [EM, GB, JP, US]
+consensus: {{model: raft, heartbeat: 100 ms, pre_vote: yes}}
+governance: {{quota: 3/4, open_for: 5 s}}
+load: [{{rate: 1/s, register: {{kind: trade-mark}}, model: poisson, until: 6 s}}]
+steps:
+  - {{id: filing, say: Filed, register: {{right: nova, kind: trade-mark, at_office: JP, owner: Ann}}}}
+  - assign: {{right: nova, at_office: JP, from: Ann, to: Bob}}
+faults:
+  - {{id: noise, at: 2 s, for: 2 s, lose: {{share: 10 %}}}}
+  - {{at: 5 s, for: 1 s, crash: leader}}
+expect:
+  - always: same-ledger
+  - outcome: {{step: filing, is: final}}
+  - limit: {{metric: time_to_final, stat: mean, below: 9 s}}
+ask: {{owner: nova, but_for: [noise.share=20 %, consensus.model=pbft]}}
+"""
+COMPARED = (
+    "variants: {%s: {a: {%s: raft}, b: {%s: pbft}}}\ncompare: {axes: {%s: [a, b]}, seeds: 1-2, metrics: [%s.p95]}\n"
+)
+COMPARISON_WITH_NAMES = WITH_NAMES.partition("ask:")[0] + COMPARED % (("protocol",) * 4 + ("commit_latency",))
+COMPARISON_WITH_IDS = WITH_IDS.partition("ask:")[0] + COMPARED % (
+    "consensus", "model", "model", "consensus", "time_to_final",
+)  # fmt: skip
+
+
+def run_in(folder, text, *options):
+    """Run a scenario with the command. Return its summary, without what differs between any two files or runs."""
+    folder.mkdir(exist_ok=True)
+    write(folder, own=text)
+    done = command("run", "own.ipchain.yaml", "--jobs", 1, *options, cwd=folder)
+    assert done.code == 0, done.out + done.err
+    assert "W607" not in done.err
+
+    def drop_file_hash(data):
+        return {key: value for key, value in data.items() if key != "scenario_sha256"}
+
+    return json.loads((folder / "runs/latest/summary.json").read_text(), object_hook=drop_file_hash)
+
+
+@pytest.mark.parametrize(
+    ("with_names", "with_ids"),
+    [(WITH_NAMES, WITH_IDS), (COMPARISON_WITH_NAMES, COMPARISON_WITH_IDS)],
+    ids=["run", "comparison"],
+)
+def test_both_spellings_give_equal_traces_and_equal_json(with_names, with_ids, tmp_path):
+    named = run_in(tmp_path / "names", with_names, "--set", "governance.participation_quorum=1/2")
+    released = run_in(tmp_path / "ids", with_ids, "--set", "governance.present=1/2")
+    assert named == released
+
+    named_runs, released_runs = (ipchain.load_runs(tmp_path / name / "runs") for name in ("names", "ids"))
+    assert all(named_runs["trace_sha256"])
+    assert named_runs["trace_sha256"] == released_runs["trace_sha256"]
+
+
+def test_questions_take_names(tmp_path):
+    run_in(tmp_path, WITH_IDS)
+    for with_names, with_ids in (
+        ("priority-date nova", "ranks_from nova"),
+        ("invariant agreement", "always same-ledger"),
+        ("metric commit_latency --stat avg --of transfer", "metric time_to_final --stat mean --of assign"),
+    ):
+        named, released = (
+            command("ask", "latest", *words.split(), "--json", cwd=tmp_path) for words in (with_names, with_ids)
+        )
+        assert (named.code, named.out) == (0, released.out)
+
+    changed = command("ask", "latest", "owner", "nova", "--but-for", "noise.loss.probability=1 %", cwd=tmp_path)
+    assert changed.code == 0, changed.err
+
+
+def test_options_of_comparisons_take_names(tmp_path):
+    run_in(tmp_path, COMPARISON_WITH_IDS, "--where", "protocol=a", "--where", "consensus=b")
+    named = command(
+        "compare", "latest", "--metrics", "commit_latency.p95", "--baseline", "protocol=b", "--json", cwd=tmp_path
+    )
+    released = command(
+        "compare", "latest", "--metrics", "time_to_final.p95", "--baseline", "consensus=b", "--json", cwd=tmp_path
+    )
+    assert (named.code, named.out) == (0, released.out)
+
+
+def test_shrink_takes_the_name_of_an_invariant(tmp_path):
+    write(tmp_path, own=HEAD + "offices: 3\n")
+    named, released = (
+        command("shrink", "own.ipchain.yaml", "--check", check, "--jobs", 1, cwd=tmp_path)
+        for check in ("durability", "nothing-lost")
+    )
+    assert "has no check" not in named.err
+    assert named == released
+
+
+@pytest.mark.parametrize("term", [term for term in TERMS if term.scope == "flag"], ids=lambda term: term.name)
+def test_a_renamed_flag_keeps_its_spelling_and_its_variable(term, monkeypatch):
+    words = ["fuzz" if term.id in {"--liars", "--draw"} else "explore", "pbft"]
+    values = [] if term.id == "--liars" else ["5"]
+
+    def parse_arguments(*options):
+        return dict(build_app().parse_args([*words, *options], exit_on_error=False)[1].arguments)
+
+    expected = parse_arguments(term.id, *values)
+    assert expected != parse_arguments()
+    assert parse_arguments(term.name, *values) == expected
+    for flag in (term.name, term.id):
+        with monkeypatch.context() as patch:
+            patch.setenv("IPCHAIN_" + flag[2:].replace("-", "_").upper(), values[0] if values else "1")
+            assert parse_arguments() == expected
+
+
+def test_python_takes_names():
+    result = ipchain.run(ipchain.load(WITH_IDS).set("consensus.heartbeat_interval", "90 ms"))
+    assert result.scenario.overrides == ("consensus.heartbeat=90 ms",)
+    assert "commit_latency" in result.metrics
+    assert result.metrics.get("commit_latency") is result.metrics["time_to_final"]
+    assert result.ask("always", invariant="agreement").value == "yes"
+
+    swept = ipchain.load(WITH_IDS.partition("ask:")[0]).sweep(
+        {"consensus.heartbeat_interval": ["50 ms", "90 ms"]}, seeds=[1, 2], metrics=["commit_latency.p95"]
+    )
+    comparison = ipchain.compare(swept, jobs=1)
+    assert comparison.runs["commit_latency.p95"] == comparison.runs["time_to_final.p95"]
+    assert list(comparison.summary("commit_latency.p95")) == list(comparison.summary("time_to_final.p95"))
+    named = comparison.difference("commit_latency.p95", baseline={"consensus.heartbeat_interval": "90 ms"})
+    assert list(named) == list(comparison.difference("time_to_final.p95", baseline={"consensus.heartbeat": "90 ms"}))
+
+    pytest.importorskip("matplotlib")
+    (axes,) = comparison.plot("messages_per_entry", x="commit_latency.p95").axes
+    assert "commit latency" in axes.get_xlabel()
+
+
+PLUGINS = '''
+def agreement(trace):
+    """Our own check."""
+    return "our own check ran"
+
+def commit_latency(trace):
+    """Our own metric."""
+    return 42
+'''
+USES_PLUGINS = f"""{HEAD}\
+offices: 3
+load: [{{rate: 1/s, register: {{kind: patent}}, until: 5 s}}]
+expect:
+  - {{id: own, violates: agreement}}
+  - {{id: built-in, always: same-ledger}}
+  - {{id: own-metric, limit: {{metric: commit_latency, stat: max, exactly: 42}}}}
+"""
+DECLARED = "plugins: {agreement: {check: own.py:agreement}, commit_latency: {metric: own.py:commit_latency}}\n"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        USES_PLUGINS + DECLARED,
+        USES_PLUGINS.replace("violates: ", "violates: own.py:").replace(
+            "metric: commit_latency", "metric: 'own.py:commit_latency'"
+        ),
+    ],
+    ids=["declared", "referenced"],
+)
+def test_a_plugin_keeps_a_name_of_the_vocabulary_also_in_its_stored_run(text, tmp_path):
+    (tmp_path / "own.py").write_text(PLUGINS)
+    run_in(tmp_path, text, "--allow-code")
+    (tmp_path / "own.py").unlink()
+    for question, answer in (("always agreement", "no"), ("always same-ledger", "yes")):
+        assert json.loads(command("ask", "latest", *question.split(), "--json", cwd=tmp_path).out)["value"] == answer
+    assert "42" in command("ask", "latest", "metric", "commit_latency", cwd=tmp_path).out
+
+
+def test_a_plugin_keeps_a_name_of_the_vocabulary_in_the_workers_of_a_comparison(tmp_path):
+    (tmp_path / "own.py").write_text(PLUGINS)
+    write(tmp_path, own=USES_PLUGINS + DECLARED)
+    scenario = ipchain.load(tmp_path / "own.ipchain.yaml", allow_code=True)
+    swept = scenario.sweep(
+        {"consensus": ["raft", "hub"]}, seeds=[1], metrics=["commit_latency.mean", "time_to_final.mean"]
+    )
+    comparison = ipchain.compare(swept, jobs=2)
+    assert comparison.ok
+    assert comparison.runs["commit_latency.mean"] == (42, 42)
+    assert {row["figure"] for row in comparison.summary("commit_latency.mean")} == {"commit_latency.mean"}
+
+
+def test_an_installed_plugin_keeps_a_name_of_the_vocabulary(tmp_path, monkeypatch, request):
+    (info := tmp_path / "own_words-1.dist-info").mkdir()
+    (info / "METADATA").write_text("Name: own-words\nVersion: 1\n")
+    (info / "entry_points.txt").write_text(
+        "[ipchain.check]\nagreement = own_words:agreement\n"
+        "[ipchain.metric]\ncommit_latency = own_words:commit_latency\n"
+    )
+    (tmp_path / "own_words.py").write_text(PLUGINS)
+    monkeypatch.syspath_prepend(tmp_path)
+    list_entry_points.cache_clear()
+    request.addfinalizer(list_entry_points.cache_clear)
+
+    result = ipchain.run(USES_PLUGINS)
+    assert (result.ok, result.metrics["commit_latency"].max) == (True, 42)
