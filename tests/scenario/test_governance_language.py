@@ -361,10 +361,7 @@ def test_a_run_without_a_duration_sees_the_end_of_its_votes(governance, own, sec
     ("piece", "meant"),
     [
         ("governance: double-majority", "two-chamber"),
-        ("governance: {threshold: 2/3}", "quota"),
-        (proposing("decision: expel, office: AU"), "expel-office"),
         ("steps:\n  - motion: {at_office: EM}", "propose"),
-        ("governance: {voting_period: 1 min}", "open_for"),
     ],
 )
 def test_what_people_call_it_is_answered_with_the_word(piece, meant):

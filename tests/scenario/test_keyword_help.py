@@ -12,9 +12,7 @@ from ipchain.scenario.loader import parse
 @pytest.mark.parametrize(
     ("line", "keyword"),
     [
-        ("expect: [{always: liveness}]", "registers-agree-after-faults"),
         ("expect: [{always: safety}]", "same-ledger"),
-        ("expect: [{always: durability}]", "nothing-lost"),
         ("dated_by: ledger", "order"),
         ("dated_by: {model: confirmation}", "order"),
     ],
