@@ -71,7 +71,7 @@ def test_a_corrected_first_guess_runs(tmp_path):
         ((STEPS + SOLD).replace(": m,", ": my_mark,"), (STEPS + SOLD).replace(": m,", ": my-mark,")),
         (STEPS + "{at: 1 s, crash: RU}", f"steps:\n  - {FILED}\nfaults: [{{at: 1 s, crash: RU}}]"),
         ("faults:\n  at: 1 s\n  crash: RU", "faults: [{at: 1 s, crash: RU}]"),
-        ("faults:\n  - {at: 1 s, crash: {node: RU}}", "faults: [{at: 1 s, crash: RU}]"),
+        ("faults:\n  - {at: 1 s, crash: {server: RU}}", "faults: [{at: 1 s, crash: RU}]"),
         ("faults:\n- crash:\n    office: RU\n    # soon\n    at: 1 s", "faults: [{at: 1 s, crash: RU}]"),
         ("expect:\n  - owner: {aurora-mark: aurora}", "expect: [at_end: {right: aurora-mark, owner: aurora}]"),
         ("parties: aurora, borealis", "parties: [aurora, borealis]"),

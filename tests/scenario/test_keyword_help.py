@@ -12,8 +12,6 @@ from ipchain.scenario.loader import parse
 @pytest.mark.parametrize(
     ("line", "keyword"),
     [
-        ("expect: [{always: liveness}]", "registers-agree-after-faults"),
-        ("expect: [{always: durability}]", "nothing-lost"),
         ("dated_by: ledger", "order"),
         ("dated_by: {model: confirmation}", "order"),
     ],

@@ -168,7 +168,7 @@ def test_the_resolved_text_has_names_when_printed_and_ids_when_stored(tmp_path, 
     (tmp_path / "mine.ipchain.yaml").write_text(WITH_NAMES, encoding="utf-8")
     assert main(["explain", "mine", "--resolved"]) == 0
     printed = capsys.readouterr().out
-    assert printed == ipchain.load("mine").resolved()
+    assert printed == reword_text(ipchain.load("mine").resolved())
     assert "  protocol: raft " in printed
     assert list_ids(printed) == []
 

@@ -41,8 +41,8 @@ def build_ignored_override_warning(override: str, reason: str) -> Problem:
 
 
 def split_override_path(override: str) -> list[str]:
-    """Split the path of a `path=value` into its keys."""
-    return override.partition("=")[0].strip().split(".")
+    """Split the path of a `path=value` into the ids of its keys."""
+    return translate_setting(override).partition("=")[0].strip().split(".")
 
 
 def downgrade_question_errors(errors: Iterable[Problem]) -> list[Problem]:
