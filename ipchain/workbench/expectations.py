@@ -18,6 +18,7 @@ from ipchain.scenario.describing.writer import list_distinct_expectations
 from ipchain.scenario.loader import load_all_cells, parse_written_tree
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation
+from ipchain.scenario.sections.step_expectations import move_step_expectations
 from ipchain.scenario.settings import strip_positions
 from ipchain.sentences.clauses import answer_clause, join_clauses, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
@@ -113,7 +114,7 @@ def _summarise(
 
 def _has_expectations(story: Scenario) -> bool:
     """Look in the file itself, because a scenario with a switch off is loaded without its expectations."""
-    tree = parse_written_tree(story)
+    tree = move_step_expectations(parse_written_tree(story))
     return any(strip_positions(node) for key in ("expect", "answers") if (node := tree.get(key)))
 
 

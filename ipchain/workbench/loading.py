@@ -15,6 +15,7 @@ from ipchain.scenario.files import SUFFIX, ScenarioSource, is_needs_file, make_s
 from ipchain.scenario.loader import load_dropping_unfit_questions
 from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.needs.reading import load_needs
+from ipchain.scenario.reading.abbreviations import expand_abbreviations
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.questions import encode_question
 from ipchain.scenario.settings import strip_positions
@@ -101,6 +102,7 @@ class _OptionalLists:
 
     def __init__(self, source: ScenarioSource, switches: Sequence[str] | None, override: str) -> None:
         tree = parse_with_repairs(source.raw, source.path, allow_large=False).tree
+        tree = tree and expand_abbreviations(tree)
         self._items = {key: _list_items(tree, key) for key in (_EXPECT, _SWITCHES)}
         self._file = source.path
         self._switches = switches

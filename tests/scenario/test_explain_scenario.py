@@ -36,6 +36,7 @@ They agree by raft: two of three must confirm each entry. One office may crash; 
        then  Rospatent issues a certificate of the entry.
        then  IP Australia verifies that certificate without asking Rospatent.
 All the while about 20 filings per minute arrive at each office.
+That is 60 filings per minute in all.
 
 Nine things are checked. Eight must hold, one should:
  1 At all times and at every office, a right has exactly one owner of record.

@@ -404,6 +404,8 @@ def _describe_load(load: Load, scenario: Scenario) -> Iterator[str]:
         else f"From {format_clock_time(load.from_us)} to {format_clock_time(load.until_us)}"
     )
     yield f"{period} about {_format_rate(load)} arrive at {offices}."
+    if not load.shared and len(load.at_offices) > 1:
+        yield f"That is {_format_rate(replace(load, rate=load.total_rate))} in all."
     if load.mix:
         mix = ", ".join(f"{verb} {weight}" for verb, weight in load.mix)
         yield f"They are mixed: {mix}."

@@ -52,6 +52,7 @@ expect:
 
 `ipchain explain WORD` looks up a key, a value or an error code.
 Required keys are **bold**, `[type]` is a list, and `{key: type}` a group whose keys you name.
+One group may stand for a list of one, a value for a group's only required key, and an invariant for `always: NAME`.
 A ledger's `consensus` and `governance` have the keys of the top level's.
 `nodes` is accepted for `offices`, `transfer` for `assign`, and an office's usual name for its code.
 Words marked \u2020 are reserved, and not available.

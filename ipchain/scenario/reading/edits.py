@@ -8,7 +8,7 @@ import re
 from dataclasses import replace
 
 from ipchain.problems import OVERRIDE_SOURCE, Edit, Position
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 
 
 def format_scalar(text: str, node: ScalarNode) -> str:
@@ -86,6 +86,45 @@ def replace_braces(group: MapNode, text: str) -> tuple[Edit, ...]:
     if not is_complete_mapping or _is_json(start) or start.source.name == OVERRIDE_SOURCE:
         return ()
     return (Edit(replace(start, length=len(rest_of_line)), text),)
+
+
+def wrap_entry(entry: Entry, key: str) -> tuple[Edit, ...]:
+    """Put an entry that stands on one line into a new mapping under `key`."""
+    start = entry.key.spot
+    end = _find_end(entry.value)
+    if end is None or end.line != start.line or _is_json(start):
+        return ()
+    if isinstance(entry.value, ScalarNode) and "," in entry.value.text:
+        return ()  # in braces, the comma would end the value
+    return Edit(replace(start, length=0), f"{key}: {{"), Edit(end, "}")
+
+
+def keep_first_item(node: ListNode) -> tuple[Edit, ...]:
+    """Replace a list of scalars by its first item."""
+    items = [item for item in node.items if isinstance(item, ScalarNode) and is_editable(item)]
+    if len(items) != len(node.items):
+        return ()
+    if end := _find_end(node):
+        return (Edit(replace(node.spot, length=end.column - node.spot.column), items[0].spot.marked),)
+    if any(item.spot.before.strip() != "-" for item in items):
+        return ()
+
+    first_item, *other_items = (item.spot for item in items)
+    hyphen = replace(first_item, column=first_item.before.index("-") + 1, length=1)
+    lines = (replace(item, column=1, length=len(item.before) + item.length) for item in other_items)
+    return Edit(hyphen, " "), *(Edit(line, "") for line in lines)
+
+
+def _find_end(node: Node) -> Position | None:
+    """Find the point after a scalar, or after a list of scalars in brackets on one line. None for anything else."""
+    if isinstance(node, ScalarNode):
+        end = replace(node.spot, column=node.spot.column + node.spot.length, length=0)
+        return end if is_editable(node) else None
+    if not isinstance(node, ListNode) or node.spot.source.name == OVERRIDE_SOURCE:
+        return None
+    start = node.spot
+    brackets = re.match(r"\[[^\[\]#]*\]", start.source.lines[start.line - 1][start.column - 1 :])
+    return replace(start, column=start.column + brackets.end(), length=0) if brackets else None
 
 
 def _replace_lines(start: Position, min_indent: int, text: str) -> tuple[Edit, ...]:

@@ -7,9 +7,11 @@ Not here: parsing `compare`, which defines the cells (`comparison`).
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from itertools import takewhile
 from typing import Final
 
 from ipchain.scenario.reading.binding import TRIAL_AXIS
+from ipchain.scenario.sections.step_expectations import count_expectations, move_step_expectations
 from ipchain.scenario.sections.steps import generate_id
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 
@@ -46,7 +48,8 @@ def build_cell_tree(tree: MapNode, cell: CellCoordinates) -> MapNode:
     # The variant `{}` of `ledgers` means one shared ledger, as in a file without that key.
     if isinstance(ledgers, MapNode) and not ledgers.entries:
         entries = [entry for entry in entries if entry.key.text != "ledgers"]
-    return MapNode(tree.spot, tuple(_filter_expectations(entry, cell) for entry in entries))
+    cell_tree = _move_step_expectations(MapNode(tree.spot, tuple(entries)), tree, cell)
+    return MapNode(tree.spot, tuple(_filter_expectations(entry, cell) for entry in cell_tree.entries))
 
 
 def list_cells_for_unused_variants(
@@ -90,6 +93,30 @@ def _find_variant(tree: MapNode, axis: str, name: str) -> Entry | None:
     variants = tree.get("variants")
     axis_variants = variants.get(axis) if isinstance(variants, MapNode) else None
     return axis_variants.get_entry(name) if isinstance(axis_variants, MapNode) else None
+
+
+def _move_step_expectations(cell_tree: MapNode, tree: MapNode, cell: CellCoordinates) -> MapNode:
+    """Turn the `expect` of the cell's steps into checks. If the steps vary, each version has checks of its own."""
+    cell_steps = cell_tree.get("steps")
+    if not count_expectations(cell_steps):
+        return cell_tree
+
+    axis = "steps" if "steps" in dict(cell) else TRIAL_AXIS
+    variants = tree.get("variants")
+    axis_variants = variants.get(axis) if isinstance(variants, MapNode) and axis in dict(cell) else None
+    steps_by_variant: dict[str, Node | None] = {}
+    for variant in axis_variants.entries if isinstance(axis_variants, MapNode) else ():
+        if axis == "steps":
+            steps_by_variant[variant.key.text] = variant.value
+        elif isinstance(variant.value, MapNode):
+            steps_by_variant[variant.key.text] = variant.value.get("steps") or tree.get("steps")
+
+    names = [name for name, steps in steps_by_variant.items() if steps is cell_steps]
+    if len(names) == len(steps_by_variant):
+        return move_step_expectations(cell_tree)
+    earlier_versions = takewhile(lambda steps: steps is not cell_steps, steps_by_variant.values())
+    skipped_numbers = sum(map(count_expectations, earlier_versions))
+    return move_step_expectations(cell_tree, skipped_numbers=skipped_numbers, where={axis: names})
 
 
 def _filter_expectations(entry: Entry, cell: CellCoordinates) -> Entry:
