@@ -68,8 +68,10 @@ ABBREVIATIONS = [
     ("expect: [agreement, durability]", "expect: [{always: same-ledger}, {always: nothing-lost}]"),
     (
         "variants: {load: {low: {rate: 2/s}}}\ncompare: {axes: {load: [low]}, plots: {x: throughput, y: availability}}",
-        f"variants: {{load: {{low: {LOAD[6:]}}}}}\n"
-        "compare: {axes: {load: [low]}, plots: [{x: throughput, y: availability}]}",
+        (
+            f"variants: {{load: {{low: {LOAD[6:]}}}}}\n"
+            "compare: {axes: {load: [low]}, plots: [{x: throughput, y: availability}]}"
+        ),
     ),
 ]
 
@@ -92,6 +94,10 @@ def test_an_abbreviation_resolves_like_its_full_form(short, full):
 )
 def test_what_is_no_abbreviation_keeps_its_error_on_the_form(text):
     assert "E206" in [error.code for error in find_errors(text)]
+
+
+def test_the_kind_of_a_load_needs_no_group():
+    assert read("load: {rate: 2/s, kind: design}").load == read(LOAD.replace("trade-mark", "design")).load
 
 
 def test_an_error_in_an_abbreviation_points_to_the_value():
@@ -206,11 +212,15 @@ def test_but_for_can_change_a_step_with_an_expectation():
 @pytest.mark.parametrize(
     "variants",
     [
-        f"variants: {{steps: {{a: {{{FILING}, expect: committed}}, b: {{{FILING}, expect: refused}}}}}}\n"
-        "compare: {axes: {steps: [a, b]}}",
-        f"steps: {{{FILING}, expect: committed}}\n"
-        f"variants: {{trial: {{a: {{duration: 9 s}}, b: {{steps: {{{FILING}, expect: refused}}}}}}}}\n"
-        "compare: {axes: {trial: [a, b]}}",
+        (
+            f"variants: {{steps: {{a: {{{FILING}, expect: committed}}, b: {{{FILING}, expect: refused}}}}}}\n"
+            "compare: {axes: {steps: [a, b]}}"
+        ),
+        (
+            f"steps: {{{FILING}, expect: committed}}\n"
+            f"variants: {{trial: {{a: {{duration: 9 s}}, b: {{steps: {{{FILING}, expect: refused}}}}}}}}\n"
+            "compare: {axes: {trial: [a, b]}}"
+        ),
     ],
 )
 def test_each_variant_of_the_steps_has_its_own_checks_also_in_the_resolved_text(variants):
@@ -275,6 +285,24 @@ def test_an_override_of_a_swept_section_reaches_every_cell_and_is_named_as_the_o
     assert list_cells(read(text, "sweep.consensus.protocol=[hub]")) == ["hub"]
 
 
+@pytest.mark.parametrize("text", ["sweep: {consensus.protocol: [raft]}", "compare: {axes: {consensus: [raft]}}"])
+def test_a_variant_can_join_a_swept_axis_as_that_of_a_plugin_does(text):
+    scenario = read(text, "variants.consensus.mine.model=hub", "compare.axes.consensus=[raft, mine]")
+    assert [protocol.model for protocol in list_protocols(scenario)] == ["raft", "hub"]
+
+
+@pytest.mark.parametrize(("settings", "codes"), [("protocol: raft", []), ("block_interval: 5 ms", ["W617"])])
+def test_a_sweep_of_a_whole_section_warns_only_of_settings_that_it_drops(settings, codes):
+    _, problems = parse(f"{HEAD}consensus: {{{settings}}}\nload: 1/s\nsweep: {{consensus: [raft, pbft]}}", "short")
+    assert [problem.code for problem in problems] == codes
+
+
+def test_a_sweep_can_vary_an_assumed_fact():
+    path = "assume.JP.transfer.effect"
+    cells = load_all_cells(read(f"sweep: {{{path}: [constitutive, declaratory]}}"))
+    assert cells[1].assume == read("", f"{path}=declaratory").assume != cells[0].assume
+
+
 def test_a_sweep_varies_the_settings_of_the_base_file(tmp_path):
     scenario = extend(tmp_path, SETTINGS, "sweep: {consensus.protocol: [raft, pbft]}")
     assert list_protocols(scenario) == [read_protocol(protocol, "200 ms") for protocol in ("raft", "pbft")]
@@ -290,9 +318,9 @@ def test_a_sweep_varies_the_settings_of_the_base_file(tmp_path):
         ("sweep: {consensus: []}", "E206", "consensus"),
         ("sweep: {}", "E206", "sweep"),
         ("sweep: [raft]", "E206", "["),
-        ("sweep: {consensus: [raft]}\ncompare: {axes: {consensus: [pbft]}}", "E209", "consensus"),
-        ("ledgers: {a: {offices: [EM, JP], consensus: hub}}\nsweep: {consensus: [raft]}", "E209", "consensus"),
-        (f"steps: {{{FILING}, confidential: {{to: [JP], text: a}}}}\nsweep: {{steps.at: [1 s]}}", "E209", "steps.at"),
+        ("sweep: {consensus: [raft]}\ncompare: {axes: {consensus: [pbft]}}", "E208", "consensus"),
+        ("ledgers: {a: {offices: [EM, JP], consensus: hub}}\nsweep: {consensus: [raft]}", "E208", "consensus"),
+        (f"steps: {{{FILING}, confidential: {{to: [JP], text: a}}}}\nsweep: {{steps.at: [1 s]}}", "E208", "steps.at"),
         (f"sweep: {{consensus.block_size: {list(range(1, 70))}}}", "E604", "consensus.block_size"),
     ],
 )
@@ -308,9 +336,10 @@ def test_an_invalid_sweep_is_reported_where_it_is_written(text, code, marked):
         ("consensus: {protocol: [raft, pbft], block_interval: 5 ms}\n", ["raft", "pbft"]),
         ("consensus:\n  protocol:\n    - raft\n    - pbft\n", ["raft", "pbft"]),
         ("duration: [5 s, 9 s]\nload: {rate: [1/s, 2/s]}\n", ["5s+1-s", "5s+2-s", "9s+1-s", "9s+2-s"]),
-        ("duration: [5 s, 9 s]\nsweep: {consensus: [hub]}\n", ["hub+5s", "hub+9s"]),
+        ("duration: [5 s, 9 s]\nsweep: {consensus: [hub]}\n", ["5s+hub", "9s+hub"]),
         ("consensus: [raft, pbft]\nmetrics: [commit_latency]\n", ["raft", "pbft"]),
         ("compare: {consensus: [raft, pbft], seeds: 1-3}\n", ["raft", "pbft"]),
+        ("faults:\n  - {at: 1 s, loss: [1 %, 5 %]}\n", ["1", "5"]),
         ("sweep: {consensus: [raft]}\nseeds: 1-3\n", ["raft"]),
     ],
 )

@@ -90,7 +90,6 @@ def test_a_corrected_first_guess_runs(tmp_path):
         (STEPS + "{action: sell, id: m, node: EM, seller: aurora, buyer: borealis}", STEPS + SOLD),
         ((STEPS + SOLD).replace(": m,", ": my_mark,"), (STEPS + SOLD).replace(": m,", ": my-mark,")),
         (STEPS + "{at: 1 s, crash: RU}", f"steps:\n  - {FILED}\nfaults: [{{at: 1 s, crash: RU}}]"),
-        ("faults:\n  at: 1 s\n  crash: RU", "faults: [{at: 1 s, crash: RU}]"),
         ("faults:\n  - {at: 1 s, crash: {node: RU}}", "faults: [{at: 1 s, crash: RU}]"),
         ("faults:\n- crash:\n    office: RU\n    # soon\n    at: 1 s", "faults: [{at: 1 s, crash: RU}]"),
         ("expect:\n  - owner: {aurora-mark: aurora}", "expect: [at_end: {right: aurora-mark, owner: aurora}]"),
@@ -207,9 +206,6 @@ ADMITTED = "steps:\n  - propose: {at_office: EM, decision: admit-office, office:
 @pytest.mark.parametrize(
     ("written", "corrected"),
     [
-        ("faults:\n  - {at: 0 s, for: 9 s, loss: 10 %}", "lose: {share: 10 %}"),
-        ("load: {rate: 1 per second, kind: trade-mark}", "register: {kind: trade-mark}"),
-        ("load:\n  - {rate: 1 / second, register: trade-mark}", "register: {kind: trade-mark}"),
         (PROPOSED + "adopted: m", "decision: {proposal: m, is: adopted}"),
         (PROPOSED + "at_end: {motion: m, status: adopted}", "decision: {proposal: m, is: adopted}"),
     ],

@@ -56,8 +56,9 @@ def test_the_examples_of_the_guide_hold():
 
 
 def test_the_examples_of_the_comparison_guide_have_no_problem():
-    first, addition = read_examples("guides/comparisons.md")
-    for example in (first, add_to_example(first, addition)):
+    first, variants, addition = read_examples("guides/comparisons.md")
+    without_sweep = re.sub(r"sweep:.*\n", "", first)
+    for example in (first, add_to_example(without_sweep, variants), add_to_example(first, addition)):
         assert parse(example, "example")[1] == ()
 
 

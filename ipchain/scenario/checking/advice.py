@@ -186,6 +186,8 @@ def _warn_of_replaced_settings(top: ParsedMapping, compare: ParsedMapping, repor
         for variant in section_variants.fields.values():
             if isinstance(variant, ParsedMapping):
                 repeated_settings.update(variant.key_positions)
+            else:
+                repeated_settings.add("model")  # `pbft` is short for `{model: pbft}`
 
         for setting, position in section.key_positions.items():
             if setting not in repeated_settings:
