@@ -299,8 +299,8 @@ def test_a_sweep_of_a_whole_section_warns_only_of_settings_that_it_drops(setting
 
 def test_a_sweep_can_vary_an_assumed_fact():
     path = "assume.JP.transfer.effect"
-    cells = load_all_cells(read(f"sweep: {{{path}: [constitutive, declaratory]}}"))
-    assert cells[1].assume == read("", f"{path}=declaratory").assume != cells[0].assume
+    cells = load_all_cells(read(f"sweep: {{{path}: [constitutive, third_party]}}"))
+    assert cells[1].assume == read("", f"{path}=third_party").assume != cells[0].assume
 
 
 def test_a_sweep_varies_the_settings_of_the_base_file(tmp_path):
