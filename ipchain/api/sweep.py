@@ -13,8 +13,8 @@ from ipchain.experiment.comparisons.swept import read_stated_settings
 from ipchain.problems import ScenarioError, has_errors, in_order
 from ipchain.scenario import model
 from ipchain.scenario.reading.binding import ALIASES
-from ipchain.scenario.reading.sweeps import REFUSED_SWEEP_CODES
-from ipchain.scenario.reading.translation import translate_setting
+from ipchain.scenario.reading.sweeps import SWEEP_CONFLICT_CODE
+from ipchain.scenario.reading.translation import VARIANTS, translate_setting
 from ipchain.scenario.sections.comparison import MAX_CELLS, MAX_COMBINATIONS
 from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 
@@ -37,6 +37,9 @@ def build_sweep_overrides(
     for axis in scenario.compare.axes if scenario.compare else ():
         if axis.key in swept_keys:
             raise UsageError(f"'{axis.key}' varies already; name all its paths in one sweep")
+    for key in swept_keys:
+        if VARIANTS.find_key(key) is None:
+            raise UsageError(f"a scenario has no key '{key}'; 'ipchain explain {key}' may know which is meant")
     if not swept_keys:
         return
 
@@ -44,7 +47,7 @@ def build_sweep_overrides(
     overrides = (*(f"variants.{key}={{}}" for key in swept_keys), f"sweep={format_inline_yaml({**values_by_path})}")
     settings, report = read_stated_settings(scenario, overrides)
     for problem in report.problems:
-        if problem.code in REFUSED_SWEEP_CODES:
+        if problem.code == SWEEP_CONFLICT_CODE:
             raise UsageError("; ".join(filter(None, (problem.message, problem.note))))
     if has_errors(report.problems):
         raise ScenarioError(in_order(report.problems))

@@ -223,6 +223,7 @@ def test_but_for_can_change_a_step_with_an_expectation():
         ),
     ],
 )
+@pytest.mark.slow
 def test_each_variant_of_the_steps_has_its_own_checks_also_in_the_resolved_text(variants):
     scenario = read(f"expect: agreement\n{variants}")
     reloaded, problems = parse(dump_resolved_yaml(scenario), "resolved.ipchain.yaml")
@@ -245,6 +246,7 @@ def read_protocol(protocol, block_interval):
     return read(f"consensus: {{protocol: {protocol}, block_interval: {block_interval}}}").consensus
 
 
+@pytest.mark.slow
 def test_a_sweep_does_what_python_does():
     scenario = read(f"{SETTINGS}sweep: {{consensus.protocol: [raft, pbft], load.rate: [1/s, 2/s]}}")
     swept = ipchain.load_text(HEAD + SETTINGS, "short.ipchain.yaml").sweep(
@@ -275,6 +277,7 @@ def test_values_become_the_cells_of_a_comparison(text, cells):
     assert list_cells(read(text)) == cells
 
 
+@pytest.mark.slow
 def test_an_override_of_a_swept_section_reaches_every_cell_and_is_named_as_the_origin():
     text = f"{SETTINGS}sweep: {{consensus.protocol: [raft, pbft]}}"
     scenario = read(text, "consensus.block_interval=50 ms")
@@ -350,6 +353,11 @@ def test_a_list_in_place_of_a_setting_is_a_sweep_and_the_fix_writes_it(text, cel
 
     fixed_text = rewrite_with_fixes((HEAD + text).encode(), "short.ipchain.yaml", problems).decode()
     assert resolve(read(fixed_text.removeprefix(HEAD))) == resolve(scenario)
+
+
+def test_an_unknown_setting_in_a_sweep_is_reported_once_with_its_section():
+    (error,) = find_errors("sweep: {network.dely: [10 ms, 50 ms]}")
+    assert (error.message, error.note) == ("unknown key 'dely' in 'network'", "did you mean 'delay'?")
 
 
 def test_the_fix_of_a_list_is_not_mixed_with_those_of_its_values():
