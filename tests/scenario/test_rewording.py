@@ -181,7 +181,7 @@ def test_the_resolved_text_has_names_when_printed_and_ids_when_stored(tmp_path, 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["consensus.model", "consensus.protocol"])
 def test_the_origin_of_an_override_has_its_name(path):
-    assert "# --set consensus.protocol=pbft\n" in ipchain.load("healthy").set(path, "pbft").resolved()
+    assert "# --set consensus.protocol=pbft\n" in dump_editable_yaml(ipchain.load("healthy").set(path, "pbft").value)
 
 
 @pytest.mark.slow
