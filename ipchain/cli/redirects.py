@@ -40,7 +40,7 @@ _MEANINGS: Final = {
 }
 """For a word that is no command: the command that it obviously means."""
 
-_EXAMPLES: Final = {"demo": "run tour", "sweep": "explain compare"}
+_EXAMPLES: Final = {"demo": "run tour", "sweep": "explain sweep"}
 """For such a word without an argument: a command that needs none."""
 
 _SIMILAR_COMMANDS: Final = {

@@ -90,7 +90,7 @@ WITHOUT_RUNS = [
     ("test one", "run one"),
     ("simulate mark", "run mark"),
     ("sweep two.yaml --jobs 1", "run two.yaml --jobs 1"),
-    ("sweep", "explain compare"),
+    ("sweep", "explain sweep"),
     ("demo", "run tour"),
     ("chekc mark", "check mark"),
     ("frobnicate mark.ipchain.yaml", "run mark.ipchain.yaml"),

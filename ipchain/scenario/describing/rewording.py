@@ -11,7 +11,7 @@ Not here: stored files, such as `scenario.resolved.yaml`, which keep the ids.
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Final
 
 from ipchain.scenario.needs.reading import NEEDS_FILE
@@ -19,7 +19,7 @@ from ipchain.scenario.reading.edits import is_editable
 from ipchain.scenario.reading.translation import translate_tree
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
-from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, parse_tree
+from ipchain.scenario.yaml.tree import MapNode, ScalarNode, iter_scalar_nodes, parse_tree
 from ipchain.vocabulary import to_name
 
 _BYTE_ORDER_MARK: Final = "\ufeff"
@@ -42,7 +42,7 @@ def reword_text(text: str, lookup: Callable[[str, str], str] = to_name) -> str:
     is_needs_file = tree.get("filings") is not None and tree.get("offices") is None
     reworded_tree = translate_tree(tree, NEEDS_FILE if is_needs_file else TOP_LEVEL_KEYS, lookup)
     scalars_by_line: defaultdict[int, list[tuple[ScalarNode, str]]] = defaultdict(list)
-    for scalar, reworded in zip(_iter_scalars(tree), _iter_scalars(reworded_tree), strict=True):
+    for scalar, reworded in zip(iter_scalar_nodes(tree), iter_scalar_nodes(reworded_tree), strict=True):
         if scalar.text or scalar.quoted:
             scalars_by_line[scalar.spot.line].append((scalar, reworded.text))
 
@@ -68,16 +68,3 @@ def _reword_line(line: str, scalars: list[tuple[ScalarNode, str]]) -> str:
         start = scalar.spot.column if scalar.quoted else scalar.spot.column - 1
         line = line[:start] + new_text + line[start + len(scalar.text) :]
     return line
-
-
-def _iter_scalars(node: Node) -> Iterator[ScalarNode]:
-    """Yield all keys and values, in the order of the text."""
-    if isinstance(node, MapNode):
-        for entry in node.entries:
-            yield entry.key
-            yield from _iter_scalars(entry.value)
-    elif isinstance(node, ListNode):
-        for item in node.items:
-            yield from _iter_scalars(item)
-    else:
-        yield node

@@ -397,3 +397,17 @@ def _explain_duplicate_key(key: ScalarNode, earlier_key: ScalarNode) -> Problem:
         (f"Line {earlier_key.spot.line} already says: {truncate(earlier_line)}",),
         wide=True,
     )
+
+
+def iter_scalar_nodes(node: Node) -> Iterator[ScalarNode]:
+    """Yield all keys and single values below a node, in the order of the text."""
+    match node:
+        case ScalarNode():
+            yield node
+        case ListNode():
+            for item in node.items:
+                yield from iter_scalar_nodes(item)
+        case MapNode():
+            for entry in node.entries:
+                yield entry.key
+                yield from iter_scalar_nodes(entry.value)
