@@ -13,11 +13,13 @@ from msgspec import Struct
 
 from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_shipped_scenarios
 from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.reading.translation import translate_tree
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import MapNode
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, get_template, load_section
 from ipchain.sentences.glossary import load_glossary
 from ipchain.sentences.translation import translate_text
+from ipchain.vocabulary import to_name
 
 NOT_MODELLED: Final = "not modelled"
 """The glossary's area for a topic that the simulator does not cover."""
@@ -65,7 +67,7 @@ def build_search_index() -> dict[str, object]:
                 "details": " ".join(
                     text for caption in _iter_captions(file.data) for text in _list_translations(caption)
                 ),
-                "keys": _keep_keys_of_glossary(keys),
+                "keys": _keep_keys_of_glossary(_list_named_keys(file)),
                 "offices": _list_offices(file),
             }
         )
@@ -125,6 +127,13 @@ def _iter_format_keys(data: object, parent_key: str = "") -> Iterator[str]:
             yield from _iter_format_keys(item, parent_key)
     else:
         yield f"{parent_key}={data}"
+
+
+def _list_named_keys(file: ShippedFile) -> list[str]:
+    """List the file's keys by their names, as the glossary has them, however the file spells them."""
+    tree = parse_with_repairs(file.text.encode(), file.name, allow_large=True).tree
+    assert isinstance(tree, MapNode), file.name
+    return sorted(set(_iter_format_keys(strip_positions(translate_tree(tree, lookup=to_name)))))
 
 
 def _keep_keys_of_glossary(keys: Iterable[str]) -> list[str]:

@@ -77,7 +77,7 @@ With a request that has been stuck for 9 s:
 
 | Limit on the maximum | Verdict |
 | --- | --- |
-| `below: 2 s` | DOES NOT HOLD |
+| `below: 2 s` | FAILED |
 | `below: 1 min` | NOT TESTED |
 | `above: 5 s` | HOLDS |
 

@@ -6,9 +6,12 @@ from ipchain.answers.failures import find_violated_guarantees
 from ipchain.answers.model import RegisterState
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.expectations import decides_verdict
+from ipchain.scenario.terms import find_check_term
 from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.sentence import Sentence
+from ipchain.vocabulary import to_name
 
 
 def summarise_expectations(run: RunFacts, register: RegisterState) -> Sentence:
@@ -18,7 +21,7 @@ def summarise_expectations(run: RunFacts, register: RegisterState) -> Sentence:
     switched_off = scenario.switched_off
     is_any_resumed = scenario.resumes_expectations and bool(scenario.expect)
     if switched_off and not is_any_resumed:
-        switches = join_with_and(map(make_literal_clause, switched_off))
+        switches = join_with_and(make_literal_clause(translate_setting(switch, to_name)) for switch in switched_off)
         counts = join_clauses(_describe_counts(run, []))
         return answer_clause("expected-rest", switches=switches, count=len(switched_off), counts=counts)
 
@@ -50,14 +53,20 @@ def _describe_counts(run: RunFacts, expectations: list[Verdict]) -> Iterator[Sen
     if expectations and run.scenario.suspended_ids:
         yield question_clause("checks-suspended", checks=_name_checks(run.scenario.suspended_ids))
 
-    guarantees = [verdict for verdict in result.verdicts if verdict.built_in]
-    violated_ids = [verdict.id for verdict in guarantees if verdict.finding is Finding.DOES_NOT_HOLD]
-    if violated_ids:
-        yield answer_clause("count-built-in", checks=_name_checks(violated_ids), count=len(violated_ids))
+    guarantees = {
+        find_check_term(verdict.id, run.scenario, built_in=True): verdict
+        for verdict in result.verdicts
+        if verdict.built_in
+    }
+    violated_names = [name for name, verdict in guarantees.items() if verdict.finding is Finding.DOES_NOT_HOLD]
+    if violated_names:
+        yield answer_clause("count-built-in", checks=_name_checks(violated_names), count=len(violated_names))
 
-    untested_ids = [verdict.id for verdict in guarantees if verdict.checks and verdict.finding is Finding.NOT_TESTED]
-    if untested_ids and not unmet and result.ended == "completed":
-        yield answer_clause("count-untested", checks=_name_checks(untested_ids))
+    untested_names = [
+        name for name, verdict in guarantees.items() if verdict.checks and verdict.finding is Finding.NOT_TESTED
+    ]
+    if untested_names and not unmet and result.ended == "completed":
+        yield answer_clause("count-untested", checks=_name_checks(untested_names))
 
     if result.passing_under_older_law:  # these checks hold under an earlier edition of the law
         checks = _name_checks(result.passing_under_older_law)

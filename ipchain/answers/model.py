@@ -11,6 +11,7 @@ from msgspec import Meta, Struct
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
+from ipchain.vocabulary import to_name
 
 RegisterState = Literal["whole", "split", "broken", "stalled"]
 Topic = Literal[
@@ -117,11 +118,18 @@ class OutcomeDifference(Struct, frozen=True):
     name: Annotated[str, Meta(description="which one; empty for verdict and ended")]
     before: str
     now: str
+    term: Annotated[str, Meta(description="what people read in place of name; empty if that is the same")] = ""
 
     def text(self, language: Language = ENGLISH) -> str:
         """Format the difference as one line."""
-        subject = f"{_say(self.kind).text(language)} {self.name}".strip()
-        return _say("difference", subject=subject, before=self.before, now=self.now).text(language)
+        subject = f"{_say(self.kind).text(language)} {self.term or self.name}".strip()
+        before, now = map(_name_outcome, (self.before, self.now))
+        return _say("difference", subject=subject, before=before, now=now).text(language)
+
+
+def _name_outcome(outcome: str) -> str:
+    """Return the word that people read for a stored verdict or outcome of a step."""
+    return "failed" if outcome == "does-not-hold" else to_name("way for a step to end", outcome)
 
 
 class Rerun(Struct, frozen=True, kw_only=True):

@@ -17,6 +17,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.rights.acts import get_act_kind
 from ipchain.scenario.parts import list_remote_offices
 from ipchain.scenario.sections.steps import Move, Recognise, Step
+from ipchain.scenario.terms import find_check_term
 from ipchain.sentences.clauses import answer_clause, describe_reason_code, join_with_and, round_duration, round_moment
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.trace import OnLedger, PacketSettled, PacketTaken, ProofCarried, ProofRefused
@@ -173,7 +174,11 @@ def describe_duplicate_title(run: RunFacts, failure: TopicStatement) -> TopicSta
 
         summary = answer_clause("move-doubled", right=right_name)
         return TopicStatement(
-            "break", summary, cause, f"the evidence of the check {verdict.id}", at_us=verdict.first_bad_at
+            "break",
+            summary,
+            cause,
+            f"the evidence of the check {find_check_term(verdict.id, run.scenario, built_in=verdict.built_in)}",
+            at_us=verdict.first_bad_at,
         )
     return failure
 

@@ -51,6 +51,7 @@ from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.comparison.tables import build_expectations_table, build_runs_table
 from ipchain.report.comparison.wording import format_verdict_label
+from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.scenario.files import find_scenario
 
@@ -387,7 +388,8 @@ class Comparison:
         # Without figures, nothing is resampled.
         answer = build_comparison_answer(summarize_comparison(self._made, figures=()))
         register_warning = "" if answer.register == "whole" else f"; {answer.sentences[0].en}"
-        return f"Comparison({self.scenario.name}, {counts}: {self.verdict}, {self.ended}{register_warning})"
+        verdict = VERDICT_LABELS[self.verdict].lower()
+        return f"Comparison({self.scenario.name}, {counts}: {verdict}, {self.ended}{register_warning})"
 
     def _repr_html_(self) -> Markup:
         results = self._made

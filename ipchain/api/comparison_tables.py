@@ -36,6 +36,7 @@ from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.sections.comparison import Compared, add_qualifying_shares
 from ipchain.sentences.catalogue import ENGLISH
 from ipchain.suggestions import did_you_mean
+from ipchain.vocabulary import to_metric_name
 
 _INTERVAL_COLUMNS: Final = (
     Column("low", "number", "lower end of the interval"),
@@ -233,8 +234,9 @@ def _find_figure(comparison: Comparison, name: str) -> Compared:
     if isinstance(figure, InvalidValue):
         raise UsageError(f"{figure.message}; {figure.note}".removesuffix("; "))
     if figure.name not in known_names:
-        hint = describe_how_to_measure(figure) or did_you_mean(figure.name, known_names)
-        raise UsageError(f"no run of this comparison has {figure.name}; {hint or 'c.figures has what there is'}")
+        name = to_metric_name(figure.name)
+        hint = describe_how_to_measure(figure) or did_you_mean(name, list(map(to_metric_name, known_names)))
+        raise UsageError(f"no run of this comparison has {name}; {hint or 'c.figures has what there is'}")
     return figure
 
 

@@ -9,10 +9,11 @@ from typing import Final
 
 from ipchain.experiment.comparisons.tally import Check
 from ipchain.report.alerts import find_run_alerts
-from ipchain.report.markdown import EARLY_END_MESSAGES, VERDICT_LABELS, describe_check_counts
+from ipchain.report.markdown import EARLY_END_MESSAGES, VERDICT_LABELS, describe_check_counts, describe_unmet_check
 from ipchain.report.summary import Judged, RunVerdictName, Summary
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import decides_verdict
+from ipchain.scenario.terms import find_check_term
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.visible_text import escape_controls
 
@@ -36,16 +37,19 @@ def describe_failure(
     return "\n".join(_write_failure_lines(summary, verdict, path, lines, command, shrunk_case))
 
 
-def describe_comparison_failure(name: str, verdict: RunVerdictName, unmet: Sequence[Check], command: str) -> str:
+def describe_comparison_failure(
+    scenario: Scenario, verdict: RunVerdictName, unmet: Sequence[Check], command: str
+) -> str:
     """Explain why a comparison failed as a whole: in how many runs each of these checks held."""
+    names = {check.id: find_check_term(check.id, scenario, built_in=check.built_in) for check in unmet}
     worst_check = next(check for check in unmet if check.verdict == verdict)
-    lines = [escape_controls(f"{worst_check.id} {_FAILURE_PHRASES[verdict]} over all runs of {name}")]
+    lines = [escape_controls(f"{names[worst_check.id]} {_FAILURE_PHRASES[verdict]} over all runs of {scenario.name}")]
     for check in unmet[:_MAX_COMPARISON_CHECKS]:
         held_count = sum(len(cell.passed_seeds) for cell in check.cells)
         tested_count = sum(cell.tested_count for cell in check.cells)
         label = _VERDICT_LABELS[check.verdict]
         lines.append(
-            escape_controls(f"  {label}  {check.id}: held in {held_count} of {tested_count} runs that tested it")
+            escape_controls(f"  {label}  {names[check.id]}: held in {held_count} of {tested_count} runs that tested it")
         )
     if len(unmet) > _MAX_COMPARISON_CHECKS:
         lines.append(f"  ... and {len(unmet) - _MAX_COMPARISON_CHECKS} more")
@@ -56,7 +60,8 @@ def describe_unmet_should_checks(summary: Summary) -> Iterator[str]:
     """Yield a sentence for each `should` check that failed or was not tested."""
     for check in summary.checks:
         if check.severity == "should" and check.needs_attention:
-            yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.id}: {check.observed}")
+            observed = check.describe_observation()
+            yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.printed_name}: {observed}")
 
 
 def _write_failure_lines(
@@ -90,14 +95,14 @@ def _describe_main_cause(summary: Summary, unmet: Sequence[Judged]) -> str:
     """Name the first required check that is unmet, or else say why the run as a whole proves nothing."""
     for check in unmet:
         if _is_required(check, summary):
-            return f"{check.id} {_FAILURE_PHRASES[check.verdict]}: {check.observed}"
+            return describe_unmet_check(check)
     errors = (alert.message for alert in find_run_alerts(summary) if alert.is_error)
     return next(errors, "The run is incomplete.")
 
 
 def _write_check_lines(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
     wish = " (should)" if check.severity == "should" else ""
-    yield escape_controls(f"  {_VERDICT_LABELS[check.verdict]}{wish}  {check.id}")
+    yield escape_controls(f"  {_VERDICT_LABELS[check.verdict]}{wish}  {check.printed_name}")
     yield escape_controls(f"    required: {check.required}")
     yield escape_controls(f"    observed: {check.observed}")
     if check.first_bad_us is not None:

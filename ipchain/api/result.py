@@ -682,7 +682,7 @@ class Result:
 
     def __repr__(self) -> str:
         register_warning = "" if self.answer.register == "whole" else f", register {self.answer.register}"
-        outcome = f"{self.finding.value}, {self.ended}{register_warning}"
+        outcome = f"{VERDICT_LABELS[CHECK_VERDICT_BY_FINDING[self.finding]]}, {self.ended}{register_warning}"
         return f"Result({self._played.scenario.name}, seed {self.seed}: {outcome})"
 
     def _repr_html_(self) -> Markup:

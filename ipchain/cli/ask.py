@@ -36,6 +36,7 @@ from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.vocabulary import to_name
 
 _MAX_QUESTIONS_PER_KIND: Final = 4
 _say: Final = Section("asking")
@@ -87,13 +88,16 @@ def ask(
     folder = find_run_folder(run, runs)
     folder_argument = f"./{folder}" if str(folder).startswith("-") else str(folder)
     command = ("ipchain", "ask", folder_argument)
-    list_command = (*command, question_kind) if question_kind else command
+    kind_name = to_name("question", question_kind or "")
+    list_command = (*command, kind_name) if question_kind else command
     hint = f"\nMore: {shlex.join(list_command)}"
 
     for slot in slots:
         if question_kind and slot not in QUESTION_SLOTS[question_kind]:
-            kinds = ", ".join(name for name, accepted_slots in QUESTION_SLOTS.items() if slot in accepted_slots)
-            raise UsageError(f"'{question_kind}' takes no {_format_flag(slot)}; leave it out, or ask one of {kinds}")
+            kinds = ", ".join(
+                to_name("question", other) for other, accepted in QUESTION_SLOTS.items() if slot in accepted
+            )
+            raise UsageError(f"'{kind_name}' takes no {_format_flag(slot)}; leave it out, or ask one of {kinds}")
     # A question needs a subject. That is the value, or an option that takes its place.
     subject_slots = {"deal", QUESTION_SLOTS[question_kind][0] if question_kind else ""}
     is_list = not value and subject_slots.isdisjoint(slots)
@@ -174,8 +178,9 @@ def _describe_offers(
     """Yield each possible question and the command that asks it. Without `list_all`, only a few of each kind."""
     counts = Counter[str]()
     for offer in offers:
-        counts[offer.kind] += 1
-        if list_all or counts[offer.kind] <= _MAX_QUESTIONS_PER_KIND:
+        kind = to_name("question", offer.kind)
+        counts[kind] += 1
+        if list_all or counts[kind] <= _MAX_QUESTIONS_PER_KIND:
             yield Paragraph(offer.question.in_language(language))
             yield Paragraph(f"  {offer.how}", "faint")
 

@@ -99,7 +99,7 @@ def _print_needs_summary(name: str, needs: Needs) -> None:
 def _print_scenario_summary(name: str, scenario: Scenario) -> None:
     print(escape_controls(f"{name}: no errors; {describe_fault_tolerance(scenario)}"))
     if scenario.compare is not None:
-        for sentence in describe_comparison(scenario.compare):
+        for sentence in describe_comparison(scenario.compare, scenario.plugins):
             print(escape_controls(f"  {sentence}"))
 
     omissions = (as_sentence(omission).en for omission in describe_law_simplifications(scenario))

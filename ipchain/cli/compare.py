@@ -42,6 +42,7 @@ from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, 
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
 from ipchain.suggestions import did_you_mean
+from ipchain.vocabulary import to_metric_name
 
 _ARGUMENTS_HINT: Final = "name folders of runs, or the folder of one comparison"
 _MAX_CHANGES_LISTED: Final = 8
@@ -201,19 +202,21 @@ def _parse_metrics(metrics: str, available: Sequence[str]) -> tuple[Compared, ..
         if isinstance(metric, InvalidValue):
             raise UsageError(f"--metrics {text}: {metric.message}; {metric.note or _suggest_metrics(text, available)}")
         if metric.name not in available:
+            name = to_metric_name(metric.name)
             hint = (
                 describe_how_to_measure(metric)
-                or did_you_mean(metric.name, available)
+                or did_you_mean(name, list(map(to_metric_name, available)))
                 or _suggest_metrics(text, available)
             )
-            raise UsageError(f"--metrics {text}: no run here has {metric.name}; {hint}")
+            raise UsageError(f"--metrics {text}: no run here has {name}; {hint}")
         selected[metric] = None
     return tuple(metric for metric in add_qualifying_shares(list(selected)) if metric.name in available)
 
 
 def _suggest_metrics(text: str, available: Sequence[str]) -> str:
     """List the available statistics of the named metric, or else all metrics of these runs."""
-    metric = text.partition(".")[0]
+    available = list(map(to_metric_name, available))
+    metric = to_metric_name(text).partition(".")[0]
     statistics = [name for name in available if name.partition(".")[0] == metric]
     if statistics:
         return f"there is {', '.join(statistics)}"

@@ -51,6 +51,7 @@ from ipchain.report.markdown import describe_differences
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.summary import ASSUMED_LAW_NOTE
 from ipchain.scenario.describing.writer import select_source_to_store
+from ipchain.scenario.reading.override_text import respell_override
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
@@ -235,7 +236,7 @@ def format_comparison_command(planned: PlannedComparison, settings: RunSettings)
     if selection.seeds:
         arguments += ["--seeds", ",".join(_format_seed_ranges(selection.seeds))]
     for override in planned.scenario.overrides:
-        arguments += ["--set", override]
+        arguments += ["--set", respell_override(override)]
     if settings.signatures != "ideal":
         arguments += ["--signatures", settings.signatures]
     if settings.transport != "simulated":

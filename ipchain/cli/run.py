@@ -35,6 +35,7 @@ from ipchain.experiment.plan import (
     plan_runs,
 )
 from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
+from ipchain.metrics.warm_up import choose_warm_up
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.report.summary import combine_summaries
@@ -91,7 +92,10 @@ def print_plan(
 def _print_comparison_plan(comparison: PlannedComparison) -> None:
     scenario = comparison.scenario
     print(escape_controls(f"{scenario.title} ({comparison.name_or_path})"))
-    for line in describe_comparison(comparison.plan):
+    plan = comparison.plan
+    if plan.warm_up_us is None:
+        plan = msgspec.structs.replace(plan, warm_up_us=choose_warm_up(load_all_cells(scenario, allow_large=True)))
+    for line in describe_comparison(plan, scenario.plugins):
         print(escape_controls(f"  {line}"))
     print(f"  now: {len(comparison.cells)} cells, {len(comparison.seeds)} seeds")
     _print_timeline(scenario)

@@ -26,7 +26,7 @@ def list_annotations(summary: "Summary", path: str) -> Iterator[str]:
     The answer is a notice, or a warning if the register failed. A check is an error if it is required, else a warning.
     """
     from ipchain.report.alerts import find_run_alerts  # noqa: PLC0415 - see above
-    from ipchain.report.markdown import list_opening_lines  # noqa: PLC0415 - see above
+    from ipchain.report.markdown import VERDICT_LABELS, list_opening_lines  # noqa: PLC0415 - see above
 
     run_title = f"{summary.title} (seed {summary.made_from.seed})"
     answer = summary.answer
@@ -38,9 +38,9 @@ def list_annotations(summary: "Summary", path: str) -> Iterator[str]:
         if not check.needs_attention:
             continue
         command = "error" if check.severity == "must" or summary.strict else "warning"
-        verdict = "does not hold" if check.verdict == "does-not-hold" else "not tested"
-        text = f"seed {summary.made_from.seed}: {check.observed} (required: {check.required})"
-        yield format_annotation(command, path, check.line, f"{check.id}: {verdict}", text)
+        verdict = VERDICT_LABELS[check.verdict].lower()
+        text = f"seed {summary.made_from.seed}: {check.describe_observation()} (required: {check.required})"
+        yield format_annotation(command, path, check.line, f"{check.printed_name}: {verdict}", text)
     for alert in find_run_alerts(summary):
         yield format_annotation("error" if alert.is_error else "warning", path, 1, run_title, alert.message)
 

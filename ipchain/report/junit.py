@@ -35,9 +35,9 @@ from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.visible_text import escape_controls
 
 _OUTCOMES: Final = {
-    (True, "does-not-hold"): ("failure", "does not hold"),
+    (True, "does-not-hold"): ("failure", "failed"),
     (True, "not-tested"): ("error", "not tested"),
-    (False, "does-not-hold"): ("skipped", "does not hold, should"),
+    (False, "does-not-hold"): ("skipped", "failed, should"),
     (False, "not-tested"): ("skipped", "not tested"),
 }
 """The XML tag and the message prefix of a check that does not hold, by whether it is required and by its verdict."""
@@ -215,7 +215,7 @@ def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
         line=check.line,
         verdict=check.verdict,
         is_required=decides_verdict(check.severity, strict=suite.summary.strict) and not check.is_idle,
-        observed=check.observed,
+        observed=check.describe_observation(),
         why=tuple(_explain_check(check, suite)),
         output=_format_output(suite.summary) if shows_violation(check.kind, check.verdict) else "",
     )

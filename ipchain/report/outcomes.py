@@ -22,6 +22,12 @@ class _Outcome(NamedTuple):
     is_built_in: bool = False
     had_nothing_to_check: bool = False
     """True for a built-in check that found nothing to check."""
+    printed_name: str = ""
+
+    def describe_change(self, value: str) -> OutcomeDifference:
+        """Describe that the repetition has this other value."""
+        term = "" if self.printed_name == self.name else self.printed_name
+        return OutcomeDifference(self.kind, self.name, self.value, value, term)
 
 
 def compare_outcomes(
@@ -37,9 +43,9 @@ def compare_outcomes(
     for before in _list_outcomes(stored):
         after = unmatched.pop((before.kind, before.name), None)
         if after is None:
-            differences.append(OutcomeDifference(before.kind, before.name, before.value, _ABSENT))
+            differences.append(before.describe_change(_ABSENT))
         elif not _is_equivalent(before, after):
-            differences.append(OutcomeDifference(before.kind, before.name, before.value, after.value))
+            differences.append(before.describe_change(after.value))
 
     added = (outcome for outcome in unmatched.values() if not outcome.is_built_in)
     differences += (OutcomeDifference(outcome.kind, outcome.name, _ABSENT, outcome.value) for outcome in added)
@@ -81,7 +87,7 @@ def _list_run_outcomes(summary: Summary) -> Iterator[_Outcome]:
         outcome = step.outcome or "undecided"
         yield _Outcome("step", step.id, f"{outcome} ({step.reason})" if step.reason else outcome)
     for check in summary.checks:
-        yield _Outcome("check", check.id, check.verdict, check.built_in, check.is_idle)
+        yield _Outcome("check", check.id, check.verdict, check.built_in, check.is_idle, check.printed_name)
 
 
 def _list_cell_outcomes(summary: ComparisonSummary) -> Iterator[_Outcome]:
@@ -91,4 +97,7 @@ def _list_cell_outcomes(summary: ComparisonSummary) -> Iterator[_Outcome]:
     for check in summary.checks:
         for result in check.cells:
             is_idle = check.built_in and result.verdict == "not-tested" and not (result.untested or result.left_over)
-            yield _Outcome("check", f"{check.id} [{result.cell}]", result.verdict, check.built_in, is_idle)
+            printed_name = f"{check.printed_name} [{result.cell}]"
+            yield _Outcome(
+                "check", f"{check.id} [{result.cell}]", result.verdict, check.built_in, is_idle, printed_name
+            )

@@ -22,6 +22,7 @@ from ipchain.report.build import describe_python, find_commit, find_dependency_v
 from ipchain.report.folder import PROVENANCE, FolderContents
 from ipchain.report.summary import Summary
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.override_text import respell_override
 from ipchain.scenario.reading.redaction import redact_argument
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
@@ -159,7 +160,7 @@ def format_reproduce_command(
     for axis, variant in cell.items():
         arguments += ["--where", f"{axis}={variant}"]
     for override in overrides:
-        arguments += ["--set", override]
+        arguments += ["--set", respell_override(override)]
     if signatures != "ideal":
         arguments += ["--signatures", signatures]
     if strict:

@@ -8,10 +8,13 @@ from ipchain.report.outcomes import compare_outcomes
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_summary
 from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.reading.translation import translate_tree
 from ipchain.scenario.settings import strip_positions
+from ipchain.scenario.yaml.tree import MapNode
 from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section
+from ipchain.vocabulary import to_name
 
 _RESOLVED_SCENARIO: Final = "scenario.resolved.yaml"
 _say: Final = Section("summaries")
@@ -59,7 +62,7 @@ def _index_children(value: YamlData | None) -> dict[str, YamlData]:
 def _read_settings(folder: Path) -> YamlData | None:
     raw = ResultFolder(folder).read(_RESOLVED_SCENARIO, bytes)
     tree = parse_with_repairs(raw, _RESOLVED_SCENARIO, allow_large=True).tree
-    return None if tree is None else strip_positions(tree)
+    return strip_positions(translate_tree(tree, lookup=to_name)) if isinstance(tree, MapNode) else None
 
 
 def _format_group(group: str, lines: Sequence[str], language: Language, max_lines: int | None) -> Iterator[str]:

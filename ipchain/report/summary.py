@@ -5,8 +5,9 @@ Schema from these types.
 """
 
 import hashlib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
+from functools import partial
 from typing import Annotated, Any, Final, Literal
 
 import msgspec
@@ -28,6 +29,7 @@ from ipchain.experiment.transports import LiveRun, Transport
 from ipchain.metrics.metric import Measurement
 from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros
+from ipchain.plugins.plugin import Plugin
 from ipchain.report.captions import caption_finished_step
 from ipchain.report.costs import describe_costs
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
@@ -49,14 +51,21 @@ from ipchain.scenario.parts import (
     format_consensus_models,
     split_by_ledger,
 )
+from ipchain.scenario.reading.override_text import respell_override
 from ipchain.scenario.recordal_times import name_unsent_outcome
+from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import RelayFault
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.steps import Step
+from ipchain.scenario.terms import find_check_term, find_metric_term, restore_check_term
 from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND, NO_BYZANTINE_OFFICE, describe_model_caution
-from ipchain.sentences.sentence import Section
+from ipchain.sentences.sentence import Section, translate
 from ipchain.trace import QuietSkipped
 from ipchain.version import VERSION
+from ipchain.vocabulary import to_id
 
 FORMAT: Final = "ipchain.summary/1"
 BATCH_FORMAT: Final = "ipchain.summaries/1"
@@ -137,6 +146,19 @@ class Judged(Struct, frozen=True, kw_only=True):
     why: str
     workstream: str
     evidence: tuple[Evidence, ...]
+    failure: Annotated[
+        LocalizedText | None, Meta(description="if it failed: observed, translated and with the metric of a limit")
+    ] = None
+    term: Annotated[str, Meta(description="name of a built-in check; empty for others and before version 0.5.0")] = ""
+
+    @property
+    def printed_name(self) -> str:
+        """The name under which people read this check."""
+        return self.term or restore_check_term(self.id, built_in=self.built_in)
+
+    def describe_observation(self, language: Language = ENGLISH) -> str:
+        """Say what the check observed. Only the observation of a failed check is translated."""
+        return self.observed if self.failure is None else self.failure.in_language(language)
 
     @property
     def is_idle(self) -> bool:
@@ -275,7 +297,7 @@ def collect_run_inputs(result: Result, resolved: bytes) -> MadeFrom:
     return MadeFrom(
         scenario=scenario.name,
         seed=scenario.seed,
-        overrides=scenario.overrides,
+        overrides=tuple(respell_override(override, to_id) for override in scenario.overrides),
         scenario_sha256=hashlib.sha256(select_source_to_store(scenario)).hexdigest(),
         resolved_sha256=hashlib.sha256(resolved).hexdigest(),
         transport="simulated" if result.live is None else result.live.transport,
@@ -342,7 +364,7 @@ def _summarise_ledger(run: RunFacts) -> LedgerRun:
         governance=scenario.governance.model,
         verdict=CHECK_VERDICT_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
         trace_sha256=result.digest,
-        metrics=tuple(map(summarise_metric, result.measurements)),
+        metrics=_summarise_metrics(result),
         requests=run.request_counts,
     )
 
@@ -391,8 +413,8 @@ def summarise(
         cautions=(*_merge_cautions(run), *map(str, describe_costs(result))),
         expectations=Counts(*(expectation_findings.count(finding) for finding in Finding)),
         steps=tuple(_summarise_step(run, step) for step in scenario.steps),
-        checks=tuple(_summarise_check(verdict) for verdict in _sort_expectations_first(result.verdicts)),
-        metrics=tuple(summarise_metric(measurement) for measurement in result.measurements),
+        checks=_summarise_checks(result),
+        metrics=_summarise_metrics(result),
         messages=dict(sorted(result.trace.counts.items())),
         trace_sha256=result.digest,
         differs=differs,
@@ -434,11 +456,17 @@ def _summarise_lateness(live: LiveRun) -> PlayedLive:
     )
 
 
-def _sort_expectations_first(verdicts: Iterable[Verdict]) -> list[Verdict]:
-    return sorted(verdicts, key=lambda verdict: verdict.built_in)
+def _summarise_checks(result: Result) -> tuple[Judged, ...]:
+    """Summarise the expectations, then the built-in checks."""
+    scenario = result.scenario
+    limits = {
+        expectation.id: expectation.check for expectation in scenario.expect if isinstance(expectation.check, Limit)
+    }
+    verdicts = sorted(result.verdicts, key=lambda verdict: verdict.built_in)
+    return tuple(_summarise_check(verdict, scenario, limits) for verdict in verdicts)
 
 
-def _summarise_check(verdict: Verdict) -> Judged:
+def _summarise_check(verdict: Verdict, scenario: Scenario, limits: Mapping[str, Limit]) -> Judged:
     return Judged(
         id=verdict.id,
         kind=verdict.kind,
@@ -454,7 +482,21 @@ def _summarise_check(verdict: Verdict) -> Judged:
         why=verdict.why,
         workstream=verdict.workstream,
         evidence=tuple(Evidence(at_us, msgspec.to_builtins(event)) for at_us, event in verdict.evidence),
+        failure=_describe_failure(verdict, scenario, limits),
+        term=find_check_term(verdict.id, scenario, built_in=True) if verdict.built_in else "",
     )
+
+
+def _describe_failure(verdict: Verdict, scenario: Scenario, limits: Mapping[str, Limit]) -> LocalizedText | None:
+    """Translate what a failed check observed, and add the metric of a limit. Return None for any other check."""
+    if verdict.finding is not Finding.DOES_NOT_HOLD:
+        return None
+    observed = verdict.observed
+    if verdict.kind == "limit" and (limit := limits.get(verdict.id)):
+        metric = limit.metric if ALL_METRICS[limit.metric].is_single_value else f"{limit.metric}.{limit.stat}"
+        term = find_metric_term(metric, scenario.plugins)
+        observed = Section("summaries")("metric-observed", metric=term, observed=observed)
+    return in_every_language(partial(translate, observed))
 
 
 def _summarise_step(run: RunFacts, step: Step) -> StepTaken:
@@ -474,8 +516,12 @@ def _summarise_faults(run: RunFacts) -> Iterator[FaultStruck]:
         yield FaultStruck(id=fault.id, say=fault.say, began_us=began_us, ended_us=ended_us, offices=offices)
 
 
-def summarise_metric(measurement: Measurement) -> Measured:
-    """Convert a measurement to plain numbers."""
+def _summarise_metrics(result: Result) -> tuple[Measured, ...]:
+    return tuple(summarise_metric(measurement, result.scenario.plugins) for measurement in result.measurements)
+
+
+def summarise_metric(measurement: Measurement, plugins: Sequence[Plugin] = ()) -> Measured:
+    """Convert a measurement to plain numbers. `plugins` are those of its scenario."""
     return Measured(
         name=measurement.name,
         unit=measurement.unit,
@@ -487,6 +533,7 @@ def summarise_metric(measurement: Measurement) -> Measured:
         unfinished=measurement.unfinished,
         lower_bounds=measurement.lower_bounds,
         deadline_us=measurement.deadline_us,
+        term=find_metric_term(measurement.name, plugins),
     )
 
 

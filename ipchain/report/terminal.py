@@ -44,6 +44,7 @@ from ipchain.report.timeline.condense import condense_timeline
 from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal
 from ipchain.report.timeline.model import Timeline
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.override_text import respell_override
 from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
@@ -63,7 +64,6 @@ VERDICT_TONES: Final[dict[RunVerdictName, Tone]] = {
     "nothing-to-judge": "doubt",
 }
 
-_SHORT_VERDICT_LABELS: Final[dict[RunVerdictName, str]] = {**VERDICT_LABELS, "does-not-hold": "NOT HELD"}
 _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 _TOPIC_WIDTH: Final = len("Interoperability")
 _MAX_TIMELINE_ROWS: Final = 20
@@ -96,7 +96,7 @@ def format_run_header(
         fields += [scenario.consensus.name, scenario.governance.model]
     if signatures == "ed25519":
         fields.append("Ed25519 keys")
-    fields += scenario.overrides
+    fields += map(respell_override, scenario.overrides)
     return Paragraph(" · ".join(fields), "strong")
 
 
@@ -118,7 +118,7 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
         yield from _end_section(list(format_steps(summary.answer.steps, run.language)))
 
     checks = _select_checks(summary, verbose=verbose)
-    yield from _format_checks(checks, verbose=verbose, explain_failures=True)
+    yield from _format_checks(checks, run.language, verbose=verbose, explain_failures=True)
     if checks:
         yield BLANK
     if run.diagram and (verbose or not run.diagram.is_expected):
@@ -144,7 +144,7 @@ def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun
     if failure := describe_failed_checks(summary, run.language):
         leading_checks = list_failed_checks(summary)
         yield build_labelled_line(f"{title}: ", "faint", Paragraph(failure, "bad"))
-        yield from _format_checks(leading_checks, verbose=verbose)
+        yield from _format_checks(leading_checks, run.language, verbose=verbose)
     if summary.answer is not None:
         yield build_labelled_line(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
         if verbose or before is None or _build_details_key(before.summary) != _build_details_key(summary):
@@ -157,7 +157,8 @@ def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun
     )
 
     checks = _select_checks(summary, verbose=verbose)
-    yield from _format_checks([check for check in checks if check not in leading_checks], verbose=verbose)
+    other_checks = [check for check in checks if check not in leading_checks]
+    yield from _format_checks(other_checks, run.language, verbose=verbose)
     if run.diagram and verbose:
         yield from format_diagram(run.diagram, run.language)
     yield from _format_notices(summary)
@@ -306,22 +307,24 @@ def _select_checks(summary: Summary, *, verbose: int) -> list[Judged]:
     return [check for check in summary.checks if check.needs_attention or shows_violation(check.kind, check.verdict)]
 
 
-def _format_checks(checks: Sequence[Judged], *, verbose: int, explain_failures: bool = False) -> Iterator[Block]:
+def _format_checks(
+    checks: Sequence[Judged], language: Language, *, verbose: int, explain_failures: bool = False
+) -> Iterator[Block]:
     """Format one line per check. With `explain_failures`, a failed check is followed by its requirement."""
-    id_width = compute_id_width(check.id for check in checks)
+    id_width = compute_id_width(check.printed_name for check in checks)
     for check in checks:
-        yield _format_check(check, id_width)
+        yield _format_check(check, id_width, language)
         if verbose or (explain_failures and check.verdict == "does-not-hold"):
             yield HangingLine(StyledText("              required: ", "faint"), StyledText(check.required, "faint"))
         if verbose > 1 and check.why:
             yield HangingLine(StyledText("              why: ", "faint"), StyledText(check.why, "faint"))
 
 
-def _format_check(check: Judged, id_width: int) -> HangingLine:
+def _format_check(check: Judged, id_width: int, language: Language) -> HangingLine:
     is_expected_violation = check.verdict == "holds" and shows_violation(check.kind, check.verdict)
-    verdict_label = "VIOLATED" if is_expected_violation else _SHORT_VERDICT_LABELS[check.verdict]
+    verdict_label = "VIOLATED" if is_expected_violation else VERDICT_LABELS[check.verdict]
     tone = "bad" if is_expected_violation else VERDICT_TONES[check.verdict]
-    label = (StyledText(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.id):<{id_width}}  ")
+    label = (StyledText(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.printed_name):<{id_width}}  ")
 
     suffix = ""
     if check.verdict != "holds":
@@ -329,7 +332,7 @@ def _format_check(check: Judged, id_width: int) -> HangingLine:
             suffix += "  (should)"
         if check.line:
             suffix += f"  line {check.line}"
-    return HangingLine(label, (check.observed, StyledText(suffix, "faint")))
+    return HangingLine(label, (check.describe_observation(language), StyledText(suffix, "faint")))
 
 
 def _format_measures(lines: Sequence[MeasureLine], language: Language) -> Iterator[Block]:

@@ -11,7 +11,9 @@ from ipchain.experiment.validation.rows import Progress, PublishedMeasurement, Q
 from ipchain.names import SECOND, Micros
 from ipchain.report.document.blocks import Block, Paragraph, StyledText, Table
 from ipchain.report.document.terminal import BLANK, Tone, align_table, build_labelled_line
+from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.progress import build_line_printer
+from ipchain.report.summary import CHECK_VERDICT_BY_FINDING
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import format_wall_time
 
@@ -58,12 +60,16 @@ def format_measurement_result(rerun: ValidationResult, took_us: Micros) -> Itera
     heading, *lines = align_table(Table(("", *_COLUMN_HEADINGS), [_format_cells(row) for row in rerun.rows]))
     yield heading
     for line, row in zip(lines, rerun.rows, strict=True):
-        verdict = StyledText("" if row.finding is Finding.HOLDS else f"  {row.finding.value}", _TONES[row.finding])
+        verdict = StyledText(
+            "" if row.finding is Finding.HOLDS else f"  {_format_label(row.finding)}", _TONES[row.finding]
+        )
         yield Paragraph((line, verdict, StyledText(row.remark and f"  {row.remark}", "faint")))
 
     passed_count = sum(row.finding is Finding.HOLDS for row in rerun.rows)
     tally = f"  {passed_count} of {len(rerun.rows)} values, {format_wall_time(took_us)}"
-    yield build_labelled_line(f"{rerun.measurement.name}  {rerun.finding.value}", _TONES[rerun.finding], "", tally)
+    yield build_labelled_line(
+        f"{rerun.measurement.name}  {_format_label(rerun.finding)}", _TONES[rerun.finding], "", tally
+    )
     yield BLANK
 
 
@@ -73,8 +79,12 @@ def format_validation_conclusion(reruns: Sequence[ValidationResult]) -> Paragrap
     for finding in Finding:
         names = ", ".join(rerun.measurement.name for rerun in reruns if rerun.finding is finding)
         if names:
-            spans.append(StyledText(f"{finding.value}: {names}    ", _TONES[finding]))
+            spans.append(StyledText(f"{_format_label(finding)}: {names}    ", _TONES[finding]))
     return Paragraph(tuple(spans))
+
+
+def _format_label(finding: Finding) -> str:
+    return VERDICT_LABELS[CHECK_VERDICT_BY_FINDING[finding]]
 
 
 def convert_reruns_to_json(reruns: Sequence[ValidationResult]) -> list[dict[str, object]]:

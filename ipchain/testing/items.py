@@ -218,15 +218,13 @@ class TogetherItem(_ScenarioItem):
         unmet = [check for check in partial_checks if check.is_required and check.verdict != "holds"]
         if unmet:
             word = find_worst_verdict(check.verdict for check in unmet)
-            self.fail(
-                word, describe_comparison_failure(self.scenario.name, word, unmet, self._format_reproduce_command())
-            )
+            self.fail(word, describe_comparison_failure(self.scenario, word, unmet, self._format_reproduce_command()))
         for check in partial_checks:
             if check.verdict != "holds":
                 self.warn(
                     WishUnmet(
                         describe_comparison_failure(
-                            self.scenario.name, check.verdict, [check], self._format_reproduce_command()
+                            self.scenario, check.verdict, [check], self._format_reproduce_command()
                         )
                     )
                 )

@@ -529,7 +529,7 @@ class _AnswerWriter:
             tested_count = sum(result.held + result.broke for result in failures)
             failed_cells = [result.cell for result in failures]
             runs = self._describe_runs(failed_count, tested_count, failed_cells)
-            problem = self._say("compared.failed", check=check.id, runs=runs)
+            problem = self._say("compared.failed", check=check.printed_name, runs=runs)
             unaffected_runs = {result.cell: result.held for result in check.cells if not result.broke}
             yield self._locate_problem(problem, failed_cells, unaffected_runs)
 
@@ -555,9 +555,11 @@ class _AnswerWriter:
         if summary.left_over:
             yield self._say("comparison.unfinished", count=summary.runs, total=summary.runs + summary.left_over)
 
-        untested_ids = [check.id for check in summary.checks if check.needed and _is_untested_somewhere(check)]
-        if untested_ids:
-            yield self._say("compared.untested", checks=self._variants.join_with_and(untested_ids))
+        untested_names = [
+            check.printed_name for check in summary.checks if check.needed and _is_untested_somewhere(check)
+        ]
+        if untested_names:
+            yield self._say("compared.untested", checks=self._variants.join_with_and(untested_names))
 
     # ---- differences ----------------------------------------------------------------------------
 

@@ -22,12 +22,14 @@ from ipchain.scenario.describing.writer import list_distinct_expectations
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_fault_tolerance, split_by_ledger
 from ipchain.scenario.reading.binding import TRIAL_AXIS
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.comparison import Plot
 from ipchain.scenario.sections.metric_words import translate_definition
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.models import describe_model_caution
 from ipchain.sentences.sentence import unpack_finding
+from ipchain.vocabulary import to_name
 
 FORMAT: Final = "ipchain.comparison-page/1"
 
@@ -182,7 +184,7 @@ def _resolve_setting_plot(comparison: Comparison, plot: Plot, name: str) -> Plot
 
     places = {}
     for cell in cells:
-        others = " · ".join(f"{other} = {settings[other][cell]}" for other in other_paths)
+        others = " · ".join(f"{translate_setting(other, to_name)} = {settings[other][cell]}" for other in other_paths)
         text = "" if shows_variants else settings[path][cell]
         places[cell] = SettingInCell(text=text, number=numbers.get(cell), others=others)
     order = sorted(cells, key=lambda cell: numbers.get(cell, 0))

@@ -6,7 +6,7 @@ Each cell (one combination of variants) is a test suite. Each check, over all ru
 from ipchain.report.comparison.alerts import find_cell_alerts
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold, ComparisonSummary
-from ipchain.report.comparison.wording import describe_check_result, explain_check_result, say
+from ipchain.report.comparison.wording import describe_check_result, explain_check_result, name_switches, say
 from ipchain.report.junit import JUnitCase, build_alert_case, build_suite_element, serialize_suites
 from ipchain.sentences.visible_text import escape_controls
 
@@ -45,7 +45,7 @@ def format_comparison_junit(summary: ComparisonSummary, file: str, reproduce: st
 
 
 def _build_suspension_case(cell: CellTold, file: str) -> JUnitCase:
-    observed = say("runs-suspended", switches=", ".join(cell.suspended_by))
+    observed = say("runs-suspended", switches=name_switches(cell))
     return JUnitCase(
         id="switched_off",
         file=file,

@@ -142,9 +142,9 @@ def _build_interval_table(summary: ComparisonSummary) -> Table:
             estimates.append(append_offered_load(text, cell, words, metric.metric, metric.stat))
         rows.append((cell.name, str(cell.runs), *estimates))
 
-    headings = [metric.name for metric in summary.figures]
+    headings = [metric.printed_name for metric in summary.figures]
     if _has_medians(summary):
-        headings = [f"{metric.name}, {metric.leading} over runs" for metric in summary.figures]
+        headings = [f"{metric.printed_name}, {metric.leading} over runs" for metric in summary.figures]
     return Table(("Cell", "Runs", *headings), rows)
 
 
@@ -167,8 +167,8 @@ def _build_cell_table(summary: ComparisonSummary) -> Table:
 
 
 def _format_cell_verdict(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:
-    violated_ids = summary.list_violated_guarantees(cell)
-    caveat = "; " + say("broke", checks=", ".join(violated_ids)) if violated_ids else ""
+    violated_names = summary.list_violated_guarantees(cell)
+    caveat = "; " + say("broke", checks=", ".join(violated_names)) if violated_names else ""
     return f"{format_verdict_label(cell.verdict, register)}{caveat}"
 
 
@@ -178,7 +178,15 @@ def _build_check_table(summary: ComparisonSummary) -> Table:
         severity_note = "" if check.needed else " (should)"
         for cell_result in check.cells:
             verdict = f"{VERDICT_LABELS[cell_result.verdict]}{severity_note}"
-            rows.append((verdict, check.id, cell_result.cell, explain_check_result(check, cell_result), check.required))
+            rows.append(
+                (
+                    verdict,
+                    check.printed_name,
+                    cell_result.cell,
+                    explain_check_result(check, cell_result),
+                    check.required,
+                )
+            )
     return Table(("Verdict", "Check", "Cell", "Observed", "Required"), rows)
 
 
@@ -186,7 +194,7 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
     """Yield a section for each metric: its estimates, their differences from the baseline, and single-axis effects."""
     interval_heading = f"{100 * summary.confidence:g} % interval"
     for metric in summary.figures:
-        yield Heading(metric.name, level=2)
+        yield Heading(metric.printed_name, level=2)
         yield Paragraph(metric.definition)
         yield _build_estimate_table(metric, interval_heading)
         yield SentenceLines(tuple(describe_cell_outliers(metric, Localizer(ENGLISH))))

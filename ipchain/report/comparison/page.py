@@ -45,6 +45,7 @@ from ipchain.report.page.setting import choose_transport_key
 from ipchain.report.page.sheet import SheetPage, render_sheet_page
 from ipchain.report.page.verdict import choose_banner, translate_territorial_note
 from ipchain.report.page.words import Localizer
+from ipchain.scenario.reading.override_text import respell_override
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.translation import translate_text
 
@@ -271,7 +272,7 @@ def _build_setting_blocks(page_data: ComparisonPageData, words: Localizer) -> tu
         *((words.say("comparison.fact-axis", axis=axis.key), words.join_list(axis.variants)) for axis in summary.axes),
         (words.say("page.fact-date"), words.format_date(date.fromisoformat(page_data.calendar))),
         (words.say("page.fact-transport"), words.say(choose_transport_key(origin.transport))),
-        (words.say("page.fact-overrides"), " · ".join(origin.overrides)),
+        (words.say("page.fact-overrides"), " · ".join(map(respell_override, origin.overrides))),
     )
     digests = (
         (words.say("comparison.hash-runs"), Code(summary.runs_sha256, "hash")),

@@ -77,7 +77,7 @@ def _build_check_column(page_data: ComparisonPageData, check: CheckTold, words: 
         link = _find_failed_run_page(page_data, result.cell, check.id)
         fields[result.cell] = _build_check_field(result, link, words)
 
-    heading = check.id if check.needed else f"{check.id} · {words.say('comparison.wish')}"
+    heading = check.printed_name if check.needed else f"{check.printed_name} · {words.say('comparison.wish')}"
     return heading, fields
 
 
@@ -189,7 +189,7 @@ def _describe_requirement(page_data: ComparisonPageData, check: CheckTold, words
     return add_notes(
         requirements[check.id],
         wrap_author_text(check.why) if check.why else None,
-        (Code(check.id), *(f" · {remark}" for remark in remarks)),
+        (Code(check.printed_name), *(f" · {remark}" for remark in remarks)),
     )
 
 
@@ -245,6 +245,7 @@ def build_failed_runs_section(page_data: ComparisonPageData, words: Localizer) -
         return
 
     display_names = build_cell_display_names(page_data.summary, words)
+    check_names = {check.id: check.printed_name for check in page_data.summary.checks}
     count_by_cell = Counter[str]()
     rows = []
     for run in failed_runs:
@@ -252,7 +253,8 @@ def build_failed_runs_section(page_data: ComparisonPageData, words: Localizer) -
         if count_by_cell[run.cell] <= _MAX_FAILED_RUNS_PER_CELL:
             seed = Link(str(run.seed), _format_page_path(run)) if run.folder else str(run.seed)
             failure_time = "" if run.first_bad_us is None else words.format_precise_time(run.first_bad_us)
-            rows.append((display_names[run.cell], seed, words.join_list(run.checks), failure_time, Code(run.command)))
+            failed_checks = words.join_list(check_names[check_id] for check_id in run.checks)
+            rows.append((display_names[run.cell], seed, failed_checks, failure_time, Code(run.command)))
 
     heading_keys = (
         "comparison.head-cell",

@@ -59,7 +59,9 @@ from ipchain.report.document.blocks import (
     add_notes,
 )
 from ipchain.report.page.words import Localizer
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.sentences.sentence import format_argument
+from ipchain.vocabulary import to_name
 
 _NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
     Why.TOO_FEW.value: "comparison.why-too-few",
@@ -172,7 +174,7 @@ def _place_on_setting(
         categories = list(dict.fromkeys(labels.values()))
         positions = {cell: categories.index(label) for cell, label in labels.items()}
     ticks = {positions[cell]: labels[cell] for cell in plot.order}
-    axis = ScatterAxis(plot.x, "", setting_values=ticks, is_categorical=is_categorical)
+    axis = ScatterAxis(translate_setting(plot.x, to_name), "", setting_values=ticks, is_categorical=is_categorical)
     return axis, {cell: ValueWithInterval(position) for cell, position in positions.items()}
 
 
@@ -231,7 +233,7 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
         headings = [words.say(key) for key in ("comparison.head-cell", *column_keys)]
         styles = ["cell", *("range" if key in _RANGE_COLUMNS else "one" for key in column_keys)]
         title = format_metric_title(metric, words)
-        yield Heading(add_notes(title, (Code(metric.name), " · ", page_data.definitions[metric.metric])))
+        yield Heading(add_notes(title, (Code(metric.printed_name), " · ", page_data.definitions[metric.metric])))
         body = [
             [display_names[estimate.cell], *map(row.get, column_keys)]
             for estimate, row in zip(metric.cells, rows, strict=True)

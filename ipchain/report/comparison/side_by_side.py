@@ -28,6 +28,7 @@ from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.request_counts import describe_request_counts
 from ipchain.report.summary import SIMULATED_NOTE, RunVerdictName, Summary, merge_disclaimers
 from ipchain.report.terminal import VERDICT_TONES
+from ipchain.scenario.reading.override_text import respell_override
 from ipchain.scenario.sections.comparison import DEFAULT_METRICS, Compared
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.amounts import format_count
@@ -80,10 +81,12 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
 
     scenario_by_cell = {name: next(iter(runs.values())).made_from.scenario for name, runs in cells.items()}
     pairable_cells = {name for name in cells if scenario_by_cell[name] == scenario_by_cell[baseline_cell]}
+    terms = {metric.name: metric.printed_name for summary in summaries for metric in summary.metrics}
     metric_summaries = []
     for metric in summarize_metrics(estimates, CONFIDENCE, _find_deadline(summaries, estimates.metrics)):
         differences = tuple(difference for difference in metric.differences if difference.cell in pairable_cells)
-        metric_summaries.append(msgspec.structs.replace(metric, differences=differences))
+        term = terms[metric.metric] + metric.name.removeprefix(metric.metric)
+        metric_summaries.append(msgspec.structs.replace(metric, differences=differences, term=term))
 
     notes = (run.note for runs in cells.values() for run in runs.values())
     return StoredRunComparison(
@@ -137,7 +140,7 @@ def _name_cells(summaries: Sequence[Summary]) -> Iterator[str]:
         trace_indices = trace_indices_by_run.setdefault((inputs, origin.seed), {})
         trace_index = trace_indices.setdefault(summary.trace_sha256, len(trace_indices))
 
-        base_name = " ".join((origin.scenario, *origin.cell.values(), *origin.overrides))
+        base_name = " ".join((origin.scenario, *origin.cell.values(), *map(respell_override, origin.overrides)))
         unique_name = base_name
         number = 1
         while unique_name in name_by_key.values():

@@ -31,6 +31,7 @@ from ipchain.report.comparison.wording import (
     format_estimate_row,
     format_verdict_label,
     list_assumptions,
+    name_switches,
 )
 from ipchain.report.document.blocks import Block, Paragraph, Table
 from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
@@ -38,6 +39,7 @@ from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import VERDICT_TONES
+from ipchain.scenario.reading.override_text import respell_override
 from ipchain.sentences.amounts import format_count, format_measured_rate
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText
@@ -63,7 +65,7 @@ def format_comparison_header(planned: PlannedComparison, version: str, mode: str
         format_count(len(planned.cells), "cell"),
         format_count(len(planned.seeds), "seed"),
         format_count(planned.run_count, "run"),
-        *planned.selection.overrides,
+        *map(respell_override, planned.selection.overrides),
     ]
     return Paragraph(" · ".join(parts), "strong")
 
@@ -166,7 +168,7 @@ def format_metric_tables(metrics: Iterable[FigureTold], baseline: str, confidenc
     """Yield a table for each metric with a row for each cell, and below it the differences from the baseline."""
     interval_heading = f"{100 * confidence:g} % interval"
     for metric in metrics:
-        yield build_labelled_line(f"  {metric.name}", "strong", "", f"  {metric.definition}")
+        yield build_labelled_line(f"  {metric.printed_name}", "strong", "", f"  {metric.definition}")
         headings = ("cell", "runs", metric.leading, interval_heading, get_second_estimator(metric), "range")
         yield Table(headings, [format_estimate_row(metric, estimate) for estimate in metric.cells])
         for sentence in describe_cell_outliers(metric, Localizer(ENGLISH)):
@@ -238,14 +240,14 @@ def _describe_cell_runs(summary: ComparisonSummary, cell: CellTold, register: Re
     text = f"{cell.holding} of {total} {outcome}"
     if cell.left_over:
         text += f", {cell.left_over} not run"
-    if violated_ids := summary.list_violated_guarantees(cell):
-        text += "; " + say("broke", checks=", ".join(violated_ids))
+    if violated_names := summary.list_violated_guarantees(cell):
+        text += "; " + say("broke", checks=", ".join(violated_names))
     if cell.stalled:
         text += "; " + say("runs-stalled", count=cell.stalled)
     if cell.overload:
         text += "; " + say("runs-overloaded", count=cell.overload.runs)
     if cell.suspended_by:
-        text += "; " + say("runs-suspended", switches=", ".join(cell.suspended_by))
+        text += "; " + say("runs-suspended", switches=name_switches(cell))
     return text
 
 
@@ -273,19 +275,19 @@ def _format_checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Bloc
 def _format_check_counts(summary: ComparisonSummary, checks: Sequence[CheckTold]) -> Iterator[Block]:
     """Count these checks by where they hold, and name the built-in invariants that no run tested.
 
-    An invariant that is required in some cells and optional in others is two checks with one id, and counts once.
+    An invariant that is required in some cells and optional in others is two checks with one name, and counts once.
     """
-    passing_cells: dict[str, set[str]] = {check.id: set() for check in checks}
+    passing_cells: dict[str, set[str]] = {check.printed_name: set() for check in checks}
     for check in checks:
-        passing_cells[check.id].update(result.cell for result in check.cells if result.verdict == "holds")
-    ids_with_run_quota = {check.id for check in checks if check.runs != "all"}
+        passing_cells[check.printed_name].update(result.cell for result in check.cells if result.verdict == "holds")
+    names_with_run_quota = {check.printed_name for check in checks if check.runs != "all"}
 
-    untested_ids = []
+    untested_names = []
     everywhere_count = partial_count = quota_count = 0
-    for check_id, cells in passing_cells.items():
+    for name, cells in passing_cells.items():
         if not cells:
-            untested_ids.append(check_id)
-        elif check_id in ids_with_run_quota:
+            untested_names.append(name)
+        elif name in names_with_run_quota:
             quota_count += 1
         elif len(cells) < len(summary.cells):
             partial_count += 1
@@ -302,8 +304,8 @@ def _format_check_counts(summary: ComparisonSummary, checks: Sequence[CheckTold]
         clauses.append(say("checks-often-enough", checks=format_count(quota_count, noun)))
     if clauses:
         yield build_labelled_line("  HOLDS         ", "good", "", "  " + "; ".join(clauses))
-    if untested_ids:
-        text = say("checks-idle", count=len(untested_ids), checks=", ".join(untested_ids))
+    if untested_names:
+        text = say("checks-idle", count=len(untested_names), checks=", ".join(untested_names))
         yield build_labelled_line("  NOT TESTED    ", "faint", "", f"  {text}")
 
 
@@ -329,7 +331,9 @@ def _format_check(check: CheckTold, results: list[CheckInCell]) -> Iterator[Bloc
     line_note = f"  line {check.line}" if check.line else ""
     lists_every_cell = len(results) == len(check.cells)
     tone = VERDICT_TONES[check.verdict] if lists_every_cell else ""
-    yield build_labelled_line(f"  {check.id}{severity_note}", tone, f"  {check.required}{runs_note}", line_note)
+    yield build_labelled_line(
+        f"  {check.printed_name}{severity_note}", tone, f"  {check.required}{runs_note}", line_note
+    )
 
     for result in results:
         label = f"    {VERDICT_LABELS[result.verdict]:<14}"

@@ -11,6 +11,7 @@ from ipchain.report.summary import CheckVerdictName, Counts, Evidence, Judged, R
 from ipchain.scenario.completing.requirements import describe_guarantee
 from ipchain.scenario.completing.requirements import describe_requirement as requirement
 from ipchain.scenario.sections.expectations import decides_verdict
+from ipchain.scenario.terms import restore_check_term
 from ipchain.sentences.localized import LocalizedText
 
 
@@ -32,6 +33,12 @@ class CheckData(Struct, frozen=True, kw_only=True):
     why: Annotated[str, Meta(description="text of the author")]
     workstream: str
     evidence: tuple[Evidence, ...]
+    term: Annotated[str, Meta(description="name of a built-in check; empty for others and before version 0.5.0")] = ""
+
+    @property
+    def printed_name(self) -> str:
+        """The name under which people read this check."""
+        return self.term or restore_check_term(self.id, built_in=self.built_in)
 
 
 class ChecksData(Struct, frozen=True, kw_only=True):
@@ -93,4 +100,5 @@ def _build_check(check: Judged, required: LocalizedText, observed: LocalizedText
         why=check.why,
         workstream=check.workstream,
         evidence=check.evidence,
+        term=check.term,
     )

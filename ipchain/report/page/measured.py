@@ -23,6 +23,7 @@ from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.request_counts import describe_request_counts
 from ipchain.scenario.sections.metric_words import METRICS, OFFICE_COST_METRICS
+from ipchain.vocabulary import to_metric_name
 
 STATS: Final = ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
 """The statistics that have a name in the catalogue."""
@@ -124,7 +125,7 @@ def _name_metric(metric: MetricData, say: SectionLocalizer) -> Content:
     key = f"unit-{_UNIT_KEYS.get(metric.unit, metric.unit)}"
     unit = say(key) if say.has_sentence(key) else metric.unit
     name = say(metric.name) if metric.name in METRICS else metric.name
-    return add_notes(name, (unit, " · ", Code(metric.name)))
+    return add_notes(name, (unit, " · ", Code(metric.term or to_metric_name(metric.name))))
 
 
 def _count_samples(metric: MetricData, say: SectionLocalizer) -> Content:

@@ -74,7 +74,7 @@ def _build_check_table(
         caption,
         checks,
         attributes=lambda check: {"id": format_check_anchor(results, check), "data-tone": check.verdict},
-        head_check=lambda check: add_notes(Code(check.id), check.workstream and say(check.workstream)),
+        head_check=lambda check: add_notes(Code(check.printed_name), check.workstream and say(check.workstream)),
         head_verdict=lambda check: add_notes(
             build_badge(check.verdict, say(check.verdict)), "" if check.needed else say("wish")
         ),

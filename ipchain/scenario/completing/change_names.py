@@ -8,7 +8,7 @@ from functools import partial
 from typing import Final, TypeVar
 
 from ipchain.names import OfficeId
-from ipchain.scenario.changes import CounterfactualChange, is_awaited
+from ipchain.scenario.changes import CounterfactualChange, is_awaited, name_event_keys
 from ipchain.scenario.completing.assumption_names import assumed_clause, state_fact
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.run_names import RunNames
@@ -16,6 +16,7 @@ from ipchain.scenario.data.assumed_law import ALL_OFFICES, AssumedFact
 from ipchain.scenario.data.office_law import find_fact_parser
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_legal_term
+from ipchain.scenario.reading.override_text import respell_override
 from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
 from ipchain.scenario.sections.steps import Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
 from ipchain.sentences.clauses import format_date, join_with_and
@@ -52,7 +53,8 @@ def describe_change(
     if change.key == "knew_of" and first_step is not None:
         return _describe_notice_change(change, first_step, scenario, names)
     if change.kind == "key":
-        return _describe_key_change(change, events, first_step, names)
+        event = first_step or next(fault for fault in scenario.faults if fault.id == change.named_ids[0])
+        return _describe_key_change(change, events, event, names)
     if len(change.named_ids) > 1:
         return _say("without-all", what=events, count=len(change.named_ids))
     if first_step is None:
@@ -82,22 +84,23 @@ def _describe_absent_fault(fault_id: str, scenario: Scenario, names: RunNames) -
 
 
 def _describe_key_change(
-    change: CounterfactualChange, events: Sentence, step: Step | None, names: RunNames
+    change: CounterfactualChange, events: Sentence, event: Step | Fault, names: RunNames
 ) -> Sentence:
     """Describe a change that sets or removes one key of a step or fault."""
     if change.key == "received_on" and not change.value:
         return _say("without-receipt", what=events)
-    if change.key == "at_office" and step is not None and step.right:
+    if change.key == "at_office" and isinstance(event, Step) and event.right:
         return _say("at-office", what=events, office=names.office(change.value))
 
-    prefix = "fault" if step is None else "step"
+    prefix = "step" if isinstance(event, Step) else "fault"
     key = f"changed-{prefix}-{change.key}"
     state = _STATE_BY_VALUE.get(change.value)
     if state and f"{key}-{state}" in _say:
         return _say(f"{key}-{state}", what=events)
     if change.value and key in _say:
         return _say(key, what=events, value=_format_if_date(change.value))
-    return _say("with-key" if change.value else "without-key", what=events, key=change.key, value=change.value)
+    path = ".".join(name_event_keys(event, change.key.split(".")))
+    return _say("with-key" if change.value else "without-key", what=events, key=path, value=change.value)
 
 
 def _format_if_date(value: str) -> str:
@@ -149,7 +152,8 @@ def _describe_setting_change(change: CounterfactualChange) -> Sentence:
         return _say(specific_key)
     if f"set-{setting}" in _say:
         return _say(f"set-{setting}", value=change.value)
-    return _say("setting", key=change.key, value=change.value)
+    path, _, value = respell_override(f"{change.key}={change.value}").partition("=")
+    return _say("setting", key=path, value=value)
 
 
 def describe_event(name: str, scenario: Scenario, names: RunNames) -> Sentence:

@@ -1,0 +1,227 @@
+"""Results print names and one label of failure, and store ids."""
+
+import html
+import json
+import re
+
+import msgspec
+import pytest
+from commands import ipchain as run_command
+from commands import write
+
+import ipchain
+from ipchain.report.markdown import format_run_markdown
+from ipchain.report.summary import Summary
+from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.sentences.catalogue import LANGUAGES, load_catalogue
+from ipchain.vocabulary import TERMS, to_id, to_name
+
+UNAMBIGUOUS_IDS = {term.id for term in TERMS if re.search("[_-]", term.id)} - {term.name for term in TERMS}
+FORMER_WORDS = (*UNAMBIGUOUS_IDS, "consensus.model", "DOES NOT HOLD", "NOT HELD")
+FORMER_WORD = re.compile(rf"(?<![A-Za-z_-])(?:{'|'.join(map(re.escape, FORMER_WORDS))})(?![A-Za-z_-])")
+
+SMALL = """\
+ipchain: 1
+title: Small
+offices: 4
+duration: 8 s
+load: [{rate: 1/s, register: {kind: patent}, until: 6 s}]
+"""
+LIMITS = (
+    SMALL
+    + """\
+expect:
+  - limit: {metric: time_to_final, below: 1 ms}
+  - limit: {metric: final_entries, above: 1000}
+"""
+)
+FORK = """\
+ipchain: 1
+title: Fork
+duration: 20 s
+offices: {QM: {name: Meridia, near: EM}, QN: {name: Norland, near: RU}, QX: {name: Examplia, near: SG}}
+parties: {lumen: {name: Lumen (invented), home: QX}}
+consensus: {model: raft, first_leader: QX}
+steps:
+  - {id: filing, at: 5 s, register: {right: nova, kind: patent, at_office: QX, owner: lumen}}
+faults:
+  - {id: lie, at: 1 s, for: 15 s, byzantine: {office: QX, behaviour: equivocate}}
+  - {id: lossy, at: 17 s, for: 1 s, lose: {share: 1 %}}
+load: [{rate: 5/s, register: {kind: patent}, until: 10 s}]
+ask:
+  always: same-ledger
+  but_for: [lossy.share=2 %, consensus.heartbeat=20 ms]
+"""
+COMPARISON = (
+    LIMITS
+    + """\
+variants: {consensus: {raft: raft, pbft: pbft}}
+compare: {axes: [consensus], seeds: 1-2, metrics: [time_to_everywhere.p95, wire_bytes_per_final]}
+"""
+)
+PLUGINS = """\
+def agreement(trace):
+    return "the plugin objects"
+
+def commit_latency(trace):
+    return 7
+
+def weakest_link(trace):
+    return 3
+"""
+
+
+def find_former_words(text):
+    return [text[max(0, match.start() - 40) : match.end() + 20] for match in FORMER_WORD.finditer(text)]
+
+
+def read_visible_text(file):
+    text = file.read_text(encoding="utf-8")
+    if file.suffix == ".html":
+        markup = re.sub(r"(?s)<(script|style).*?</\1>", "", text)
+        return html.unescape(re.sub(r"<[^>]+>", " ", markup))
+    return text
+
+
+def run(folder, text, *options):
+    write(folder, story=text)
+    return run_command("run", "story.ipchain.yaml", "--jobs", "1", *options, cwd=folder)
+
+
+def read_summary(folder):
+    return json.loads((folder / "runs/latest/summary.json").read_text(encoding="utf-8"))
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_no_sentence_has_an_id(language):
+    texts = (re.sub(r"\{[^{}]*\}", "", text) for text in load_catalogue(language).values())
+    assert [context for text in texts for context in find_former_words(text)] == []
+
+
+def test_every_label_of_a_renamed_metric_has_its_name():
+    for metric in ALL_METRICS.values():
+        if (name := to_name("metric", metric.name)) != metric.name:
+            assert all(name.replace("_", " ") in label.lower() for label in metric.list_display_names()), name
+
+
+@pytest.mark.parametrize(
+    ("with_ids", "with_names"),
+    [
+        ("consensus.model=pbft", "consensus.protocol=pbft"),
+        ("governance.model=weighted", "governance.model=weighted"),
+        ("consensus={model: raft, heartbeat: 1 s}", "consensus={protocol: raft, heartbeat_interval: 1 s}"),
+        ("faults.slow.slow.by=1 s", "faults.slow.latency.by=1 s"),
+        (
+            "faults=[{id: lose, say: lose, lose: {share: 1 %}}]",
+            "faults=[{id: lose, label: lose, loss: {probability: 1 %}}]",
+        ),
+        ("consensus={model", "consensus={model"),
+    ],
+)
+def test_an_override_is_respelled_in_place(with_ids, with_names):
+    assert respell_override(with_ids) == with_names
+    assert respell_override(with_names, to_id) == with_ids
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("text", [LIMITS, FORK, COMPARISON], ids=["limits", "fork", "comparison"])
+def test_no_result_shows_an_id(tmp_path, text, language):
+    options = ("--lang", language, "--strict", "--set", "governance.open_for=5 s")
+    write(tmp_path, story=text)
+    result = run_command(
+        "run", "story.ipchain.yaml", "--jobs", "1", "-vv", *options, cwd=tmp_path, GITHUB_ACTIONS="true"
+    )
+    assert result.code == 1, result.all
+    assert re.search(r"\n  FAILED +\S.*report.html\n", result.out)
+
+    outputs = [result.all, run(tmp_path, text, "--dry-run").all]
+    if text != COMPARISON:
+        outputs.append(run_command("ask", "latest", "-v", cwd=tmp_path).all)
+    files = [file for file in (tmp_path / "runs").rglob("*") if file.suffix in {".md", ".html"}]
+    assert len(files) >= 2
+    assert find_former_words("\n".join((*outputs, *map(read_visible_text, files)))) == []
+
+
+@pytest.mark.slow
+def test_python_shows_no_id(tmp_path):
+    write(tmp_path, story=FORK + "expect: [{limit: {metric: time_to_final, below: 1 ms}}]\n")
+    result = ipchain.run(tmp_path / "story.ipchain.yaml")
+    with pytest.raises(AssertionError, match=r"check-1 does not hold: commit_latency\.p95 measured") as failure:
+        result.assert_holds()
+    assert "FAILED" in repr(result)
+    assert "failed (should)  agreement" in str(failure.value)
+    assert 'With "probability: 2 %"' in result.answer.questions[0].but_for[0].said.en
+
+    texts = (repr(result), result._repr_html_(), repr(result.metrics), repr(result.metrics["time_to_final"]))
+    assert find_former_words("\n".join((*texts, repr(result.ask())))) == []
+
+
+@pytest.mark.slow
+def test_the_line_after_failed_names_the_metric(tmp_path):
+    output = run(tmp_path, LIMITS).out
+    assert "check-1 does not hold: commit_latency.p95 measured " in output
+    assert "check-2 does not hold: committed_entries measured " in output
+    assert "HOLDS" not in output
+
+
+@pytest.mark.slow
+def test_a_failed_outcome_is_observed_in_chinese(tmp_path):
+    text = SMALL + (
+        "parties: {lumen: {name: Lumen (invented), home: EM}}\n"
+        "steps: [{id: filing, at: 5 s, register: {right: nova, kind: trade-mark, words: NOVA, nice_classes: [9], "
+        "at_office: EM, owner: lumen}}]\n"
+        "expect: [{outcome: {step: filing, is: refused}}]\n"
+    )
+    output = run(tmp_path, text.replace("offices: 4", "offices: [EM, JP, US]"), "--lang", "zh").out
+    assert re.search("check-1 不成立：.*结果为“已确认”", output)  # noqa: RUF001
+    assert "confirmed after" not in output
+
+
+@pytest.mark.slow
+def test_a_summary_stores_ids_and_ends_with_terms_and_one_without_terms_is_shown_with_names(tmp_path):
+    run(tmp_path, LIMITS, "--set", "consensus.protocol=raft")
+    summary = read_summary(tmp_path)
+    assert summary["made_from"]["overrides"] == ["consensus.model=raft"]
+    assert {metric["name"]: metric["term"] for metric in summary["metrics"]}["time_to_final"] == "commit_latency"
+    terms = {check["id"]: check["term"] for check in summary["checks"]}
+    assert (terms["same-ledger"], terms["one-owner"], terms["check-1"]) == ("agreement", "one-owner", "")
+
+    for row in (*summary["metrics"], *summary["checks"]):
+        assert row.popitem()[0] == "term"
+        row.pop("failure", None)
+    markdown = format_run_markdown(msgspec.convert(summary, Summary), "story.ipchain.yaml")
+    assert "| agreement |" in markdown
+    assert find_former_words(markdown) == []
+
+
+@pytest.mark.slow
+def test_what_the_author_named_is_not_translated_or_confused_with_a_built_in(tmp_path):
+    (tmp_path / "own.py").write_text(PLUGINS, encoding="utf-8")
+    text = SMALL + (
+        "plugins:\n"
+        "  agreement: {check: own.py:agreement}\n"
+        "  commit_latency: {metric: own.py:commit_latency}\n"
+        "  weakest_link: {metric: own.py:weakest_link}\n"
+        "expect:\n"
+        "  - {id: nothing-lost, limit: {metric: weakest_link, below: 1}}\n"
+        "  - {id: authenticity, limit: {metric: time_to_final, below: 1 ms}}\n"
+    )
+    output = run(tmp_path, text, "--allow-code", "-v").out
+    rows = {(name, verdict) for verdict, name in re.findall(r"(?m)^  (HOLDS|FAILED) +(\S+)", output)}
+    assert {("agreement", "FAILED"), ("nothing-lost", "FAILED"), ("authenticity", "FAILED")} <= rows
+    assert {("same-ledger", "HOLDS"), ("durability", "HOLDS"), ("signed-by-its-office", "HOLDS")} <= rows
+    assert "weakest_link.mean measured 3" in output
+    assert "time_to_final.p95 measured" in output
+
+    terms = [metric["term"] for metric in read_summary(tmp_path)["metrics"]]
+    assert len(terms) == len(set(terms))
+    assert {"time_to_final", "commit_latency", "weakest_link"} <= set(terms)
+
+
+@pytest.mark.slow
+def test_a_dry_run_states_the_warm_up_that_the_comparison_will_have(tmp_path):
+    assert "set it to exclude them" in run(tmp_path, COMPARISON, "--dry-run").out
+    long_comparison = COMPARISON.replace("duration: 8 s", "duration: 70 s").replace("until: 6 s", "until: 60 s")
+    assert "The first 6 s of every run are left out" in run(tmp_path, long_comparison, "--dry-run").out
