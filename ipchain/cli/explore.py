@@ -26,7 +26,6 @@ from ipchain.search.exploration.global_state import ExplorationLimits, Explorati
 from ipchain.search.exploration.search import Progress, SearchResult, StepNotEnabled
 from ipchain.search.exploration.story_file import replay_story, save_story
 from ipchain.sentences.amounts import format_count
-from ipchain.vocabulary import to_name
 
 DEFAULT_LIMITS: Final = ExplorationLimits()
 
@@ -101,7 +100,7 @@ def _summarise(
     if result.violation:
         step_count = len(result.counterexample)
         return (
-            f"BROKEN   {_name_violation(result.violation)}",
+            f"BROKEN   {result.violation}",
             f"  {setup}: found after {coverage}",
             f"  it takes {_format_surprises(progress.surprises)}; the shortest schedule has {step_count} steps:",
             "",
@@ -142,19 +141,9 @@ def _replay_story(path: Path) -> Exit:
     except StepNotEnabled as error:
         print(f"NOT TESTED  {path}: {error}; the offices now send other messages")
         return Exit.NOT_TESTED
-    print(
-        f"BROKEN   {_name_violation(violation)}\n"
-        if violation
-        else "HOLDS    the schedule no longer violates an invariant\n"
-    )
+    print(f"BROKEN   {violation}\n" if violation else "HOLDS    the schedule no longer violates an invariant\n")
     _print_story(explorer, story, violation)
     return Exit.FAILURE if violation else Exit.SUCCESS
-
-
-def _name_violation(violation: str) -> str:
-    """Replace the id of the invariant with which a violation begins by its name."""
-    invariant, colon, details = violation.partition(":")
-    return to_name("invariant", invariant) + colon + details
 
 
 def _print_story(explorer: Exploration, story: tuple[ExplorationStep, ...], violation: str) -> None:

@@ -42,7 +42,6 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS
-from ipchain.scenario.terms import find_check_term, find_invariant_term
 from ipchain.search.fuzz.campaign import Breach, Campaign, Played, is_model, play_for, schedule_of, variant_of
 from ipchain.search.fuzz.guidance import Corpus, Lineage
 from ipchain.search.fuzz.hash_seeds import (
@@ -58,7 +57,6 @@ from ipchain.search.fuzz.overlay import is_kept
 from ipchain.search.fuzz.schedule import LATEST_DRAW, Draw, is_at_least, preload
 from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.vocabulary import to_name
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
 _SHARD: Final = re.compile(r"(\d{1,6})/(\d{1,6})", re.ASCII)
@@ -192,7 +190,6 @@ def fuzz(
                 digest_lines.append(f"{result.seed} {result.digest}\n")
 
                 if result.breaches:
-                    _print_violations(target, result, first_schedule)
                     is_saved = _report_violations(target, cells, lineage, result, search)
                     if is_saved:
                         for breach in result.breaches:
@@ -230,7 +227,7 @@ def fuzz(
     if output.json:
         print(json.dumps(record, indent=1))
     elif not output.quiet:
-        _print_coverage(campaign, _label_checks(campaign, first_schedule))
+        _print_coverage(campaign, _label_checks(target, first_schedule))
         _print_unchecked_expectations(unchecked, search.generator_version)
         _print_totals(campaign, record, planned_count, search.shard)
         _print_single_seed_hint(search.seeds)
@@ -457,15 +454,13 @@ def _save_schedule(
         write_atomically(file.parent / name, raw, "another folder with --found DIR")
 
 
-def _print_violations(target: str, result: Played, schedule: Scenario) -> None:
-    for breach in result.breaches:
-        print(f"seed {result.seed}: {_name_check(target, breach.check, schedule)}: {breach.observed}", flush=True)
-
-
 def _report_violations(
     target: str, cells: tuple[CellCoordinates, ...], lineage: Lineage, result: Played, search: FuzzOptions
 ) -> bool:
-    """Check that the violations reproduce, and save the schedule. Return whether a file was written."""
+    """Print the violations, check that they reproduce, and save the schedule. Return whether a file was written."""
+    for breach in result.breaches:
+        print(f"seed {result.seed}: {breach.check}: {breach.observed}", flush=True)
+
     has_crashed = CRASH in result.broken or PLUGIN_CRASH in result.broken
     try:
         schedule = _build_schedule(target, cells, search, lineage)
@@ -513,24 +508,18 @@ def _shrink_findings(
         schedule = _build_schedule(target, cells, search, lineage)
         shrunk = shrink(schedule, check, left=time_left, where=WorkerPool(search.jobs), signatures=search.signatures)
         if shrunk is not None:
-            shrunk, path = save_shrunk_scenario(shrunk, REGRESSIONS, search.signatures)
-            print(describe_shrunk_scenario(shrunk, _name_check(target, check, schedule), path), flush=True)
+            print(describe_shrunk_scenario(*save_shrunk_scenario(shrunk, REGRESSIONS, search.signatures)), flush=True)
 
 
-def _label_checks(campaign: Campaign, schedule: Scenario) -> dict[str, str]:
-    """Name the tested checks. If a scenario's id, such as `check-4`, hides the name of its invariant, add that."""
-    labels = {check: _name_check(campaign.target, check, schedule) for check in campaign.tested}
-    for expectation in () if is_model(campaign.target) else schedule.expect:
-        if isinstance(expectation.check, Always):
-            invariant = find_invariant_term(expectation.check.guarantee, schedule)
-            if expectation.id != invariant:
-                labels[expectation.id] = f"{expectation.id} ({invariant})"
-    return labels
-
-
-def _name_check(target: str, check: str, schedule: Scenario) -> str:
-    """Name a check. The expectations of a protocol's schedules are generated, and are called after their invariants."""
-    return find_invariant_term(check, schedule) if is_model(target) else find_check_term(check, schedule)
+def _label_checks(target: str, schedule: Scenario) -> dict[str, str]:
+    """Label each check of a scenario whose id, such as `check-4`, hides the name of its invariant."""
+    if is_model(target):
+        return {}
+    return {
+        expectation.id: f"{expectation.id} ({expectation.check.guarantee})"
+        for expectation in schedule.expect
+        if isinstance(expectation.check, Always) and expectation.id != expectation.check.guarantee
+    }
 
 
 def _print_coverage(campaign: Campaign, check_labels: Mapping[str, str]) -> None:
@@ -538,7 +527,7 @@ def _print_coverage(campaign: Campaign, check_labels: Mapping[str, str]) -> None
         failures = f", violated in {campaign.broken[name]:,}" if campaign.broken[name] else ""
         if campaign.uncounted[name]:
             failures += f", violated in {campaign.uncounted[name]:,} (not guaranteed)"
-        print(f"  {check_labels[name]:<32} tested in {count:,}{failures}")
+        print(f"  {check_labels.get(name, name):<32} tested in {count:,}{failures}")
         for reason, times in campaign.excuses.get(name, {}).items():
             print(f"    no alarm in {times:,}: {reason}")
 
@@ -566,8 +555,7 @@ def _print_unchecked_expectations(unchecked: Sequence[Expectation], draw: Draw) 
         for expectation in expectations:
             print(escape_controls(f"  {expectation.id:<32} {expectation.required}"))
     if any(expectation.kind == "eventually" and expectation.within_us for expectation in unchecked):
-        invariant = to_name("invariant", AGREE_AFTER_FAULTS)
-        print(f"To fuzz a limit on recovery, expect 'always: {invariant}' with 'within'.")
+        print(f"To fuzz a limit on recovery, expect 'always: {AGREE_AFTER_FAULTS}' with 'within'.")
 
 
 def _explain_unchecked(expectation: Expectation, draw: Draw) -> str:

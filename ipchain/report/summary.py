@@ -51,7 +51,6 @@ from ipchain.scenario.parts import (
     format_consensus_models,
     split_by_ledger,
 )
-from ipchain.scenario.reading.override_text import respell_override
 from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import RelayFault
@@ -65,7 +64,6 @@ from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND, NO_B
 from ipchain.sentences.sentence import Section, translate
 from ipchain.trace import QuietSkipped
 from ipchain.version import VERSION
-from ipchain.vocabulary import to_id
 
 FORMAT: Final = "ipchain.summary/1"
 BATCH_FORMAT: Final = "ipchain.summaries/1"
@@ -297,7 +295,7 @@ def collect_run_inputs(result: Result, resolved: bytes) -> MadeFrom:
     return MadeFrom(
         scenario=scenario.name,
         seed=scenario.seed,
-        overrides=tuple(respell_override(override, to_id) for override in scenario.overrides),
+        overrides=scenario.overrides,
         scenario_sha256=hashlib.sha256(select_source_to_store(scenario)).hexdigest(),
         resolved_sha256=hashlib.sha256(resolved).hexdigest(),
         transport="simulated" if result.live is None else result.live.transport,

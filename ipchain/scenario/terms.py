@@ -21,15 +21,13 @@ def find_invariant_term(guarantee: str, scenario: "Scenario") -> str:
     return guarantee if is_taken else name
 
 
-def find_check_term(check_id: str, scenario: "Scenario", *, built_in: bool | None = None) -> str:
-    """Return the name of a check. If `built_in` is not known, an expectation with this id takes precedence."""
+def find_check_term(check_id: str, scenario: "Scenario", *, built_in: bool) -> str:
+    """Return the name of a built-in check, or the id of an expectation."""
+    if not built_in:
+        return check_id
     name = find_invariant_term(check_id, scenario)
-    if name == check_id or built_in is False:
-        return check_id
-    own_checks = {expectation.id: expectation.check for expectation in scenario.whole.expect}
-    if built_in is None and check_id in own_checks:
-        return check_id
-    is_taken = name in own_checks and getattr(own_checks[name], "guarantee", "") != check_id
+    namesakes = (expectation.check for expectation in scenario.whole.expect if expectation.id == name)
+    is_taken = any(getattr(check, "guarantee", "") != check_id for check in namesakes)
     return check_id if is_taken else name
 
 

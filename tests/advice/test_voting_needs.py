@@ -44,7 +44,7 @@ def test_unanimity_is_excluded_for_lapsing_and_the_exclusion_replays(tmp_path):
     assert abs(results["unanimity"]["lapsed"].value - 19 / 27) < 0.1
     for need in ("lapsed", "time_to_decide", "losing"):
         (file := tmp_path / "replay.ipchain.yaml").write_text(advice.replays[results["unanimity"][need].replay])
-        assert "DOES NOT HOLD" in repr(ipchain.run(file))
+        assert "FAILED" in repr(ipchain.run(file))
     assert all(render_advice_page(advice, language) for language in ("en", "zh"))
 
 

@@ -82,7 +82,7 @@ def test_the_lines_of_a_plot_are_the_medians_and_intervals_of_the_summary():
     assert list(lines["90 ms"].get_ydata()) == pytest.approx([row["median_estimate"] / 1000 for row in slow])
     intervals = [end for bar in axes.collections[2].get_segments() for _, end in bar]
     assert intervals == pytest.approx([row[end] / 1000 for row in slow for end in ("median_low", "median_high")])
-    assert sum(line.get_label() == "a run does not hold" for line in axes.lines) == 2
+    assert sum(line.get_label() == "a run failed" for line in axes.lines) == 2
     assert figure._repr_png_().startswith(b"\x89PNG")
 
 

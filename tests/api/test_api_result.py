@@ -45,10 +45,8 @@ def test_a_run_that_does_not_hold_raises_the_failed_check_first():
     lines = str(told.value).splitlines()
     broken = next(check for check in r.expectations if check["verdict"] == "does-not-hold")
     assert lines[0] == f"{broken['id']} does not hold: {broken['observed']}"
-    assert lines[1].startswith(
-        "healthy, seed 1: does not hold, " + wording("terminal.expectations-hold", count=6, total=7)
-    )
-    assert f"  does not hold  {broken['id']}" in lines
+    assert lines[1].startswith("healthy, seed 1: failed, " + wording("terminal.expectations-hold", count=6, total=7))
+    assert f"  failed  {broken['id']}" in lines
     assert f"basics/healthy:{broken['line']} > " in str(told.value)
     assert f"    required: {broken['required']}" in lines
     assert lines[-1] == f"Reproduce: {r.reproduce}"
@@ -363,7 +361,7 @@ def test_a_notebook_shows_verdict_checks_and_a_small_timeline_without_any_script
 def test_a_notebook_shows_what_failed():
     shown = failing()._repr_html_()
 
-    assert "<strong>DOES NOT HOLD: " in shown
+    assert "<strong>FAILED: " in shown
     assert "sale-goes-through" in shown
 
 

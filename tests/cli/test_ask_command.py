@@ -192,7 +192,7 @@ def test_a_damaged_folder_is_refused(home, tmp_path):
 
     assert "events.jsonl is damaged" in refusal("run owner nova", tmp_path)
     said = ipchain("compare", "run", home / "runs/edited-1", cwd=tmp_path)
-    assert (said.code, "What changed is not known" in said.out, "time_to_final" in said.out) == (0, True, True)
+    assert (said.code, "What changed is not known" in said.out, "commit_latency" in said.out) == (0, True, True)
 
 
 @pytest.mark.slow
@@ -299,7 +299,7 @@ def test_compare_of_two_runs_begins_with_what_changed(home):
     head, question, now, before, *_ = said.out.splitlines()
     assert (said.code, head) == (0, "What changed from runs/story-1 to runs/edited-1:")
     assert ("Who owns NOVA" in question, "Cyd" in now, "Bob" in before) == (True, True, True)
-    assert said.out.index("other answers are the same") < said.out.index("time_to_final")
+    assert said.out.index("other answers are the same") < said.out.index("commit_latency")
     assert "现在" in ipchain("compare", "runs/story-1", "runs/edited-1", "--lang", "zh", cwd=home).out
 
 

@@ -156,7 +156,7 @@ def test_a_damaged_record_is_reported(here):
 def test_1_where_a_cell_does_not_hold(here):
     said = run(here, "broken.ipchain.yaml")
     assert said.code == 1
-    assert re.search(r"DOES NOT HOLD +near +0 of 3 ", said.out)
+    assert re.search(r"FAILED +near +0 of 3 ", said.out)
     assert "near: 3 of 3 failed (seeds 1 to 3)" in said.out
 
 

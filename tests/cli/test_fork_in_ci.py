@@ -83,7 +83,7 @@ def test_an_unexpected_fork_exits_0_and_shows_everywhere(tmp_path, words, scenar
 def test_strict_fails_the_fork_as_the_hint_says(tmp_path, scenario):
     build = Build(tmp_path, "--strict", "--seeds", "1", fork=scenario)
     assert (build.code, build.is_red) == (1, True)
-    assert "same-ledger" in build.errors
+    assert "agreement" in build.errors
     assert STRICT_HINT not in build.terminal
 
 
@@ -95,9 +95,9 @@ def test_every_report_of_a_failed_run_names_the_check_before_any_answer(tmp_path
 
     answer = build.junit.find(".//property[@name='answer']").get("value")
     for element in ("failure", "system-out"):
-        assert build.junit.find(f".//{element}").text.startswith("quick does not hold: measured ")
-    assert "quick does not hold: measured " in build.job_summary.replace("\\", "").partition(answer)[0]
-    assert build.terminal.splitlines()[1].split()[:4] == ["NOT", "HELD", "quick", "measured"]
+        assert build.junit.find(f".//{element}").text.startswith("quick does not hold: commit_latency.")
+    assert "quick does not hold: commit_latency." in build.job_summary.replace("\\", "").partition(answer)[0]
+    assert build.terminal.splitlines()[1].split()[:4] == ["FAILED", "quick", "commit_latency.p95", "measured"]
 
 
 @pytest.mark.slow

@@ -94,7 +94,7 @@ def test_other_code_names_the_old_commit_and_the_differences(run, tmp_path, monk
         old.setattr("ipchain.report.provenance.find_commit", lambda: "abc1234")
         assert ipchain("run", "four", cwd=tmp_path).code == 1
     _, said = run("runs/four-5")
-    for fact in ("commit abc1234", "trace hash differs", "First difference", "no-final-without-quorum: was does-not"):
+    for fact in ("commit abc1234", "trace hash differs", "First difference", "commit-quorum: was failed"):
         assert fact in said
     assert "abc1234" in (tmp_path / "runs/four-5/provenance.json").read_text(encoding="utf-8")
 

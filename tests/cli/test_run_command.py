@@ -54,9 +54,9 @@ def test_1_something_does_not_hold(here):
     assert said.code == 1, said
     opening, line = (line for line in said.out.splitlines() if "too-fast" in line)
     assert opening == said.out.splitlines()[1]
-    assert line.startswith("  NOT HELD")
+    assert line.startswith("  FAILED")
     assert line.endswith(f"line {LINE}")
-    assert "DOES NOT HOLD   " + wording("answer.expected-not", counts="1 of 2 expectations hold") in said.out
+    assert "FAILED          " + wording("answer.expected-not", counts="1 of 2 expectations hold") in said.out
 
 
 def test_2_a_wrong_scenario_runs_nothing(here):
@@ -202,7 +202,7 @@ def test_a_should_fails_only_under_strict(here):
     strict = ipchain("run", "wish.ipchain.yaml", "--strict", cwd=here)
     assert strict.code == 1, strict
     assert "Reproduce: ipchain run wish.ipchain.yaml --seed 5 --strict" in strict.out
-    assert "DOES NOT HOLD" in strict.out
+    assert "FAILED" in strict.out
 
 
 @pytest.mark.slow
@@ -234,7 +234,7 @@ def test_json_alone_is_on_standard_output(here):
     said = ipchain("run", "broken.ipchain.yaml", "--json", cwd=here)
     assert said.code == 1
     assert said.out == (here / "runs/broken-5/summary.json").read_text()
-    assert "DOES NOT HOLD" in said.err
+    assert "FAILED" in said.err
 
 
 @pytest.mark.slow
@@ -255,7 +255,7 @@ def test_json_of_a_wrong_scenario_lists_its_problems(here):
 def test_quiet_says_nothing_about_what_holds(here):
     assert ipchain("run", "healthy.ipchain.yaml", "-q", cwd=here).all == ""
     loud = ipchain("run", "broken.ipchain.yaml", "-q", cwd=here)
-    assert "NOT HELD" in loud.out
+    assert "FAILED" in loud.out
     assert "one-owner" not in loud.out
 
 
@@ -281,7 +281,7 @@ def test_github_gets_annotations_and_a_job_summary(here):
         "run", "broken.ipchain.yaml", cwd=here, GITHUB_ACTIONS="true", CI="true", GITHUB_STEP_SUMMARY=str(page)
     )
     assert f"::error file=broken.ipchain.yaml,line={LINE},title=too-fast" in said.out
-    assert "**DOES NOT HOLD**" in page.read_text()
+    assert "**FAILED**" in page.read_text()
 
 
 def test_github_gets_the_problems_of_a_wrong_scenario_too(here):
@@ -315,7 +315,9 @@ def test_an_override_is_kept_beside_recorded_and_reproduced(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--set", "consensus.heartbeat=300 ms", cwd=here)
     assert said.code == 0, said
     assert pattern("terminal.beside-run", what=DIFFERENCES["overrides"]).search(said.out)
-    assert "Reproduce: ipchain run healthy.ipchain.yaml --seed 5 --set 'consensus.heartbeat=300 ms'" in said.out
+    assert (
+        "Reproduce: ipchain run healthy.ipchain.yaml --seed 5 --set 'consensus.heartbeat_interval=300 ms'" in said.out
+    )
     summary = json.loads((here / "runs/healthy-5-2/summary.json").read_text())
     assert summary["made_from"]["overrides"] == ["consensus.heartbeat=300 ms"]
 

@@ -34,7 +34,7 @@ def test_one_figure_that_is_off_makes_the_exit_code_1(tmp_path, monkeypatch):
     monkeypatch.setattr(message_delays, "PUBLISHED", {("raft", "leader"): 2, ("pbft", "leader"): 4})
     said = ipchain("validate", "--quick", "--only", "V5", "--quiet", cwd=tmp_path)
     assert said.code == 1
-    assert "DOES NOT HOLD" in said.out
+    assert "FAILED" in said.out
 
     monkeypatch.setattr(message_delays, "PUBLISHED", {("no-such-protocol", "leader"): 2})
     assert ipchain("validate", "--quick", "--only", "V5", cwd=tmp_path).code == 3

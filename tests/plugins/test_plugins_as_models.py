@@ -57,7 +57,7 @@ def test_a_variant_gets_the_schedules_of_its_protocol():
 def test_a_finding_of_a_drawn_schedule_is_kept_with_its_code_and_shrinks(tmp_path):
     (tmp_path / "own.py").write_text(EAGER)
     code, said = command("fuzz own.py:Eager --allow-code --seeds 0 --jobs 1", tmp_path)
-    assert (code, "same-ledger" in said) == (1, True), said
+    assert (code, "agreement" in said) == (1, True), said
     (tmp_path / "own.py").unlink()
     code, said = command("shrink found/drawn-Eager-0.ipchain.yaml --allow-code --jobs 1", tmp_path)
     assert code == 0, said

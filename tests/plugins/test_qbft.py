@@ -109,7 +109,7 @@ def test_a_finding_is_replayed_and_shrunk_by_the_printed_commands(folder):
 def test_seals_that_are_verified_too_late_split_the_ledger(folder):
     code, said = command("fuzz terse.py:Seals --allow-code --liars --seeds 18-300 --fail-fast --jobs 1", folder)
 
-    assert (code, "same-ledger" in said, "fault-in-" in said) == (1, True, False), said
+    assert (code, "agreement" in said, "fault-in-" in said) == (1, True, False), said
 
 
 def test_the_diagram_shows_the_forgery_that_was_accepted_and_whose_signatures_were_relabelled(folder):

@@ -18,7 +18,7 @@ def test_a_cell_in_which_a_guarantee_broke_is_never_plainly_good(text):
     summary = shown(text).summary
     trusting, wary = summary.cells
     assert (trusting.verdict, wary.verdict) == ("holds", "holds")
-    assert "same-ledger" in summary.list_violated_guarantees(trusting) or "parts" in summary.list_violated_guarantees(
+    assert "agreement" in summary.list_violated_guarantees(trusting) or "parts" in summary.list_violated_guarantees(
         trusting
     )
     assert summary.list_violated_guarantees(wary) == ()
@@ -35,7 +35,7 @@ def test_the_sheet_and_the_page_say_so_too():
     sheet = format_comparison_markdown(shown(LIED_TO).summary, "ipchain run x")
     assert "**SPLIT**: 2 of 2 cells" in sheet
     assert wording("terminal.broke-in", cells="trusting") + "." in sheet
-    assert "| trusting | SPLIT; an invariant was violated: same-ledger" in sheet
+    assert "| trusting | SPLIT; an invariant was violated: agreement" in sheet
     page = unescape(html(text=LIED_TO).decode())
     assert page.count(f"</b>{wording('comparison.register-split')}<") == 1  # in the one cell
     assert wording("compared.met", count=2, total=2) in page

@@ -19,7 +19,7 @@ from ipchain.sentences.reasons import REGISTER_REASONS
 
 def test_the_verdict_comes_first_and_the_way_to_repeat_last():
     lines = format_run_markdown(summary(), "story.ipchain.yaml").splitlines()
-    assert lines[2] == "**DOES NOT HOLD** · 1 of 5 expectations hold."
+    assert lines[2] == "**FAILED** · 1 of 5 expectations hold."
     assert lines[3] == "Simulated, no legal effect."
     assert "$ ipchain run story.ipchain.yaml --seed 7" in lines
 

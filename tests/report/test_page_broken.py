@@ -65,5 +65,5 @@ def test_a_split_register_raises_the_alarm_although_nothing_promised_broke(more)
 def test_the_terminal_names_what_broke():
     _, summary = played()
     held = wording("terminal.expectations-hold", count=1, total=1)
-    broke = wording("terminal.broke", checks="same-ledger")
+    broke = wording("terminal.broke", checks="agreement")
     assert describe_check_counts(summary).startswith(f"{held}; {broke}")

@@ -84,7 +84,7 @@ def test_the_layers_stand_from_below_with_their_counts(dossier):
 def test_both_scores_are_told(dossier):
     assert dossier.interop.strict.value == Fraction(2, 4)
     assert "50.0\N{NO-BREAK SPACE}% by the strict product" in grid(dossier, "layers").before
-    assert "66.7\N{NO-BREAK SPACE}% by the weakest link" in grid(dossier, "layers").before
+    assert "66.7\N{NO-BREAK SPACE}% by the lowest pass rate" in grid(dossier, "layers").before
 
 
 @pytest.mark.slow

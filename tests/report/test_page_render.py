@@ -182,7 +182,7 @@ def test_every_page_says_that_it_is_simulated_and_sends_nothing():
     [
         (
             "failing",
-            "Does not hold",
+            "Failed",
             wording("verdict.first-at-office", time="|", offices="IP Australia").partition("|")[2],
         ),
         ("untested", "Not fully tested", wording("verdict.first-untested")),

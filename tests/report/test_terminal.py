@@ -46,9 +46,9 @@ def test_every_check_that_needs_attention_has_a_line_with_its_place():
     text = spoken(format_single_run(shown(), verbose=0))
     assert "kept was observed" not in text
     assert "  HOLDS       kept                 kept was observed\n" in spoken(format_single_run(shown(), verbose=1))
-    assert "  NOT HELD    broken          agreed after 41 s, 30 s allowed  line 130\n" in text
+    assert "  FAILED      broken          agreed after 41 s, 30 s allowed  line 130\n" in text
     assert "  NOT TESTED  never-tried     never-tried was observed  line 10\n" in text
-    assert "  NOT HELD    wished          wished was observed  (should)  line 140\n" in text
+    assert "  FAILED      wished          wished was observed  (should)  line 140\n" in text
 
 
 def test_an_expected_violation_is_labelled_as_violated():
@@ -58,7 +58,7 @@ def test_an_expected_violation_is_labelled_as_violated():
 
 def test_below_what_does_not_hold_stands_what_was_required():
     lines = spoken(format_single_run(shown(), verbose=0)).splitlines()
-    at = next(number for number, line in enumerate(lines) if "NOT HELD    broken" in line)
+    at = next(number for number, line in enumerate(lines) if "FAILED      broken" in line)
     assert lines[at + 1] == "              required: broken is required."
     assert "required: kept is required." not in "\n".join(lines)
 
@@ -68,7 +68,7 @@ def test_guarantees_are_left_out_until_one_breaks_or_more_is_asked():
     assert "one-owner" not in text
     assert "one-owner" in spoken(format_single_run(shown(), verbose=1))
     broken = summary((check("one-owner", "does-not-hold", built_in=True, line=0),))
-    assert "NOT HELD    one-owner" in spoken(format_single_run(shown(broken), verbose=0))
+    assert "FAILED      one-owner" in spoken(format_single_run(shown(broken), verbose=0))
 
 
 def test_a_raft_run_says_whom_it_trusts_and_every_run_that_it_is_simulated():
@@ -80,7 +80,7 @@ def test_a_raft_run_says_whom_it_trusts_and_every_run_that_it_is_simulated():
 def test_the_conclusion_has_verdict_count_place_command_and_code():
     text = spoken(format_conclusion([shown()], "does-not-hold", 1))
     assert text == (
-        "  DOES NOT HOLD   1 of 5 expectations hold · runs/story-7/report.html\n"
+        "  FAILED          1 of 5 expectations hold · runs/story-7/report.html\n"
         "  Reproduce: ipchain run story --seed 7        exit 1\n"
     )
 
@@ -88,7 +88,7 @@ def test_the_conclusion_has_verdict_count_place_command_and_code():
 def test_several_runs_are_counted():
     kept = summary((check("kept"),), "holds")
     text = spoken(format_conclusion([shown(), shown(kept)], "does-not-hold", 1))
-    assert "DOES NOT HOLD   1 of 2 runs hold        exit 1" in text
+    assert "FAILED          1 of 2 runs hold        exit 1" in text
 
 
 def test_quiet_leaves_only_what_failed():

@@ -45,7 +45,7 @@ def test_explain_knows_every_row():
 
 @pytest.mark.parametrize(
     "word",
-    ["ledger", "quorum", "certificate", "HOLDS", "NOT HELD", "not tested", "not-tested", "NOT TESTED", "samples",
+    ["ledger", "quorum", "certificate", "HOLDS", "FAILED", "not tested", "not-tested", "NOT TESTED", "samples",
      "guarantee", "DOES NOT HOLD"],
 )  # fmt: skip
 def test_the_words_of_our_own_output_are_explained(word):

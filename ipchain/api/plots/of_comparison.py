@@ -216,7 +216,7 @@ def _draw_estimates(
         _mark_lower_bound(axes, x, estimate, row, CARETUPBASE)
         _annotate(axes, notes[row["cell"]], x, estimate, options["color"])
         if row["cell"] in failed_cells:
-            axes.plot(x, estimate, "kx", markersize=10, label="a run does not hold")
+            axes.plot(x, estimate, "kx", markersize=10, label="a run failed")
     axes.set_xticks(list(positions.values()), [escape_plot_text(text) for text in positions])
 
 
@@ -252,7 +252,7 @@ def _draw_two_metrics(
         axes.vlines(x, low, high, color=colour)
         _annotate(axes, label, x, y, colour)
         if has_failed:
-            axes.plot(x, y, "kx", markersize=10, label="a run does not hold")
+            axes.plot(x, y, "kx", markersize=10, label="a run failed")
 
 
 def _format_footer(rows: Sequence[Row], x_rows: Sequence[Row], runs: Table, kind: str) -> str:

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Final, TypeVar
 
 from ipchain.names import OfficeId
-from ipchain.scenario.changes import CounterfactualChange, is_awaited, name_event_keys
+from ipchain.scenario.changes import CounterfactualChange, is_awaited
 from ipchain.scenario.completing.assumption_names import assumed_clause, state_fact
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.run_names import RunNames
@@ -17,10 +17,12 @@ from ipchain.scenario.data.office_law import find_fact_parser
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.reading.override_text import respell_override
-from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
-from ipchain.scenario.sections.steps import Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
+from ipchain.scenario.reading.translation import translate_path
+from ipchain.scenario.sections.faults import FAULT, Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
+from ipchain.scenario.sections.steps import STEP, Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
 from ipchain.sentences.clauses import format_date, join_with_and
 from ipchain.sentences.sentence import Section, Sentence
+from ipchain.vocabulary import to_name
 
 Event = TypeVar("Event", Step, Fault)
 
@@ -99,8 +101,29 @@ def _describe_key_change(
         return _say(f"{key}-{state}", what=events)
     if change.value and key in _say:
         return _say(key, what=events, value=_format_if_date(change.value))
-    path = ".".join(name_event_keys(event, change.key.split(".")))
+    path = ".".join(_name_event_keys(event, change.key.split(".")))
     return _say("with-key" if change.value else "without-key", what=events, key=path, value=change.value)
+
+
+def respell_change(text: str, scenario: Scenario) -> str:
+    """Write a valid change under `but_for` with names. The id of its step or fault stays."""
+    path, equals_sign, value = (part.strip() for part in text.partition("="))
+    keys = path.split(".")
+    all_events: tuple[Step | Fault, ...] = (*scenario.steps, *scenario.faults)
+    events = {event.id: event for event in all_events}
+    if keys[0] in {"steps", "faults"} and len(keys) > 2 and keys[1] in events:
+        keys = keys[1:]
+    if keys[0] not in events:
+        return respell_override(text) if equals_sign else text
+    return ".".join((keys[0], *_name_event_keys(events[keys[0]], keys[1:]))) + equals_sign + value
+
+
+def _name_event_keys(event: Step | Fault, keys: Sequence[str]) -> list[str]:
+    """Return the names of the keys of a path in a step or fault. The path need not begin with the event's verb."""
+    shape, verb = (STEP, event.verb) if isinstance(event, Step) else (FAULT, event.kind)
+    names, _ = translate_path(keys, shape, to_name)
+    names, _ = translate_path(names, shape.word(verb).shape, to_name)
+    return names
 
 
 def _format_if_date(value: str) -> str:

@@ -1,22 +1,22 @@
-"""Respell the text of an override, such as `consensus.model=pbft`, with names for people or with ids for storage."""
+"""Respell the text of an override, such as `consensus.model=pbft`, with the names that people read."""
 
 from collections.abc import Iterator
 
 from ipchain.problems import OVERRIDE_SOURCE
 from ipchain.scenario.reading.binding import Key, KeyGroup, Shape
-from ipchain.scenario.reading.translation import Lookup, translate_path, translate_setting, translate_tree
+from ipchain.scenario.reading.translation import translate_path, translate_setting, translate_tree
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, parse_tree
 from ipchain.vocabulary import to_name
 
 
-def respell_override(override: str, lookup: Lookup = to_name) -> str:
+def respell_override(override: str) -> str:
     """Translate the path and the value. Metrics and invariants stay, because they may be a plugin's."""
     path, equals_sign, value = override.partition("=")
     _, shape = translate_path(path.strip().split("."))
-    return translate_setting(path, lookup) + equals_sign + respell_value(value, shape, lookup)
+    return translate_setting(path, to_name) + equals_sign + _respell_value(value, shape)
 
 
-def respell_value(text: str, shape: Shape | None, lookup: Lookup = to_name) -> str:
+def _respell_value(text: str, shape: Shape | None) -> str:
     """Translate the words of a one-line YAML value in place. An invalid value is returned unchanged."""
     if shape is None or not text.strip() or "\n" in text:
         return text
@@ -25,7 +25,7 @@ def respell_value(text: str, shape: Shape | None, lookup: Lookup = to_name) -> s
         return text
 
     def look_up_keyword(scope: str, word: str) -> str:
-        return word if scope in {"metric", "invariant"} else lookup(scope, word)
+        return word if scope in {"metric", "invariant"} else to_name(scope, word)
 
     tree = MapNode(value.spot, (Entry(ScalarNode(value.spot, "value"), value),))
     translated_tree = translate_tree(tree, KeyGroup("override", (Key("value", shape, ""),)), look_up_keyword)
