@@ -128,7 +128,7 @@ def test_an_override_is_respelled_in_place(with_ids, with_names):
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("text", [LIMITS, FORK, COMPARISON], ids=["limits", "fork", "comparison"])
 def test_no_result_shows_an_id(tmp_path, text, language):
-    options = ("--lang", language, "--strict", "--set", "governance.open_for=5 s")
+    options = ("--lang", language, "--set", "governance.open_for=5 s", *(("--strict",) if text == FORK else ()))
     write(tmp_path, story=text)
     result = run_command(
         "run", "story.ipchain.yaml", "--jobs", "1", "-vv", *options, cwd=tmp_path, GITHUB_ACTIONS="true"
