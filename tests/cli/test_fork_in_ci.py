@@ -97,7 +97,7 @@ def test_every_report_of_a_failed_run_names_the_check_before_any_answer(tmp_path
     for element in ("failure", "system-out"):
         assert build.junit.find(f".//{element}").text.startswith("quick does not hold: commit_latency.")
     assert "quick does not hold: commit_latency." in build.job_summary.replace("\\", "").partition(answer)[0]
-    assert build.terminal.splitlines()[1].split()[:4] == ["FAILED", "quick", "commit_latency.p95", "measured"]
+    assert build.terminal.splitlines()[1].split()[:4] == ["FAILED", "quick", "commit_latency.max", "measured"]
 
 
 @pytest.mark.slow

@@ -12,6 +12,7 @@ from ipchain.scenario.needs.table import NEEDS, PowerNeed, SimulatedNeed, Voting
 from ipchain.scenario.needs.trials import LONGEST_WAIT_US, compute_broadcast_us
 from ipchain.sentences.amounts import Amount, Unit, format_truncated_number
 from ipchain.sentences.sentence import Count, Sentence
+from ipchain.vocabulary import to_name
 
 _MAX_FACTS: Final = 3
 _PROTOCOLS_WITH_PLATFORMS: Final = ("raft", "authority", "pbft", "tendermint")
@@ -225,7 +226,7 @@ def describe_chosen_settings(advice: Advice) -> Iterator[Sentence]:
 
     chosen = advice.register.chosen_row
     if chosen and chosen.settings:
-        timers = tuple(f"{key} {value}" for key, value in chosen.settings.items())
+        timers = tuple(f"{to_name('consensus', key)} {value}" for key, value in chosen.settings.items())
         yield advice_sentence("note-settings", settings=timers)
 
 
@@ -234,7 +235,7 @@ def describe_timeouts(advice: Advice) -> Iterator[Sentence]:
     for row in advice.register.rows:
         if not row.timeouts:
             continue
-        timeouts = tuple(f"{key} {value}" for key, value in row.timeouts.items())
+        timeouts = tuple(f"{to_name('consensus', key)} {value}" for key, value in row.timeouts.items())
         name = describe_candidate(row.name)
         if row.also_tried:
             remedies = tuple(advice_sentence(f"remedy-{remedy}") for remedy in row.also_tried)

@@ -14,6 +14,7 @@ from ipchain.report.findings.file import StatedValue, ValueSource
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import build_question
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.amounts import Amount
@@ -70,7 +71,7 @@ def _read_source(facts: RunFacts, source: ValueSource) -> object:
                 return {"value": span.from_us, "ended": span.ended_us, "offices": span.targets}
         return None
 
-    return {"value": _follow_path(facts.scenario, source.story)}
+    return {"value": _follow_path(facts.scenario, translate_setting(source.story))}
 
 
 def _find_but_for_question(scenario: Scenario, key: str) -> Question | None:
