@@ -129,7 +129,10 @@ class OutcomeDifference(Struct, frozen=True):
 
 def _name_outcome(outcome: str) -> str:
     """Return the word that people read for a stored verdict or outcome of a step."""
-    return "failed" if outcome == "does-not-hold" else to_name("way for a step to end", outcome)
+    if outcome == "does-not-hold":
+        return "failed"
+    word, space, reason = outcome.partition(" ")
+    return to_name("way for a step to end", word) + space + reason
 
 
 class Rerun(Struct, frozen=True, kw_only=True):

@@ -140,7 +140,7 @@ def test_different_outcomes_are_named_above_the_answer_for_the_new_run(old, tmp_
     note, difference, _, _, answer, *_ = succeed("ask", "old", "outcome", "again", cwd=tmp_path).out.splitlines()
 
     assert "These outcomes differ" in note
-    assert difference == "  step again: was final (not-owner), is refused (not-owner)"
+    assert difference == "  step again: was committed (not-owner), is refused (not-owner)"
     assert answer == "No: the assignment of NOVA to Cyd was refused, because Ann no longer owned NOVA."
 
 
@@ -238,7 +238,7 @@ def test_a_built_in_check_may_be_idle_but_not_broken_in_the_archive(old, tmp_pat
 
     assert output.code == 3
     assert [line for line in output.out.splitlines() if ": check " in line] == [
-        f"  old: check {broken['id']}: was does-not-hold, is holds"
+        f"  old: check {broken['id']}: was failed, is holds"
     ]
 
 
@@ -277,8 +277,8 @@ def test_a_comparison_is_reproduced_by_the_verdicts_of_its_cells(tmp_path):
     (tmp_path / "study.zip").unlink()
     output = run_as_archive("runs/both", tmp_path)
     assert output.code == 3
-    assert "cell hub: was does-not-hold, is holds" in output.out
-    assert "check one-owner [raft]: was does-not-hold, is holds" in output.out
+    assert "cell hub: was failed, is holds" in output.out
+    assert "check one-owner [raft]: was failed, is holds" in output.out
 
 
 def test_advice_for_which_this_version_would_ask_other_trials_outlives_a_changed_trace(tmp_path):

@@ -20,7 +20,6 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import compute_sample_statistic
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.series import FaultBand, list_fault_bands
-from ipchain.scenario.terms import find_check_term
 from ipchain.simulation import service_queue
 from ipchain.trace import (
     NEVER,
@@ -121,7 +120,7 @@ def gather_messages(run: RunFacts) -> MessageExcerpt:
     offices = tuple(run.profiles)
     office_indices = {office: index for index, office in enumerate(offices)}
     bands = list_fault_bands(run)
-    failure_us, fault_id, check_name = _find_first_failure(run, bands)
+    failure_us, fault_id, check_id = _find_first_failure(run, bands)
     focus_us = failure_us or 0
 
     office_events = run.trace.only(*_MARKED_EVENTS)
@@ -172,7 +171,7 @@ def gather_messages(run: RunFacts) -> MessageExcerpt:
         until_us=until_us,
         start_us=failure_us,
         start_fault=fault_id,
-        start_check=check_name,
+        start_check=check_id,
         first=_choose_first_window(times, delays, since_us, until_us, failure_us),
         bands=bands,
     )
@@ -232,15 +231,15 @@ def _measure_extent(event: Sent | Lost | PackedMessages) -> tuple[int, Micros]:
 
 
 def _find_first_failure(run: RunFacts, bands: tuple[FaultBand, ...]) -> tuple[Micros | None, str, str]:
-    """Find the first failed check or fault, and return its time, fault id and check name. On a tie the check wins."""
+    """Find the first failed check or fault, and return its time, fault id and check id. On a tie the check wins."""
     failures = [
-        (verdict.first_bad_at, find_check_term(verdict.id, run.scenario, built_in=verdict.built_in))
+        (verdict.first_bad_at, verdict.id)
         for verdict in run.result.verdicts
         if verdict.finding is Finding.DOES_NOT_HOLD and verdict.first_bad_at is not None
     ]
-    failure_us, check_name = min(failures, default=(None, ""))
+    failure_us, check_id = min(failures, default=(None, ""))
     if not bands or (failure_us is not None and failure_us <= bands[0].since_us):
-        return failure_us, "", check_name
+        return failure_us, "", check_id
     return bands[0].since_us, bands[0].fault, ""
 
 

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Final, Literal, TypeVar
 
 from markupsafe import Markup
+from msgspec.structs import replace
 
 from ipchain.report.charts.lag import draw_lag_in_entries, draw_lag_in_time
 from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution, draw_latency_over_time
@@ -64,10 +65,15 @@ def _build_throughput_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Bl
 
 
 def _build_space_time_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    yield from _build_chart_blocks(run.messages, say, draw_space_time)
-    if run.messages is not None:
-        script = Markup('<script type="application/json" id="space-time-data">{}</script>')
-        yield script.format(encode_space_time_data(run.messages, say))
+    if run.messages is None:
+        return
+    names = {check.id: check.printed_name for check in run.must_hold.checks if check.verdict == "does-not-hold"}
+    check_id = run.messages.start_check
+    messages = replace(run.messages, start_check=names.get(check_id, check_id))
+    yield from _build_chart_blocks(messages, say, draw_space_time)
+
+    script = Markup('<script type="application/json" id="space-time-data">{}</script>')
+    yield script.format(encode_space_time_data(messages, say))
 
 
 SECTIONS: Final[Mapping[str, Callable[[RunData, SectionLocalizer], Iterable[Block]]]] = {

@@ -113,7 +113,7 @@ def respell_change(text: str, scenario: Scenario) -> str:
     events = {event.id: event for event in all_events}
     if keys[0] in {"steps", "faults"} and len(keys) > 2 and keys[1] in events:
         keys = keys[1:]
-    if keys[0] not in events:
+    if keys[0] not in events or len(keys) == 1:
         return respell_override(text) if equals_sign else text
     return ".".join((keys[0], *_name_event_keys(events[keys[0]], keys[1:]))) + equals_sign + value
 

@@ -1,6 +1,7 @@
 """Respell the text of an override, such as `consensus.model=pbft`, with the names that people read."""
 
 from collections.abc import Iterator
+from functools import lru_cache
 
 from ipchain.problems import OVERRIDE_SOURCE
 from ipchain.scenario.reading.binding import Key, KeyGroup, Shape
@@ -9,6 +10,7 @@ from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNod
 from ipchain.vocabulary import to_name
 
 
+@lru_cache(maxsize=64)  # the command of every failed run of a sweep has the same long override
 def respell_override(override: str) -> str:
     """Translate the path and the value. Metrics and invariants stay, because they may be a plugin's."""
     path, equals_sign, value = override.partition("=")
