@@ -45,7 +45,7 @@ def test_texts_of_a_user_make_no_links_cells_or_tags():
     assert "<b>" not in text
     assert "\x1b" not in text
     assert "\n::error" not in text
-    row = next(line for line in text.splitlines() if line.startswith("| DOES"))
+    row = next(line for line in text.splitlines() if line.startswith("| FAILED"))
     assert row.replace("\\|", "").count("|") == 6
 
 
