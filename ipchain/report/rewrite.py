@@ -15,6 +15,7 @@ from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE, RunData
 from ipchain.report.data.stored import backfill_ledgers_data, backfill_run_data
+from ipchain.report.data.stored_names import name_stored_checks
 from ipchain.report.folder import translate_os_errors
 from ipchain.report.page.ledgers import render_ledgers_page
 from ipchain.report.page.render import render_run_page
@@ -57,10 +58,12 @@ def regenerate_report(path: Path, language: Language | None, reader: Reader, int
                 return render_comparison_page(data, page_language)
             case ledgers.LedgersData():
                 linked_page_name = None if into else page_name
-                return render_ledgers_page(backfill_ledgers_data(data, path), page_language, reader, linked_page_name)
+                return render_ledgers_page(
+                    backfill_ledgers_data(name_stored_checks(data), path), page_language, reader, linked_page_name
+                )
             case _:
                 run_folder = (path / data_file).parents[1]
-                return render_run_page(backfill_run_data(data, run_folder), page_language, reader)
+                return render_run_page(backfill_run_data(name_stored_checks(data), run_folder), page_language, reader)
 
     def write(data_file: str, data: _PageData, destination: Path) -> None:
         try:

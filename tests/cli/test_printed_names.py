@@ -8,12 +8,16 @@ import msgspec
 import pytest
 from commands import ipchain as run_command
 from commands import write
+from msgspec.structs import replace
 
 import ipchain
+from ipchain.report.data.run import FILE, RunData
+from ipchain.report.data.stored_names import name_stored_checks
 from ipchain.report.markdown import format_run_markdown
 from ipchain.report.summary import Summary
 from ipchain.scenario.reading.override_text import respell_override
 from ipchain.sentences.catalogue import LANGUAGES, load_catalogue, load_section
+from ipchain.sentences.localized import in_every_language
 from ipchain.vocabulary import TERMS
 
 UNAMBIGUOUS_IDS = {term.id for term in TERMS if re.search("[_-]", term.id)} - {term.name for term in TERMS}
@@ -224,3 +228,19 @@ def test_a_dry_run_states_the_warm_up_that_the_comparison_will_have(tmp_path):
     assert "set it to exclude them" in run(tmp_path, COMPARISON, "--dry-run").out
     long_comparison = COMPARISON.replace("duration: 8 s", "duration: 70 s").replace("until: 6 s", "until: 60 s")
     assert "The first 6 s of every run are left out" in run(tmp_path, long_comparison, "--dry-run").out
+
+
+@pytest.mark.slow
+def test_the_sentences_that_an_earlier_release_stored_are_shown_with_names(tmp_path):
+    run(tmp_path, FORK.partition("ask:")[0], "--strict")
+    data = msgspec.json.decode((tmp_path / "runs/latest" / FILE).read_bytes(), type=RunData)
+    old_text = in_every_language(lambda _: "not held: same-ledger and own-same-ledger.")
+    old_data = replace(
+        data,
+        answer=replace(data.answer, expected=old_text),
+        diagram=replace(data.diagram, title=old_text),
+        must_hold=replace(data.must_hold, checks=tuple(replace(check, term="") for check in data.must_hold.checks)),
+    )
+    named_data = name_stored_checks(old_data)
+    assert named_data.answer.expected.zh == named_data.diagram.title.en == "not held: agreement and own-same-ledger."
+    assert name_stored_checks(data) is data
