@@ -111,14 +111,14 @@ class Cause(Struct, frozen=True, kw_only=True):
     """Whether a change with the finding `same` alters a date, the validity of a dealing, or whom it binds."""
 
 
-class OutcomeDifference(Struct, frozen=True):
+class OutcomeDifference(Struct, frozen=True, omit_defaults=True):
     """A step outcome or verdict that differs between a stored run and its repetition."""
 
     kind: Annotated[str, Meta(description="verdict, ended, step, check, ledger, cell or advice")]
     name: Annotated[str, Meta(description="which one; empty for verdict and ended")]
     before: str
     now: str
-    term: Annotated[str, Meta(description="what people read in place of name; empty if that is the same")] = ""
+    term: Annotated[str, Meta(description="what people read in place of name; absent if that is the same")] = ""
 
     def text(self, language: Language = ENGLISH) -> str:
         """Format the difference as one line."""

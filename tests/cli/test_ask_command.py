@@ -13,6 +13,7 @@ from wording import wording
 import ipchain as api
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.vocabulary import to_name
 
 STORY = """\
 ipchain: 1
@@ -96,7 +97,7 @@ def test_it_prints_question_answer_grounds_steps_and_causes(home):
 
 @pytest.mark.slow
 def test_every_listed_command_asks_its_question_and_all_kinds_are_there(home):
-    assert ask_all_as_printed("runs/story-1", home, "-v") == set(QUESTION_SLOTS)
+    assert ask_all_as_printed("runs/story-1", home, "-v") == {to_name("question", kind) for kind in QUESTION_SLOTS}
 
 
 @pytest.mark.slow

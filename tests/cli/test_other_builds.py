@@ -211,7 +211,7 @@ def test_an_archive_of_an_earlier_release_is_reproduced_by_its_outcomes(old, tmp
 @pytest.mark.parametrize(
     ("file", "change", "named"),
     [
-        ("summary.json", OTHER_STEP, "step again: was final"),
+        ("summary.json", OTHER_STEP, "step again: was committed"),
         ("summary.json", ('"id": "again"', '"id": "other"'), "step again: was absent"),
         ("scenario.resolved.yaml", ("name: Bob", "name: Rob"), "its summary belongs to another scenario"),
     ],
