@@ -11,6 +11,7 @@ from msgspec import Meta, Struct
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
+from ipchain.vocabulary import to_name
 
 RegisterState = Literal["whole", "split", "broken", "stalled"]
 Topic = Literal[
@@ -110,18 +111,28 @@ class Cause(Struct, frozen=True, kw_only=True):
     """Whether a change with the finding `same` alters a date, the validity of a dealing, or whom it binds."""
 
 
-class OutcomeDifference(Struct, frozen=True):
+class OutcomeDifference(Struct, frozen=True, omit_defaults=True):
     """A step outcome or verdict that differs between a stored run and its repetition."""
 
     kind: Annotated[str, Meta(description="verdict, ended, step, check, ledger, cell or advice")]
     name: Annotated[str, Meta(description="which one; empty for verdict and ended")]
     before: str
     now: str
+    term: Annotated[str, Meta(description="what people read in place of name; absent if that is the same")] = ""
 
     def text(self, language: Language = ENGLISH) -> str:
         """Format the difference as one line."""
-        subject = f"{_say(self.kind).text(language)} {self.name}".strip()
-        return _say("difference", subject=subject, before=self.before, now=self.now).text(language)
+        subject = f"{_say(self.kind).text(language)} {self.term or self.name}".strip()
+        before, now = map(_name_outcome, (self.before, self.now))
+        return _say("difference", subject=subject, before=before, now=now).text(language)
+
+
+def _name_outcome(outcome: str) -> str:
+    """Return the word that people read for a stored verdict or outcome of a step."""
+    if outcome == "does-not-hold":
+        return "failed"
+    word, space, reason = outcome.partition(" ")
+    return to_name("way for a step to end", word) + space + reason
 
 
 class Rerun(Struct, frozen=True, kw_only=True):

@@ -13,6 +13,7 @@ from wording import wording
 import ipchain as api
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.vocabulary import to_name
 
 STORY = """\
 ipchain: 1
@@ -96,7 +97,7 @@ def test_it_prints_question_answer_grounds_steps_and_causes(home):
 
 @pytest.mark.slow
 def test_every_listed_command_asks_its_question_and_all_kinds_are_there(home):
-    assert ask_all_as_printed("runs/story-1", home, "-v") == set(QUESTION_SLOTS)
+    assert ask_all_as_printed("runs/story-1", home, "-v") == {to_name("question", kind) for kind in QUESTION_SLOTS}
 
 
 @pytest.mark.slow
@@ -192,7 +193,7 @@ def test_a_damaged_folder_is_refused(home, tmp_path):
 
     assert "events.jsonl is damaged" in refusal("run owner nova", tmp_path)
     said = ipchain("compare", "run", home / "runs/edited-1", cwd=tmp_path)
-    assert (said.code, "What changed is not known" in said.out, "time_to_final" in said.out) == (0, True, True)
+    assert (said.code, "What changed is not known" in said.out, "commit_latency" in said.out) == (0, True, True)
 
 
 @pytest.mark.slow
@@ -299,7 +300,7 @@ def test_compare_of_two_runs_begins_with_what_changed(home):
     head, question, now, before, *_ = said.out.splitlines()
     assert (said.code, head) == (0, "What changed from runs/story-1 to runs/edited-1:")
     assert ("Who owns NOVA" in question, "Cyd" in now, "Bob" in before) == (True, True, True)
-    assert said.out.index("other answers are the same") < said.out.index("time_to_final")
+    assert said.out.index("other answers are the same") < said.out.index("commit_latency")
     assert "现在" in ipchain("compare", "runs/story-1", "runs/edited-1", "--lang", "zh", cwd=home).out
 
 

@@ -16,10 +16,13 @@ from ipchain.scenario.data.assumed_law import ALL_OFFICES, AssumedFact
 from ipchain.scenario.data.office_law import find_fact_parser
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_legal_term
-from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
-from ipchain.scenario.sections.steps import Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
+from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.reading.translation import translate_path
+from ipchain.scenario.sections.faults import FAULT, Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
+from ipchain.scenario.sections.steps import STEP, Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
 from ipchain.sentences.clauses import format_date, join_with_and
 from ipchain.sentences.sentence import Section, Sentence
+from ipchain.vocabulary import to_name
 
 Event = TypeVar("Event", Step, Fault)
 
@@ -52,7 +55,8 @@ def describe_change(
     if change.key == "knew_of" and first_step is not None:
         return _describe_notice_change(change, first_step, scenario, names)
     if change.kind == "key":
-        return _describe_key_change(change, events, first_step, names)
+        event = first_step or next(fault for fault in scenario.faults if fault.id == change.named_ids[0])
+        return _describe_key_change(change, events, event, names)
     if len(change.named_ids) > 1:
         return _say("without-all", what=events, count=len(change.named_ids))
     if first_step is None:
@@ -82,22 +86,44 @@ def _describe_absent_fault(fault_id: str, scenario: Scenario, names: RunNames) -
 
 
 def _describe_key_change(
-    change: CounterfactualChange, events: Sentence, step: Step | None, names: RunNames
+    change: CounterfactualChange, events: Sentence, event: Step | Fault, names: RunNames
 ) -> Sentence:
     """Describe a change that sets or removes one key of a step or fault."""
     if change.key == "received_on" and not change.value:
         return _say("without-receipt", what=events)
-    if change.key == "at_office" and step is not None and step.right:
+    if change.key == "at_office" and isinstance(event, Step) and event.right:
         return _say("at-office", what=events, office=names.office(change.value))
 
-    prefix = "fault" if step is None else "step"
+    prefix = "step" if isinstance(event, Step) else "fault"
     key = f"changed-{prefix}-{change.key}"
     state = _STATE_BY_VALUE.get(change.value)
     if state and f"{key}-{state}" in _say:
         return _say(f"{key}-{state}", what=events)
     if change.value and key in _say:
         return _say(key, what=events, value=_format_if_date(change.value))
-    return _say("with-key" if change.value else "without-key", what=events, key=change.key, value=change.value)
+    path = ".".join(_name_event_keys(event, change.key.split(".")))
+    return _say("with-key" if change.value else "without-key", what=events, key=path, value=change.value)
+
+
+def respell_change(text: str, scenario: Scenario) -> str:
+    """Write a valid change under `but_for` with names. The id of its step or fault stays."""
+    path, equals_sign, value = (part.strip() for part in text.partition("="))
+    keys = path.split(".")
+    all_events: tuple[Step | Fault, ...] = (*scenario.steps, *scenario.faults)
+    events = {event.id: event for event in all_events}
+    if keys[0] in {"steps", "faults"} and len(keys) > 2 and keys[1] in events:
+        keys = keys[1:]
+    if keys[0] not in events or len(keys) == 1:
+        return respell_override(text) if equals_sign else text
+    return ".".join((keys[0], *_name_event_keys(events[keys[0]], keys[1:]))) + equals_sign + value
+
+
+def _name_event_keys(event: Step | Fault, keys: Sequence[str]) -> list[str]:
+    """Return the names of the keys of a path in a step or fault. The path need not begin with the event's verb."""
+    shape, verb = (STEP, event.verb) if isinstance(event, Step) else (FAULT, event.kind)
+    names, _ = translate_path(keys, shape, to_name)
+    names, _ = translate_path(names, shape.word(verb).shape, to_name)
+    return names
 
 
 def _format_if_date(value: str) -> str:
@@ -149,7 +175,8 @@ def _describe_setting_change(change: CounterfactualChange) -> Sentence:
         return _say(specific_key)
     if f"set-{setting}" in _say:
         return _say(f"set-{setting}", value=change.value)
-    return _say("setting", key=change.key, value=change.value)
+    path, _, value = respell_override(f"{change.key}={change.value}").partition("=")
+    return _say("setting", key=path, value=value)
 
 
 def describe_event(name: str, scenario: Scenario, names: RunNames) -> Sentence:
