@@ -10,7 +10,8 @@ import { screen } from "./screen";
 import { type Key, site } from "./site";
 import { Field, fillTemplate, Select } from "./slots";
 import type { Story } from "./story";
-import { asMapping, asText, entries, get, getEntryId, isMapping, isSame, getOwn, type Path, put } from "./text";
+import { put } from "./text";
+import { asMapping, asText, entries, get, getEntryId, isMapping, isSame, getOwn, type Path } from "./values";
 import { keyLabel, localise, lookUp, notation, say } from "./words";
 
 interface EditableQuestion {

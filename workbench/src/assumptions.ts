@@ -1,16 +1,6 @@
 // Edits the key `assume` of a story. A fact is written under its dotted path, as a value or with the user's citation.
-import {
-  asMapping,
-  asText,
-  drop,
-  get,
-  isMapping,
-  type Mapping,
-  parseValues,
-  put,
-  switchedOff,
-  withSwitchToggled,
-} from "./text";
+import { drop, parseValues, put, switchedOff, withSwitchToggled } from "./text";
+import { asMapping, asText, get, isMapping, type Mapping } from "./values";
 
 /** One fact for `offices`, which is a key under `assume`: a code, `all`, or codes such as `CN+JP`. */
 export interface FactAt {

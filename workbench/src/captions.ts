@@ -5,7 +5,7 @@ import { findVerb } from "./options";
 import { tokenise } from "./search";
 import { type Localized, site } from "./site";
 import type { Story } from "./story";
-import { asMapping, asText, entries, get, getEntryId, isSame, listScalars } from "./text";
+import { asMapping, asText, entries, get, getEntryId, isSame, listScalars } from "./values";
 import { lookUp } from "./words";
 
 /** A caption with fewer words of its own, and with the same subject, only rephrases the row. */

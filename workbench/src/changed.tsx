@@ -13,7 +13,8 @@ import type { Answer, Differences } from "./site";
 import { fillTemplate } from "./slots";
 import type { Run, Story } from "./story";
 import { Numeral } from "./switch";
-import { entries, get, isSame, switchedOff } from "./text";
+import { switchedOff } from "./text";
+import { entries, get, isSame } from "./values";
 import { withSeparators, localise, lookUp, getVerbName, say, explainNoResult } from "./words";
 
 /** Further edits of one kind are only counted. */

@@ -13,13 +13,12 @@ import {
 import { update } from "./screen";
 import { type Group, type Key, type Row, type Shape, site } from "./site";
 import type { Story } from "./story";
+import { drop, freshName, put, switchedOff, withSwitchToggled, withOfficeReplaced, parseValues } from "./text";
 import {
   asList,
   asMapping,
   asText,
-  drop,
   entries,
-  freshName,
   get,
   getEntryId,
   isMapping,
@@ -27,13 +26,8 @@ import {
   listScalars,
   type Mapping,
   type Path,
-  put,
-  switchedOff,
-  withSwitchToggled,
-  withOfficeReplaced,
-  parseValues,
   type Value,
-} from "./text";
+} from "./values";
 import { say } from "./words";
 
 /** The filings that a new member of a needs file starts with. */

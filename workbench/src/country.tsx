@@ -5,7 +5,7 @@ import { getCountryName, findOffices } from "./offices";
 import type { Option } from "./options";
 import { normalise, hasAll, splitQuery } from "./search";
 import { site } from "./site";
-import { getOwn } from "./text";
+import { getOwn } from "./values";
 import { localise, say } from "./words";
 
 interface Props {

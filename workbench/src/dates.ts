@@ -1,7 +1,8 @@
 // A story with dates: each step and fault has its date under `at`, and there is no `jump`. Times are in UTC.
 import { addTerm } from "./days";
 import { parseMoment } from "./quantities";
-import { asMapping, asText, drop, entries, get, type Mapping, parseValues, put, swap, switchedOff } from "./text";
+import { drop, parseValues, put, swap, switchedOff } from "./text";
+import { asMapping, asText, entries, get, type Mapping } from "./values";
 
 /** A story with dates cannot have these steps and faults. */
 export const VERBS_WITHOUT_DATES = ["jump", "refound", "chaos"];

@@ -5,19 +5,8 @@ import { hasDates, KEYS_REPLACED_BY_DATES, KEYS_WITHOUT_DATES, resolveTypedMomen
 import { listStepDays } from "./days";
 import { parseDay } from "./quantities";
 import type { Row } from "./site";
-import {
-  asMapping,
-  asText,
-  drop,
-  dropEvent,
-  entries,
-  getEntryId,
-  listScalars,
-  type Mapping,
-  parseValues,
-  put,
-  withIds,
-} from "./text";
+import { drop, dropEvent, parseValues, put, withIds } from "./text";
+import { asMapping, asText, entries, getEntryId, listScalars, type Mapping } from "./values";
 
 const SECONDS_BY_UNIT: Record<string, number> = { ms: 0.001, s: 1, min: 60, h: 3600 };
 const DAY_MS = 86_400_000;

@@ -1,20 +1,7 @@
 // The dates of a story's steps. The user gives a step a date; the `jump` step that leads there is written here.
 import { parseDay } from "./quantities";
-import {
-  asText,
-  drop,
-  dropEvent,
-  entries,
-  freshName,
-  getEntryId,
-  insert,
-  listScalars,
-  type Mapping,
-  put,
-  parseValues,
-  switchedOff,
-  withIds,
-} from "./text";
+import { drop, dropEvent, freshName, insert, put, parseValues, switchedOff, withIds } from "./text";
+import { asText, entries, getEntryId, listScalars, type Mapping } from "./values";
 
 /** The default of `calendar`. */
 const DEFAULT_CALENDAR = "2026-01-01";

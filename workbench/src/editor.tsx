@@ -10,7 +10,7 @@ import { AddButton, EventRow } from "./rows";
 import { Consortium, Holdings, Parties, SettingMenu, SettingRow } from "./settings";
 import type { Localized } from "./site";
 import type { Story } from "./story";
-import { asMapping, asText, get, isSame, type Mapping } from "./text";
+import { asMapping, asText, get, isSame, type Mapping } from "./values";
 import { langOf, localise, say } from "./words";
 
 const VERDICT_SIGNS = { holds: "✓", fails: "✕", open: "?", "set-aside": "–" };

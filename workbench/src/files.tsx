@@ -7,7 +7,8 @@ import { openStory, sanitiseName } from "./route";
 import { screen, update } from "./screen";
 import { site } from "./site";
 import type { Story } from "./story";
-import { asMapping, get, listScalars, put } from "./text";
+import { put } from "./text";
+import { asMapping, get, listScalars } from "./values";
 import { provideFile, type Role } from "./verification";
 import { say } from "./words";
 

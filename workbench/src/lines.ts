@@ -5,6 +5,7 @@ import { hasDates } from "./dates";
 import { isHiddenJump, stepNumber } from "./days";
 import { type Row, site } from "./site";
 import type { Run, Story } from "./story";
+import { switchedOff } from "./text";
 import {
   asList,
   asMapping,
@@ -16,10 +17,9 @@ import {
   listScalars,
   type Mapping,
   type Path,
-  switchedOff,
   type Value,
   isPathWithin,
-} from "./text";
+} from "./values";
 
 export interface Line {
   /** The name of its switch. */

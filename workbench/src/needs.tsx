@@ -11,7 +11,8 @@ import { OfficeCheckboxes, Setting } from "./settings";
 import { type Key, site } from "./site";
 import { Slot } from "./slots";
 import type { Story } from "./story";
-import { asMapping, drop, get, put } from "./text";
+import { drop, put } from "./text";
+import { asMapping, get } from "./values";
 import { keyLabel, localise, lookUp, say } from "./words";
 
 /** Further offices are collapsed, so that the needs stay in sight. */

@@ -2,7 +2,7 @@
 import { screen } from "./screen";
 import { normalise, hasAll, splitQuery } from "./search";
 import { site } from "./site";
-import { getOwn } from "./text";
+import { getOwn } from "./values";
 import { localise, say } from "./words";
 
 const regions = new Map(

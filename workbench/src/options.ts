@@ -2,12 +2,12 @@
 import { stepNumber } from "./days";
 import { type Group, type Key, type Shape, site } from "./site";
 import type { Story } from "./story";
+import { freshName } from "./text";
 import {
   asList,
   asMapping,
   asText,
   entries,
-  freshName,
   get,
   getEntryId,
   isMapping,
@@ -15,7 +15,7 @@ import {
   type Mapping,
   getOwn,
   type Value,
-} from "./text";
+} from "./values";
 import { localise, lookUp, getVerbName, optionLabel, say } from "./words";
 
 export interface Option {

@@ -5,7 +5,8 @@ import { replaceIdsByNames } from "./options";
 import { screen, showTab } from "./screen";
 import { type Localized, site } from "./site";
 import type { Problem, Story } from "./story";
-import { get, toOffset, type Path, isPathWithin } from "./text";
+import { toOffset } from "./text";
+import { get, type Path, isPathWithin } from "./values";
 import { keyLabel, langOf, localise, say } from "./words";
 
 /** True if the story shows the problem beside its slot. */

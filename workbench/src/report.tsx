@@ -9,7 +9,7 @@ import { openStory, sanitiseName } from "./route";
 import { screen, update } from "./screen";
 import { address } from "./site";
 import type { Run, Story } from "./story";
-import { getOwn } from "./text";
+import { getOwn } from "./values";
 import { say, explainNoResult } from "./words";
 
 /** The report's HTML; or its URL, if the page was opened as a file and may show the report but not read it. */

@@ -32,7 +32,8 @@ import { type Key, site } from "./site";
 import { Details, Field, fillTemplate, Select, Slot, getSlotState } from "./slots";
 import type { Story } from "./story";
 import { formatRowName, WithHint, Numeral, offClass, Switch } from "./switch";
-import { asMapping, asText, drop, dropEvent, entries, get, parseValues, type Path, put, swap, withIds } from "./text";
+import { drop, dropEvent, parseValues, put, swap, withIds } from "./text";
+import { asMapping, asText, entries, get, type Path } from "./values";
 import { keyLabel, langOf, localise, lookUp, getVerbName, notation, say } from "./words";
 
 /** Common keys that are not listed after the sentence. */

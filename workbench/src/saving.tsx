@@ -8,7 +8,7 @@ import { asNoResult, NoResult } from "./python";
 import { saveReport } from "./report";
 import type { Certificates } from "./site";
 import type { Run, Story } from "./story";
-import { entries } from "./text";
+import { entries } from "./values";
 import { localise, say, explainNoResult } from "./words";
 
 export async function share(story: Story): Promise<void> {

@@ -25,7 +25,8 @@ import { type Key, site } from "./site";
 import { Details, fillTemplate, Slot, TypedSlot } from "./slots";
 import type { Story } from "./story";
 import { WithHint, offClass, Switch } from "./switch";
-import { asList, asMapping, drop, get, isSame, getOwn, type Path, switchedOff, withSwitchToggled } from "./text";
+import { drop, switchedOff, withSwitchToggled } from "./text";
+import { asList, asMapping, get, isSame, getOwn, type Path } from "./values";
 import { keyLabel, langOf, formatList, localise, lookUp, optionLabel, say } from "./words";
 
 /** More offices are only counted. */

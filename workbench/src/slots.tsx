@@ -28,7 +28,7 @@ import {
   getOwn,
   type Path,
   isPathWithin,
-} from "./text";
+} from "./values";
 import { keyLabel, lookUp, notation, say } from "./words";
 
 interface SlotTarget {

@@ -8,7 +8,7 @@ import { openStory, sanitiseName } from "./route";
 import { focus, screen } from "./screen";
 import { site } from "./site";
 import { Story } from "./story";
-import { getOwn } from "./text";
+import { getOwn } from "./values";
 import { lookUp, say } from "./words";
 
 export const ADVICE_FRAGMENT = fragmentOf("three-offices");

@@ -17,18 +17,8 @@ import {
   type SlotError,
 } from "./site";
 import { store, loadStored, listStoredKeys } from "./storage";
-import {
-  asText,
-  isSame,
-  type Mapping,
-  toOffset,
-  getOwn,
-  type Path,
-  pathsAt,
-  parseValues,
-  switchedOff,
-  withSwitchToggled,
-} from "./text";
+import { toOffset, pathsAt, parseValues, switchedOff, withSwitchToggled } from "./text";
+import { asText, isSame, type Mapping, getOwn, type Path } from "./values";
 import { say } from "./words";
 
 declare module "./screen" {

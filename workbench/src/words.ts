@@ -4,7 +4,7 @@ import type { NoResult } from "./python";
 import type { Notation } from "./quantities";
 import { screen } from "./screen";
 import { type Localized, site, type Table } from "./site";
-import { getOwn } from "./text";
+import { getOwn } from "./values";
 
 export function lookUp(table: Table, key: string, language = screen.language): string | undefined {
   return getOwn(site.words[language]?.[table] ?? {}, key) ?? (language === "en" ? undefined : lookUp(table, key, "en"));

@@ -12,7 +12,8 @@ import {
   withDealingsDated,
 } from "../src/dates";
 import { formatQuantity, parseMoment, parseQuantity } from "../src/quantities";
-import { entries, parseValues } from "../src/text";
+import { parseValues } from "../src/text";
+import { entries } from "../src/values";
 
 const STORY = `steps:
   - {id: filing, at: 2026-01-14 12:00, register: a}

@@ -4,7 +4,8 @@ import { test } from "node:test";
 
 import { listStepDays, isHiddenJump, addTerm, stepNumber, withDay, withoutStep } from "../src/days";
 import { parseDay, parseQuantity, formatQuantity } from "../src/quantities";
-import { entries, parseValues } from "../src/text";
+import { parseValues } from "../src/text";
+import { entries } from "../src/values";
 
 const STORY = `calendar: 2026-01-14
 steps:

@@ -5,14 +5,10 @@ import { test } from "node:test";
 
 import { unpackLink } from "../src/link";
 import {
-  asList,
   drop,
   dropEvent,
-  get,
   insert,
-  isMapping,
   toOffset,
-  type Path,
   pathsAt,
   put,
   parseValues,
@@ -20,8 +16,8 @@ import {
   swap,
   switchedOff,
   withSwitchToggled,
-  type Value,
 } from "../src/text";
+import { asList, get, isMapping, type Path, type Value } from "../src/values";
 
 const FOLDER = "../scenarios/";
 const shipped = readdirSync(FOLDER, { recursive: true, encoding: "utf8" })
