@@ -41,7 +41,7 @@ def questions() -> dict[str, str]:
 def is_slow(question: str) -> bool:
     """True for a comparison and for advice."""
     found = find_scenario(question)
-    return is_needs_file(found) or b"\ncompare:" in found.raw
+    return is_needs_file(found) or b"\ncompare:" in found.raw or b"\nsweep:" in found.raw
 
 
 def _is_heavy(story: Scenario) -> bool:

@@ -12,7 +12,10 @@ from typing import Any, Final
 from msgspec import Struct
 
 from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_shipped_scenarios
+from ipchain.scenario.needs.reading import NEEDS_FILE
 from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.reading.translation import translate_tree
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import MapNode
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, get_template, load_section
@@ -38,7 +41,7 @@ _SENTENCE_END: Final = re.compile(r"(?<=\. )|(?<=\u3002)")
 
 
 class ShippedFile(Struct, frozen=True):
-    """A scenario, a needs file or a worked case, with its YAML as plain values."""
+    """A scenario, a needs file or a worked case, with its YAML as plain values and ids, as in the glossary."""
 
     name: str
     kind: str
@@ -97,6 +100,7 @@ def _read_files(kind: str, files: Iterable[tuple[str, Any]]) -> Iterator[Shipped
         raw = file.read_bytes()
         tree = parse_with_repairs(raw, path, allow_large=True).tree
         assert isinstance(tree, MapNode), path
+        tree = translate_tree(tree, NEEDS_FILE if tree.get("filings") else TOP_LEVEL_KEYS)
         data = {entry.key.text: strip_positions(entry.value) for entry in tree.entries}
         yield ShippedFile(path.rpartition("/")[2], kind, raw.decode(), data)
 

@@ -37,9 +37,9 @@ from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.top_level import OFFICE, TOP_LEVEL_KEYS
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language, load_section
 from ipchain.sentences.translation import load_translations
+from ipchain.vocabulary import to_name
 from ipchain.workbench.law import describe_law_points
-
-Json = dict[str, object]
+from ipchain.workbench.syntax import Json, describe_syntax
 
 _KEYS_WITH_FIELDS: Final = (
     *("title", "calendar", "duration", "law", "seed", "dated_by", "recordal", "consensus", "governance", "ledgers"),
@@ -77,9 +77,10 @@ def describe_format() -> Json:
     metrics_without_dates = [name for name, metric in ALL_METRICS.items() if metric.needs_continuous_time]
 
     return {
-        "scenario": _describe_keys(scenario_keys),
-        "needs": _describe_keys(needs_keys),
-        "officeKeys": _describe_keys(office_keys),
+        "scenario": _describe_keys(TOP_LEVEL_KEYS.name, scenario_keys),
+        "needs": _describe_keys(NEEDS_FILE.name, needs_keys),
+        "syntax": describe_syntax(),
+        "officeKeys": _describe_keys(OFFICE.name, office_keys),
         "offices": offices,
         "lawPoints": law_points,
         "inventedCodes": INVENTED_CODES,
@@ -107,10 +108,11 @@ def _collect_words(language: Language) -> Json:
     return {**tables, "language": dict(load_section(language, "language"))}
 
 
-def _describe_keys(keys: Iterable[Key]) -> list[Json]:
+def _describe_keys(scope: str, keys: Iterable[Key]) -> list[Json]:
     return [
         {
             "key": key.name,
+            "name": to_name(scope, key.name),
             "meaning": _translate_meaning(key),
             "required": key.is_required,
             "default": key.default,
@@ -136,7 +138,8 @@ def _describe_shape(shape: Shape) -> Json:
             example = SCALARS[shape.kind].description.partition("such as ")[2].partition(" or ")[0]
             return {"is": "scalar", "kind": shape.kind, "example": example}
         case OneOf():
-            return {"is": "word", "words": [word for word in shape.keywords if word not in shape.unavailable_keywords]}
+            words = [word for word in shape.keywords if word not in shape.unavailable_keywords]
+            return {"is": "word", "words": words, "names": [to_name(shape.noun, word) for word in words]}
         case ListOf():
             return {"is": "list", "of": _describe_shape(shape.item_shape), "least": shape.min_length}
         case RangeOf():
@@ -153,10 +156,15 @@ def _describe_shape(shape: Shape) -> Json:
                 ],
             }
         case KeyGroup():
-            return {"is": "group", "keys": _describe_keys(shape.fields), "exclusive": shape.mutually_exclusive}
+            return {
+                "is": "group",
+                "keys": _describe_keys(shape.name, shape.fields),
+                "exclusive": shape.mutually_exclusive,
+            }
         case TaggedGroup():
-            keys, words = _describe_keys(shape.common_keys), _describe_keys(shape.keywords)
-            return {"is": "choice", "keys": keys, "words": words, "exclusive": shape.mutually_exclusive}
+            keys = _describe_keys(shape.name, shape.common_keys)
+            verbs = _describe_keys(shape.name, shape.keywords)
+            return {"is": "choice", "keys": keys, "words": verbs, "exclusive": shape.mutually_exclusive}
         case Variants():
             return {"is": "scalar", "kind": "text", "example": ""}
         case _:

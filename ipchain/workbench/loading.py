@@ -16,6 +16,7 @@ from ipchain.scenario.loader import load_dropping_unfit_questions
 from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.needs.reading import load_needs
 from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.reading.translation import translate_keys
 from ipchain.scenario.sections.questions import encode_question
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node
@@ -158,7 +159,7 @@ class _OptionalLists:
 
 
 def _list_items(tree: Node | None, key: str) -> Sequence[Node]:
-    node = tree.get(key) if isinstance(tree, MapNode) else None
+    node = translate_keys(tree).get(key) if isinstance(tree, MapNode) else None
     return node.items if isinstance(node, ListNode) else ()
 
 

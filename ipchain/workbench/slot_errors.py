@@ -16,6 +16,7 @@ from ipchain.sentences.catalogue import Language, find_template, get_template
 from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
 from ipchain.sentences.sentence import Section, Sentence, translate
 from ipchain.sentences.translation import translate_message
+from ipchain.vocabulary import TERMS
 
 _MAX_SUGGESTIONS: Final = 3
 _SENTENCE_ENDS: Final = ".?\N{IDEOGRAPHIC FULL STOP}\N{FULLWIDTH QUESTION MARK}"
@@ -57,8 +58,16 @@ def build_slot_error(problem: Problem, file: str) -> SlotError:
         message=_word_for_slot(code_title, problem.message),
         suggestion=_word_for_slot(say("check-marked"), *suggestions[:_MAX_SUGGESTIONS]),
         in_text=translate_or_keep_english(code_title, problem.message, problem.note, *problem.advice),
-        keys=() if is_of_another_row else tuple(_QUOTED_KEY.findall(f"{problem.message} {problem.note}")),
+        keys=() if is_of_another_row else _list_quoted_keys(f"{problem.message} {problem.note}"),
     )
+
+
+def _list_quoted_keys(message: str) -> tuple[str, ...]:
+    """List the ids that the quoted keys may stand for. The page knows the scope, and picks those of its row."""
+    ids = []
+    for key in _QUOTED_KEY.findall(message):
+        ids += [key, *(term.id for term in TERMS if term.name == key != term.id)]
+    return tuple(dict.fromkeys(ids))
 
 
 def build_error_without_slot(message: str) -> SlotError:
@@ -102,10 +111,20 @@ def _word_for_slot(fallback: Sentence | LocalizedText, *clauses: str) -> Localiz
 def _replace_keys_by_labels(message: str, language: Language) -> str:
     def format_label(quoted_key: re.Match[str]) -> str:
         key = quoted_key[1]
-        label = find_template(language, "word-slot", key) or find_template(language, "workbench-names", key)
+        label = _find_label(key, language)
         return say("label", text=label).text(language) if label else f"'{key.replace('_', ' ')}'"
 
     return re.sub(r"(?:the keys? )?'([a-z_]+)'", format_label, message)
+
+
+def _find_label(key: str, language: Language) -> str | None:
+    """Find the label of a key that a message quotes. Messages quote names, while the labels are listed by id."""
+    rows = [key]
+    for term in TERMS:
+        if term.name == key:
+            rows += [f"{term.scope}.{term.id}", term.id]
+    labels = (find_template(language, section, row) for row in rows for section in ("word-slot", "workbench-names"))
+    return next(filter(None, labels), None)
 
 
 def _join_as_sentences(language: Language, *clauses: str) -> str:

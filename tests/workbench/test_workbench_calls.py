@@ -9,10 +9,13 @@ import pytest
 
 import ipchain
 from ipchain.plugins.plugin import BUILT_IN_PLUGINS
+from ipchain.problems import Position, Problem, Source
 from ipchain.scenario.files import find_scenario
+from ipchain.scenario.sections.faults import FAULT
 from ipchain.sentences.catalogue import LANGUAGES, load_section
 from ipchain.workbench.calls import Workbench
 from ipchain.workbench.description import describe_format
+from ipchain.workbench.slot_errors import build_slot_error
 
 PAGE = Path(ipchain.__file__).parents[1] / "workbench"
 SMALL = """\
@@ -165,3 +168,65 @@ def test_the_lock_files_pin_every_file_by_its_hash_and_name_no_download_address(
 
     assert [name for name, one in packages.items() if name and ("resolved" in one or "integrity" not in one)] == []
     assert [line for line in wheels if not re.fullmatch(r"[\w-]+==[\d.]+ --hash=sha256:\w{64}", line)] == []
+
+
+def iter_renamed_keys(shape, owner=""):
+    """Yield each key below this shape whose name is not its id, with the key that it belongs to."""
+    for inner in (*shape.get("forms", ()), *filter(None, [shape.get("of")])):
+        yield from iter_renamed_keys(inner, owner)
+    for key in (*shape.get("keys", ()), *(shape["words"] if shape["is"] == "choice" else ())):
+        if key["name"] != key["key"]:
+            yield owner, key
+        yield from iter_renamed_keys(key["shape"], key["key"])
+
+
+def test_the_label_of_a_renamed_key_has_the_words_of_its_name():
+    described = describe_format()
+    words = described["words"]["en"]
+    labels = {}
+    for owner, key in iter_renamed_keys({"is": "group", "keys": described["scenario"]}):
+        is_shown_as_text = key["key"] == "say" or owner == "ask"
+        if not is_shown_as_text:
+            label = words["keys"].get(f"{owner}.{key['key']}") or words["keys"].get(key["key"])
+            labels[owner, key["name"]] = label or words["names"][key["key"]]
+
+    assert labels["consensus", "protocol"] == "protocol"
+    assert {name: label for name, label in labels.items() if name[1].replace("_", " ") not in label.lower()} == {}
+
+
+def test_a_key_that_a_message_quotes_by_name_gets_its_label_and_its_id():
+    position = Position(Source("small.yaml", ("loss: {}",)), 1, 1)
+    meaning = FAULT.word("lose").shape.find_key("share").meaning
+    message = f"'loss' needs the key 'probability': {meaning}"
+    error = build_slot_error(Problem("E202", position, message), "small.yaml")
+
+    assert "share" in error.keys
+    assert "概率" in error.message.zh
+
+
+@pytest.mark.slow
+def test_a_text_with_names_gets_the_same_answer_rows_and_hints():
+    with_ids = SMALL + (
+        "consensus: {model: hotstuff, members: [EM, FR, DE], block_interval: 2 s}\n"
+        "faults: [{id: outage, at: 1 s, for: 1 s, say: Bad line, lose: {share: 10 %}}]\n"
+        "switched_off: [consensus.model]\n"
+        "ask: {metric: time_to_final, but_for: [consensus.model=hub]}\n"
+    )
+    with_names = with_ids
+    for word_id, name in {
+        "model": "protocol",
+        "members": "validators",
+        "say": "label",
+        "lose": "loss",
+        "share": "probability",
+        "time_to_final": "commit_latency",
+    }.items():
+        with_names = with_names.replace(word_id, name)
+
+    def collect_results(text):
+        workbench = Workbench()
+        answer = call(workbench, "play", text=text)["answer"]
+        switches = ("consensus.model", "outage", *answer["listedChanges"])
+        return answer, [call(workbench, "hint", text=text, switch=switch) for switch in switches]
+
+    assert collect_results(with_names) == collect_results(with_ids)

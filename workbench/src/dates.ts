@@ -1,12 +1,13 @@
 // A story with dates: each step and fault has its date under `at`, and there is no `jump`. Times are in UTC.
 import { addTerm } from "./days";
 import { parseMoment } from "./quantities";
+import { listComparedPaths } from "./spelling";
 import { drop, parseValues, put, swap, switchedOff } from "./text";
 import { asMapping, asText, entries, get, type Mapping } from "./values";
 
 /** A story with dates cannot have these steps and faults. */
 export const VERBS_WITHOUT_DATES = ["jump", "refound", "chaos"];
-export const KEYS_WITHOUT_DATES = ["load", "motions", "witness", "review", "holdings", "compare", "extends"];
+const KEYS_WITHOUT_DATES = ["load", "motions", "witness", "review", "holdings", "compare", "extends"];
 export const KEYS_REPLACED_BY_DATES = ["calendar", "duration", "skip_quiet"];
 
 /** With a processing time at any office, these steps need the date of their request. */
@@ -24,6 +25,10 @@ function fromMilliseconds(time: number): string {
   const text = new Date(time).toISOString().slice(0, 19).replace("T", " ");
   return text.replace(/:00$/, "");
 }
+
+/** True for a comparison, and for a story with a key that needs continuous time. */
+export const rulesOutDates = (data: Mapping) =>
+  KEYS_WITHOUT_DATES.some((key) => key in data) || listComparedPaths(data).length > 0;
 
 /** True if an office has a processing time that is switched on. */
 export function hasRecordalTime(data: Mapping | null): boolean {
@@ -48,7 +53,7 @@ export function hasDates(data: Mapping | null): boolean {
 function hasOnlyBareDates(data: Mapping | null): boolean {
   const steps = entries(data, "steps");
   if (!data || !readMoment(steps[0]) || entries(data, "faults").length > 0) return false;
-  if ([...KEYS_WITHOUT_DATES, ...KEYS_REPLACED_BY_DATES].some((key) => key in data)) return false;
+  if (rulesOutDates(data) || KEYS_REPLACED_BY_DATES.some((key) => key in data)) return false;
   return steps.every(
     (step) => (step.at === undefined || readMoment(step)) && !VERBS_WITHOUT_DATES.some((verb) => verb in step),
   );

@@ -1,7 +1,7 @@
 // Converts a story that is timed by the run, with `jump` steps, into one with dates.
 // Only with dates does a fault, a vote or a wait last as long as it says:
 // otherwise "for 1 min" covers whatever jumps fall into it.
-import { hasDates, KEYS_REPLACED_BY_DATES, KEYS_WITHOUT_DATES, resolveTypedMoment, VERBS_WITHOUT_DATES } from "./dates";
+import { hasDates, KEYS_REPLACED_BY_DATES, resolveTypedMoment, rulesOutDates, VERBS_WITHOUT_DATES } from "./dates";
 import { listStepDays } from "./days";
 import { parseDay } from "./quantities";
 import type { Row } from "./site";
@@ -36,7 +36,7 @@ export function countsElapsedTime(data: Mapping | null): boolean {
 
 /** True if the story has no dates yet, and nothing that rules them out. `rows` are those of its run. */
 export function canTakeDates(data: Mapping | null, rows: TimedRow[], metricsWithoutDates: string[] = []): boolean {
-  if (!data || hasDates(data) || KEYS_WITHOUT_DATES.some((key) => key in data)) return false;
+  if (!data || hasDates(data) || rulesOutDates(data)) return false;
   const events = [...entries(data, "steps"), ...entries(data, "faults")];
   const hasUndatableEvent = events.some((event) =>
     VERBS_WITHOUT_DATES.some((verb) => verb !== "jump" && verb in event),

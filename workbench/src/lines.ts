@@ -78,13 +78,14 @@ export function listSettingLines({ data, latest: now }: Story): Line[] {
   const rows = (now?.answer.rows ?? [])
     .filter((row) => row.kind !== "step" && row.kind !== "fault" && get(data, row.path) !== undefined)
     .filter((row) => !isInLawSection(row) && !isInFirstSentence(row));
-  const writtenPaths = settingKeys().flatMap(({ key }): Path[] => {
+  const writtenPaths = settingKeys().flatMap(({ key, shape }): Path[] => {
     const value = get(data, [key]);
     const hasModel = MODEL_KEYS.includes(key);
     if (value === undefined && SET_BY_DATES.includes(key) && hasDates(data)) return [];
     if (value === undefined && key === "recordal" && data?.ledgers) return [];
     if (value === undefined) return ALWAYS_LISTED.includes(key) ? [[key]] : [];
-    if (typeof value === "string" || SINGLE_ROW_GROUPS.includes(key)) return hasModel ? [] : [[key]];
+    const hasParts = isMapping(value) || (Array.isArray(value) && shape.is === "list");
+    if (!hasParts || SINGLE_ROW_GROUPS.includes(key)) return hasModel ? [] : [[key]];
     const inner = isMapping(value) ? Object.keys(value) : [...asList(value).keys()];
     return inner.filter((name) => !(hasModel && name === "model")).map((name) => [key, name]);
   });

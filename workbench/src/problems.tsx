@@ -34,7 +34,7 @@ export function RowProblems(props: {
             .filter(({ key }) => problem.keys.includes(key.key))
             .map(({ key, add }) => (
               <button key={key.key} class="quiet" onClick={add}>
-                {say("add-key", { what: keyLabel(key.key) })}
+                {say("add-key", { what: keyLabel(key.key, String(problem.path[2] ?? path[0])) })}
               </button>
             ))}
         </p>

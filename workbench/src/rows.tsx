@@ -38,8 +38,8 @@ import { keyLabel, langOf, localise, lookUp, getVerbName, notation, say } from "
 
 /** Common keys that are not listed after the sentence. */
 const KEYS_NOT_LISTED = ["id", "at", "say", "why", "for", "until"];
-/** Common keys that no menu offers. Only a jump to a date takes this one, and gets it from `days.ts`. */
-const KEYS_NOT_OFFERED = [...KEYS_NOT_LISTED, "uses_voting_time"];
+/** Common keys that no menu offers. A jump to a date gets the first from `days.ts`; expectations are added as YAML. */
+const KEYS_NOT_OFFERED = [...KEYS_NOT_LISTED, "uses_voting_time", "expect"];
 const FOR_GOOD = "for-good";
 
 export function AddButton({ story, list }: { story: Story; list: "steps" | "faults" }) {
@@ -68,7 +68,8 @@ function VerbMenu({ story, list }: { story: Story; list: string }) {
   const words = getEntryShape(list)
     .words.filter(
       (word) =>
-        !excluded.includes(word.key) && finds(getVerbName(word.key), word.key, about(word), ...listSynonyms(word)),
+        !excluded.includes(word.key) &&
+        finds(getVerbName(word.key), word.key, word.name, about(word), ...listSynonyms(word)),
     )
     .sort((first, second) => rank(first) - rank(second));
   const add = (word: Key) => {

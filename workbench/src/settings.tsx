@@ -23,10 +23,11 @@ import { DetailMenu, MoreButton } from "./rows";
 import { screen } from "./screen";
 import { type Key, site } from "./site";
 import { Details, fillTemplate, Slot, TypedSlot } from "./slots";
+import { listComparedPaths } from "./spelling";
 import type { Story } from "./story";
 import { WithHint, offClass, Switch } from "./switch";
-import { drop, switchedOff, withSwitchToggled } from "./text";
-import { asList, asMapping, get, isSame, getOwn, type Path } from "./values";
+import { drop, parseValues, switchedOff, withSwitchToggled } from "./text";
+import { asList, asMapping, asText, get, isSame, getOwn, type Path } from "./values";
 import { keyLabel, langOf, formatList, localise, lookUp, optionLabel, say } from "./words";
 
 /** More offices are only counted. */
@@ -49,7 +50,7 @@ export function Consortium({ story }: { story: Story }) {
     const key = keyAt(data, path);
     if (name === "offices" || !key) return <Offices story={story} />;
     // A model that is switched off, or compared, is not the one that is written.
-    if (data?.compare && get(data, ["compare", "axes", name])) return say("compared");
+    if (listComparedPaths(data).some((axis) => axis === name || axis === `${name}.model`)) return say("compared");
     if (switchedOff(data).some((off) => off === name || off === path.join("."))) return optionLabel(key.default);
     return <Slot story={story} path={path} of={key} label={keyLabel(name)} empty={optionLabel(key.default)} />;
   };
@@ -121,7 +122,7 @@ export function SettingRow({ story, line }: { story: Story; line: Line }) {
     if (!key) return null;
     const isWord = key.shape.is !== "scalar";
     const literalDefault = /^\d/.test(key.default) ? key.default : say("by-default");
-    const byDefault = isWord ? optionLabel(key.default) : literalDefault;
+    const byDefault = isWord ? optionLabel(key.default || findDefaultInGroup(story, slotPath)) : literalDefault;
     return (
       <Slot
         story={story}
@@ -161,6 +162,12 @@ export function SettingRow({ story, line }: { story: Story; line: Line }) {
       {key && <RowProblems story={story} path={path} details={details} />}
     </li>
   );
+}
+
+/** The value of a key in the default of its group, such as `{kind: trade-mark}`. Empty if that has none. */
+function findDefaultInGroup({ data }: Story, path: Path): string {
+  const groupDefault = keyAt(data, path.slice(0, -1))?.default ?? "";
+  return asText(get(parseValues(groupDefault), path.slice(-1)));
 }
 
 /** Such as "Consensus: initial leader" or "Link 2". */

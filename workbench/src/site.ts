@@ -8,7 +8,9 @@ export interface Localized {
 }
 
 export interface Key {
+  /** Its id, and the name that people type. */
   key: string;
+  name: string;
   meaning: Localized;
   required: boolean;
   default: string;
@@ -33,12 +35,31 @@ export interface Choice extends Omit<Group, "is"> {
 
 export type Shape =
   | { is: "scalar"; kind: string; example: string }
-  | { is: "word"; words: string[] }
+  | { is: "word"; words: string[]; names: string[] }
   | { is: "list"; of: Shape; least: number }
   | { is: "keyed"; key: Shape; of: Shape }
   | { is: "either"; forms: Shape[] }
   | Group
   | Choice;
+
+/** How a key or a single value may be spelled. */
+export interface Spellings {
+  terms?: [id: string, name: string, ...synonyms: string[]][];
+  /** It may be a dotted path, such as `consensus.protocol`. */
+  isPath?: boolean;
+}
+
+/** The forms that a value may have: a `scalar`, a list with an `item`, or a mapping with a `key`. */
+export interface Syntax {
+  scalar?: Spellings;
+  item?: Syntax;
+  key?: Spellings;
+  /** A group has `fields`, by id; a mapping with the author's keys has one `value` for all. */
+  fields?: Record<string, Syntax>;
+  value?: Syntax;
+  /** The key to which a bare value in place of the group belongs. */
+  impliedKey?: string;
+}
 
 export interface StepLine {
   step: string;
@@ -342,6 +363,7 @@ interface Site {
   build: string;
   scenario: Key[];
   needs: Key[];
+  syntax: { scenario: Syntax; needs: Syntax };
   /** The keys of an office that have a slot. */
   officeKeys: Key[];
   offices: Record<string, { name: Localized; fullName: Localized; knownAs: string[]; hasLaw: boolean }>;

@@ -61,6 +61,8 @@ const QUANTITIES = [
 ];
 const LEAVE_OUT = "\0";
 
+const splitList = (text: string) => text.split(/\s*[,，、]\s*/).filter(Boolean);
+
 export const slotId = (path: Path) => `slot-${path.map((key) => String(key).replace(/\W/g, "_")).join("-")}`;
 
 export function Slot(props: SlotProps) {
@@ -191,8 +193,11 @@ export function TypedSlot(
   const parse = (text: string) => (isQuantity ? parseQuantity(text, notation()) : text);
   const commit = (text: string) => {
     const value = !text && isOptional ? undefined : parse(text);
+    // A list in place of one value compares its items, and stays a list while it has several.
+    const isComparison = !isList && Array.isArray(get(story.data, path)) && splitList(text).length > 1;
     if (onWrite) onWrite(value);
-    else writeSlot(story, path, isList ? value?.split(/\s*[,，、]\s*/).filter(Boolean) : value);
+    else if (isComparison) writeSlot(story, path, splitList(text).map(parse));
+    else writeSlot(story, path, isList && value !== undefined ? splitList(value) : value);
   };
   return (
     <Field

@@ -17,7 +17,7 @@ import {
   type SlotError,
 } from "./site";
 import { store, loadStored, listStoredKeys } from "./storage";
-import { toOffset, pathsAt, parseValues, switchedOff, withSwitchToggled } from "./text";
+import { isNeedsFile, toOffset, pathsAt, parseValues, switchedOff, withSwitchToggled } from "./text";
 import { asText, isSame, type Mapping, getOwn, type Path } from "./values";
 import { say } from "./words";
 
@@ -128,9 +128,8 @@ export class Story {
     return this.matchesText(this.latest);
   }
 
-  /** By the rule of `is_needs` in Python. */
   get isNeeds(): boolean {
-    return /^filings *:/m.test(this.text) && !/^offices *:/m.test(this.text);
+    return isNeedsFile(this.text);
   }
 
   /** The text of the shipped question or worked case of this name; empty for the user's own story. */

@@ -1,13 +1,27 @@
 // Reads and edits the scenario's YAML text. Every edit is a splice, so that comments and layout survive.
-import { isCollection, isMap, isNode, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
+// Paths and values have ids and long forms, however the text spells them.
+import {
+  isCollection,
+  isMap,
+  isNode,
+  isPair,
+  isScalar,
+  isSeq,
+  parseDocument,
+  visit,
+  type YAMLMap,
+  type YAMLSeq,
+} from "yaml";
 
+import { site, type Syntax } from "./site";
+import { findImpliedKey, getInnerSyntax, Translator } from "./spelling";
 import {
   asList,
+  asMapping,
   asText,
   entries,
   get,
   getEntryId,
-  getOwn,
   isMapping,
   listScalars,
   type Mapping,
@@ -18,6 +32,7 @@ import {
 /** A longer text, or one with more values, gets no form: rendering it would freeze the page. */
 const MAX_CHARACTERS = 64_000;
 const MAX_VALUES = 3_000;
+const FREE_TEXT_KEYS = ["words", "name", "title", "text", "say", "why"];
 
 /** A name that the text does not have yet. */
 export function freshName(text: string, stem: string): string {
@@ -29,34 +44,66 @@ export function freshName(text: string, stem: string): string {
 /** All scalars are strings, as in ipchain. Duplicate keys are left for Python to report. */
 const parse = (text: string) => parseDocument(text, { schema: "failsafe", uniqueKeys: false, logLevel: "silent" });
 
-/** Aliases that ipchain accepts for keys. */
-const ALIASES: Record<string, string> = { nodes: "offices", transfer: "assign" };
+/** By the rule of `is_needs_file` in Python. */
+export const isNeedsFile = (text: string) => /^filings *:/m.test(text) && !/^offices *:/m.test(text);
 
-/** The text with `offices` for `nodes`, `assign` for `transfer`, and the parties by id: the form that paths name. */
-function withCanonicalKeys(text: string): string {
-  if (!/\b(?:nodes|transfer)["']? *:|\bparties["']? *:(?:\s|#.*\n)*[[-]/.test(text)) return text;
-  const { contents, errors } = parse(text);
-  if (errors.length > 0 || !isMap(contents)) return text;
-
-  const itemsOf = (node: unknown): unknown[] => (isCollection(node) ? node.items : []);
-  const ledgers = itemsOf(contents.get("ledgers", true)).map((pair) => (isPair(pair) ? pair.value : null));
-  const splices: [number, number, string][] = [];
-  for (const pair of [contents, ...ledgers, ...itemsOf(contents.get("steps", true))].flatMap(itemsOf)) {
-    const key = getOwn(ALIASES, getKey(pair));
-    if (key && isPair(pair)) splices.push([findStart(pair.key), findEnd(text, pair.key), key]);
-  }
-
-  const parties = contents.get("parties", true);
-  if (isSeq(parties)) {
-    const byId = (parties.toJSON() as Value[]).map(partyById);
-    const from = parties.flow ? findStart(parties) : (findOffsetAfterKey(text, ["parties"]) ?? findStart(parties));
-    const group = formatFlow(Object.fromEntries(byId));
-    splices.push([from, findEnd(text, parties), parties.flow ? group : ` ${group}`]);
-  }
-  return splices
-    .sort((first, second) => second[0] - first[0])
-    .reduce((edited, change) => splice(edited, ...change), text);
+/** A value in the text. */
+interface Location {
+  node: unknown;
+  syntax: Syntax;
+  translator: Translator;
+  /** The key before it, unless it is an entry of a list. */
+  keyNode?: unknown;
+  /** True inside a short form, whose node it shares. */
+  isImplied?: boolean;
 }
+
+/** The value as it is written. */
+const toValue = (node: unknown) => ((isNode(node) && node.toJSON()) || "") as Value;
+
+function locateRoot(text: string, node: unknown = parse(text).contents): Location {
+  const syntax = isNeedsFile(text) ? site.syntax.needs : site.syntax.scenario;
+  return { node, syntax, translator: new Translator(asMapping(toValue(node)), syntax) };
+}
+
+/** The values inside this one, each with its id or its index. */
+function listChildren(parent: Location): [string | number, Location][] {
+  const { node, syntax, translator } = parent;
+  const impliedKey = findImpliedKey(toValue(node), syntax);
+  if (impliedKey !== undefined) {
+    return [[impliedKey, { ...parent, syntax: getInnerSyntax(syntax, impliedKey), isImplied: true }]];
+  }
+  if (isSeq(node)) return node.items.map((item, i) => [i, { node: item, syntax: syntax.item ?? syntax, translator }]);
+  if (!isMap(node)) return [];
+  return translator.readKeys(node.items.map(getKey), syntax).map(([, id], i) => {
+    const pair = node.items[i];
+    return [id, { node: pair?.value, keyNode: pair?.key, syntax: getInnerSyntax(syntax, id), translator }];
+  });
+}
+
+const findChild = (parent: Location | undefined, key: string | number | undefined) =>
+  parent && listChildren(parent).find(([childKey]) => childKey === key)?.[1];
+
+const locate = (text: string, path: Path) => path.reduce<Location | undefined>(findChild, locateRoot(text));
+
+/** Parse the text into plain values, with ids and long forms; null if it is not a YAML mapping, or is too large. */
+export function parseValues(text: string): Mapping | null {
+  if (text.length > MAX_CHARACTERS) return null;
+  try {
+    const document = parse(text);
+    if (document.errors.length > 0 || !isMap(document.contents)) return null;
+    const written = document.toJS({ maxAliasCount: 0 }) as Mapping;
+    if (listScalars(written).length > MAX_VALUES) return null;
+
+    const { syntax, translator } = locateRoot(text, document.contents);
+    const data = asMapping(translator.read(written, syntax));
+    return Array.isArray(data.parties) ? { ...data, parties: indexParties(data.parties) } : data;
+  } catch {
+    return null; // an alias, or nesting beyond the stack
+  }
+}
+
+const indexParties = (parties: Value[]): Mapping => Object.fromEntries(parties.map(partyById));
 
 /** An entry of a list of parties: `Alice`, `{name: Alice}`, `{id: alice}` or `Alice: {...}`. */
 function partyById(party: Value): [string, Value] {
@@ -67,39 +114,70 @@ function partyById(party: Value): [string, Value] {
   return name ? [name, details] : [key, below || {}];
 }
 
-/** Parse the text into plain values; null if it is not a YAML mapping, or is too large. */
-export function parseValues(text: string): Mapping | null {
-  if (text.length > MAX_CHARACTERS) return null;
-  try {
-    const document = parse(withCanonicalKeys(text));
-    if (document.errors.length > 0 || !isMap(document.contents)) return null;
-    const data = document.toJS({ maxAliasCount: 0 }) as Mapping;
-    return listScalars(data).length <= MAX_VALUES ? data : null;
-  } catch {
-    return null; // an alias, or nesting beyond the stack
-  }
+/** Turn a list of parties into a mapping by id, if the path leads into it. */
+function withPartiesById(text: string, [section, id]: Path): string {
+  const parties = section === "parties" && id !== undefined ? locate(text, [section]) : undefined;
+  return parties && isSeq(parties.node) ? replace(text, parties, indexParties(asList(toValue(parties.node)))) : text;
 }
 
-/** Replace the value at `path`, or add it with whatever is missing above it. */
-export function put(original: string, path: Path, value: Value): string {
-  const text = withCanonicalKeys(original);
-  const node = nodeAt(text, path);
-  if (node) {
-    // A list or a group may begin on the line after its key, and no deeper than that.
-    const from =
-      isCollection(node) && !node.flow ? (findOffsetAfterKey(text, path) ?? findStart(node)) : findStart(node);
-    const gap = text[from - 1] === ":" ? " " : "";
-    const to = Math.max(from, findEnd(text, node));
-    return splice(text, from, to, gap + formatFlow(value) + (text[to] === "#" ? " " : ""));
+/** Write out what a value leaves implied, so that it can take another key or entry. Any other value stays as it is. */
+function withLongForm(text: string, location: Location): string {
+  const { node, syntax, translator } = location;
+  const written = toValue(node);
+  const impliedKey = findImpliedKey(written, syntax);
+  if (typeof impliedKey === "string") {
+    return replace(text, location, { [translator.spellKey(impliedKey, syntax)]: written });
   }
+  if (!isMap(node)) return impliedKey === undefined ? text : replace(text, location, [written]);
+
+  const from = findStart(node);
+  const to = findEnd(text, node);
+  const source = text.slice(from, to);
+  // In brackets, YAML needs no braces around a single pair.
+  if (impliedKey === undefined) return node.flow && text[from] !== "{" ? splice(text, from, to, `{${source}}`) : text;
+  return splice(text, from, to, node.flow ? `[${source}]` : `- ${source.replace(/\n(?=.)/g, "\n  ")}`);
+}
+
+/** Replace a value by one that is already spelled. */
+function replace(text: string, { node, keyNode }: Location, written: Value): string {
+  // A list or a group may begin on the line after its key, and no deeper than that.
+  const followsKey = keyNode && isCollection(node) && !node.flow;
+  const from = followsKey ? text.indexOf(":", findEnd(text, keyNode)) + 1 : findStart(node);
+  const gap = text[from - 1] === ":" ? " " : "";
+  const to = Math.max(from, findEnd(text, node));
+  return splice(text, from, to, gap + formatFlow(written) + (text[to] === "#" ? " " : ""));
+}
+
+/** Replace the value at `path`, or add it with whatever is missing above it. Whatever is new is spelled with names. */
+export function put(original: string, path: Path, value: Value): string {
+  const text = withPartiesById(original, path);
   const parentPath = path.slice(0, -1);
   const key = path.at(-1) ?? "";
-  const parent = nodeAt(text, parentPath);
-  if (!isCollection(parent) || isSeq(parent) !== (typeof key === "number")) {
+  const parent = locate(text, parentPath);
+  const target = findChild(parent, key);
+
+  const fitsShortForm = isScalar(target?.node) && asText(value) !== "";
+  if (target?.node && (!target.isImplied || fitsShortForm)) {
+    return replace(text, target, target.translator.spell(value, target.syntax, toValue(target.node)));
+  }
+  const expanded = parent ? withLongForm(text, parent) : text;
+  if (expanded !== text) return put(expanded, path, value);
+  if (!parent || !isCollection(parent.node) || isSeq(parent.node) !== (typeof key === "number")) {
     return put(text, parentPath, typeof key === "number" ? [value] : { [key]: value });
   }
+
+  const { node, syntax, translator } = parent;
+  const written = translator.spell(value, getInnerSyntax(syntax, key));
+  // YAML allows a key without a colon or a value: `{crash}`.
+  if (target)
+    return splice(text, findEnd(text, target.keyNode), findEnd(text, target.keyNode), `: ${formatFlow(written)}`);
+  return append(text, node, translator.spellKey(String(key), syntax), written);
+}
+
+/** Add a value that is already spelled to a mapping, under this key, or to a list. */
+function append(text: string, parent: YAMLMap | YAMLSeq, key: string, value: Value): string {
   const last: unknown = parent.items.at(-1);
-  const newEntry = isMap(parent) ? `${formatFlow(String(key))}: ${formatFlow(value)}` : formatFlow(value);
+  const newEntry = isMap(parent) ? `${formatFlow(key)}: ${formatFlow(value)}` : formatFlow(value);
   if (parent.flow) {
     const offset = last ? findEnd(text, last) : findStart(parent) + 1;
     return splice(text, offset, offset, last ? `, ${newEntry}` : newEntry);
@@ -117,17 +195,19 @@ export function put(original: string, path: Path, value: Value): string {
 
 /** Remove the key or the entry at `path`. */
 export function drop(original: string, path: Path): string {
-  const text = withCanonicalKeys(original);
+  const text = withPartiesById(original, path);
   const parentPath = path.slice(0, -1);
   const key = path.at(-1);
-  const parent = nodeAt(text, parentPath);
-  if (!isCollection(parent)) return text;
-  const items: unknown[] = parent.items;
-  const i = isSeq(parent) ? Number(key) : items.findIndex((pair) => getKey(pair) === key);
-  if (!items[i]) return text;
-  if (items.length === 1) {
-    return parentPath.length === 1 ? drop(text, parentPath) : put(text, parentPath, isSeq(parent) ? [] : {});
+  const location = locate(text, parentPath);
+  const children = location ? listChildren(location) : [];
+  const i = children.findIndex(([childKey]) => childKey === key);
+  if (i < 0) return original;
+  const parent = location?.node;
+  if (children.length === 1 || !isCollection(parent)) {
+    return parentPath.length === 1 ? drop(text, parentPath) : put(text, parentPath, typeof key === "number" ? [] : {});
   }
+
+  const items: unknown[] = parent.items;
   if (parent.flow && i > 0) return splice(text, findEnd(text, items[i - 1]), findEnd(text, items[i]));
   if (parent.flow) return splice(text, findStart(items[0]), findStart(items[1]));
   const from = isSeq(parent) ? text.lastIndexOf("-", findStart(items[i]) - 1) : findStart(items[i]);
@@ -138,10 +218,15 @@ export function drop(original: string, path: Path): string {
 }
 
 /** Add an entry to a top-level list, so that it becomes entry `i`. */
-export function insert(text: string, list: string, i: number, value: Value): string {
-  const parent = nodeAt(text, [list]);
-  const next: unknown = isSeq(parent) ? parent.items[i] : undefined;
-  if (!isSeq(parent) || !next) return put(text, [list, i], value);
+export function insert(text: string, list: string, i: number, entry: Value): string {
+  const location = locate(text, [list]);
+  const successor = findChild(location, i);
+  if (!location || !successor) return put(text, [list, i], entry);
+  const parent = location.node;
+  if (successor.isImplied || !isSeq(parent)) return insert(withLongForm(text, location), list, i, entry);
+
+  const next = successor.node;
+  const value = successor.translator.spell(entry, successor.syntax);
   if (parent.flow) return splice(text, findStart(next), findStart(next), `${formatFlow(value)}, `);
   const dash = text.lastIndexOf("-", findStart(next) - 1);
   const offset = lineStart(text, dash);
@@ -182,7 +267,7 @@ export function dropEvent(text: string, path: Path): string {
 
 /** Exchange entry `i` of a top-level list with the later entry `j`. */
 export function swap(text: string, list: string, i: number, j: number): string {
-  const parent = nodeAt(text, [list]);
+  const parent = locate(text, [list])?.node;
   if (!isSeq(parent) || i < 0 || j >= parent.items.length) return text;
   const span = (node: unknown): [number, number] => [
     findStart(node),
@@ -196,14 +281,15 @@ export function swap(text: string, list: string, i: number, j: number): string {
 export function withOfficeReplaced(text: string, from: string, to: string): string {
   const offsets: number[] = [];
   visit(parse(text), {
-    Pair: (_, pair) =>
-      ["words", "name", "title", "text", "say", "why"].includes(getKey(pair)) ? visit.SKIP : undefined,
     Scalar(_, node) {
       if (String(node.value).split("=").at(-1) === from)
         offsets.push(text.lastIndexOf(from, findEnd(text, node) - from.length));
     },
   });
-  return offsets.reduceRight((edited, offset) => splice(edited, offset, offset + from.length, to), text);
+  const paths = pathsAt(text, offsets);
+  return offsets
+    .filter((_, i) => !paths[i]?.some((key) => FREE_TEXT_KEYS.includes(String(key))))
+    .reduceRight((edited, offset) => splice(edited, offset, offset + from.length, to), text);
 }
 
 /** Convert Python's line and column to an offset. Python counts code points, JavaScript UTF-16 units. */
@@ -215,18 +301,14 @@ export function toOffset(text: string, line: number, column: number): number {
 
 /** The path of the innermost value at each offset. */
 export function pathsAt(text: string, offsets: number[]): Path[] {
-  const pathAt = (node: unknown, offset: number): Path => {
-    if (!isCollection(node)) return [];
-    const items: unknown[] = node.items;
-    const i = items.findIndex((child) => findStart(child) <= offset && offset <= findEnd(text, child));
-    const containing = items[i];
-    if (!containing) return [];
-    return isPair(containing)
-      ? [getOwn(ALIASES, getKey(containing)) ?? getKey(containing), ...pathAt(containing.value, offset)]
-      : [i, ...pathAt(containing, offset)];
+  const pathAt = (parent: Location, offset: number): Path => {
+    const containsOffset = ({ node, keyNode, isImplied }: Location) =>
+      findStart(isImplied ? node : (keyNode ?? node)) <= offset && offset <= findEnd(text, node ?? keyNode);
+    const [key, child] = listChildren(parent).find(([, location]) => containsOffset(location)) ?? [];
+    return key === undefined || !child ? [] : [key, ...pathAt(child, offset)];
   };
-  const { contents } = parse(text);
-  return offsets.map((offset) => pathAt(contents, offset));
+  const root = locateRoot(text);
+  return offsets.map((offset) => pathAt(root, offset));
 }
 
 function formatFlow(value: Value): string {
@@ -248,17 +330,6 @@ const splice = (text: string, from: number, to: number, added = "") => text.slic
 const lineStart = (text: string, at: number) => (at === 0 ? 0 : text.lastIndexOf("\n", at - 1) + 1);
 const lineEnd = (text: string, at: number) => `${text}\n`.indexOf("\n", at);
 const getKey = (pair: unknown) => (isPair(pair) && isScalar(pair.key) ? String(pair.key.value) : "");
-
-function nodeAt(text: string, path: Path): unknown {
-  const document = parse(text);
-  return path.length > 0 ? document.getIn(path, true) : document.contents;
-}
-
-function findOffsetAfterKey(text: string, path: Path): number | undefined {
-  const parent = nodeAt(text, path.slice(0, -1));
-  const pair = isMap(parent) ? parent.items.find((one) => getKey(one) === path.at(-1)) : undefined;
-  return pair && text.indexOf(":", findEnd(text, pair.key)) + 1;
-}
 
 function findStart(node: unknown): number {
   if (isPair(node)) return findStart(node.key);

@@ -18,7 +18,7 @@ faults:
   - {id: outage, at: 20 s, for: 20 s, partition: {isolate: $office}}
   - {id: crash, at: 50 s, for: 10 s, crash: $office}
 
-consensus: {model: raft, first_leader: QX}
+consensus: {protocol: raft, first_leader: QX}
 switched_off: [dishonest-leader, crash]
 ask:
-  always: same-ledger
+  always: agreement

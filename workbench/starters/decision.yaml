@@ -4,7 +4,7 @@ description: >-
   Three members vote on admitting a fourth office, and one votes against.
   Switch on the rule that admission must be unanimous to compare.
 offices: [$second, $third, $fourth, $office]
-consensus: {model: raft, members: [$second, $third, $fourth]}
+consensus: {protocol: raft, validators: [$second, $third, $fourth]}
 governance: {quota: 2/3, decisions: {admit-office: {quota: 100 %}}}
 
 steps:

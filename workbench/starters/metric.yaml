@@ -18,4 +18,4 @@ faults:
 
 switched_off: [crash]
 ask:
-  metric: {name: time_to_final, stat: max, at_office: $office}
+  metric: {name: commit_latency, stat: max, at_office: $office}

@@ -22,4 +22,4 @@ faults:
 
 switched_off: [outage]
 ask:
-  ranks_from: {right: mark, at_office: $office}
+  priority_date: {right: mark, at_office: $office}

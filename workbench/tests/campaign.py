@@ -110,7 +110,7 @@ def certificates():
     text = find_scenario("cable-cut").raw.decode().replace("[EM, RU", "[EM, RU, JP")
     with opened() as user, TemporaryDirectory() as folder:
         for model in MODELS:
-            scenario = ipchain.load_text(text.replace("model: raft", f"model: {model}"), model)
+            scenario = ipchain.load_text(text, model, overrides=[f"consensus.protocol={model}"])
             (written,) = ipchain.certify(scenario, out=folder)
             others = ROOT / "tests" / "interop" / "certificates" / "run.keys.json"
             verdicts = [verdict_as_native(user, written.path, keys) for keys in (written.keys_path, others)]

@@ -4,6 +4,8 @@ import json
 import subprocess
 from pathlib import Path
 
+from ipchain.workbench.syntax import describe_syntax
+
 WORKBENCH = Path(__file__).parents[1]
 SOURCE = WORKBENCH / "src"
 ESBUILD = WORKBENCH / "node_modules" / ".bin" / "esbuild"
@@ -11,11 +13,11 @@ ESBUILD = WORKBENCH / "node_modules" / ".bin" / "esbuild"
 
 def call_in_node(imports, function, argument):
     """Apply the function to the argument, and return its result. Both travel as JSON."""
-    script = f"""{imports}
-        const argument = JSON.parse(require("node:fs").readFileSync(0, "utf8"));
-        console.log(JSON.stringify(({function})(argument)));"""
+    script = f"{imports}\nconsole.log(JSON.stringify(({function})(ARGUMENT)));"
     bundle = _run((ESBUILD, "--bundle", "--minify", "--platform=node", "--external:yaml"), script)
-    return json.loads(_run(("node", "--eval", bundle), json.dumps(argument)))
+    read_input = 'const [SITE, ARGUMENT] = JSON.parse(require("node:fs").readFileSync(0, "utf8"));'
+    site = {"syntax": describe_syntax()}
+    return json.loads(_run(("node", "--eval", read_input + bundle), json.dumps([site, argument])))
 
 
 def _run(command, stdin):

@@ -28,6 +28,10 @@ const ODD = [
   "title:\nsteps:\n- id: a # first\n  jump: 1 year\n- {id: b, jump: 2 years}\n-\n  id: c\n  say: >\n    long\n    text\nfaults: []",
   '{"title": "JSON", "steps": [{"id": "a", "to": ["EM", "RU"]}, {"id": "b"}]}',
   "title:   # none yet\noffices:\n  - EM # Alicante\n  - RU\nfaults:\n  - partition:\n      - - EM\n      - [RU, AU,]\n",
+  "consensus: {protocol: pbft, validators: [EM, RU]}\nsteps:\n  - {label: a, reaches: committed}\n  - label: b\nfaults: [crash: EM, {pause}]",
+  "steps: # one\n  label: |\n    long\n\n    text\n  # below\n  jump: 1 year # last\nload: {rate: 2/s, arrivals: poisson}\nseed: 1",
+  "faults:\n  at: 5 s\n  loss: 10% # much\nwitness: 30 s\nexpect: agreement\n",
+  "faults:\n  - clock_skew:\n    - EM\n    - RU\n  - {loss: 10%, at: 1 s}\nexpect:\n  - agreement\n  - never: stale-read\n",
 ];
 
 function* paths(value: Value | undefined, path: Path = []): Generator<Path> {
@@ -53,7 +57,7 @@ function expected(
 ) {
   const data = parseValues(text);
   change(get(data, path.slice(0, -1)) as Record<string, unknown>, path.at(-1) ?? "");
-  return data;
+  return parseValues(JSON.stringify(data)); // the new value may be a short form
 }
 
 void test("a value is replaced by any text, and nothing else changes", () => {
@@ -155,14 +159,11 @@ void test("an office is renamed in keys, values and changes, and not in words or
 });
 
 for (const parties of [" [Alice, Bob]", "\n  - Alice\n  - Bob:", "\n- Alice\n- id: Bob"]) {
-  void test(`nodes, transfer and the parties ${JSON.stringify(parties)} are edited under the format's own keys`, () => {
-    const text = `nodes: [US, JP] # two\nparties:${parties}\nsteps:\n  - transfer: {right: P1, to: Bob}\n`;
-    const steps = [{ assign: { right: "P1", to: "Bob" } }];
-    assert.deepEqual(parseValues(text), { offices: ["US", "JP"], parties: { Alice: {}, Bob: {} }, steps });
+  void test(`the list of parties ${JSON.stringify(parties)} becomes a mapping only when a party is edited`, () => {
+    const text = `parties:${parties}\nseed: 1\n`;
 
-    assert.deepEqual(parseValues(put(text, ["parties", "Carol"], {}))?.parties, { Alice: {}, Bob: {}, Carol: {} });
-    assert.match(drop(text, ["offices", 1]), /^offices: \[US\] # two\n/);
-    assert.match(put(text, ["steps", 0, "assign", "to"], "Alice"), /- assign: \{right: P1, to: Alice\}\n$/);
-    assert.deepEqual(pathsAt(text, [text.indexOf("P1")]), [["steps", 0, "assign", "right"]]);
+    assert.deepEqual(parseValues(text)?.parties, { Alice: {}, Bob: {} });
+    assert.equal(put(text, ["parties", "Carol"], {}), "parties: {Alice: {}, Bob: {}, Carol: {}}\nseed: 1\n");
+    assert.equal(put(text, ["seed"], "2"), text.replace("1", "2"));
   });
 }
