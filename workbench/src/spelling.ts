@@ -58,6 +58,9 @@ export function listComparedPaths(data: Mapping | null): string[] {
   return paths.map((path) => path.join("."));
 }
 
+/** The dotted path of a setting, with names. */
+export const spellSetting = (path: string) => translateKeys(path.split("."), site.syntax.scenario, NAME).join(".");
+
 /** The paths in a mapping whose keys may be dotted or nested. */
 function flattenPaths(mapping: Mapping): string[][] {
   return Object.entries(mapping).flatMap(([key, value]) => {
@@ -76,9 +79,11 @@ function findListsInPlaceOfValues(value: Value | undefined, syntax: Syntax): Pat
 
 /** Translates the values of one file. It needs the whole file, because the author's own ids are never translated. */
 export class Translator {
+  private events: Map<string, ListedEvent> | undefined;
+
   constructor(
     private readonly file: Mapping,
-    readonly root: Syntax,
+    private readonly root: Syntax,
   ) {}
 
   /** Expand the short forms in a written value, and replace names and synonyms by ids. */
@@ -113,9 +118,8 @@ export class Translator {
     if (Array.isArray(value)) {
       const itemSyntax = syntax.item ?? syntax;
       const oldItems = replaced === undefined ? [] : [replaced].flat();
-      return value.map(
-        (item) => oldItems.find((old) => isSame(this.read(old, itemSyntax), item)) ?? this.spell(item, itemSyntax),
-      );
+      const oldItemsByValue = new Map(oldItems.map((old) => [JSON.stringify(this.read(old, itemSyntax)), old]));
+      return value.map((item) => oldItemsByValue.get(JSON.stringify(item)) ?? this.spell(item, itemSyntax));
     }
 
     const oldValues = asMapping(replaced);
@@ -145,22 +149,24 @@ export class Translator {
     const path = text.split("=")[0]?.trim() ?? "";
     const keys = path.split(".");
     const eventIndex = EVENT_LISTS.includes(keys[0] ?? "") ? 1 : 0;
-    const event = this.findEvent(keys[eventIndex] ?? "");
+    this.events ??= this.indexEvents();
+    const event = this.events.get(keys[eventIndex] ?? "");
     const translated = event
       ? [...keys.slice(0, eventIndex + 1), ...translateKeysOfEvent(keys.slice(eventIndex + 1), event, form)]
       : translateKeys(keys, this.root, form);
     return text.replace(path, () => translated.join("."));
   }
 
-  private findEvent(id: string): ListedEvent | undefined {
+  private indexEvents(): Map<string, ListedEvent> {
+    const events = new Map<string, ListedEvent>();
     for (const [key, list] of this.readKeys(Object.keys(this.file), this.root)) {
       if (!EVENT_LISTS.includes(list)) continue;
       const listSyntax = getInnerSyntax(this.root, list);
-      const events = asList(this.read(this.file[key] ?? "", listSyntax)).map(asMapping);
-      const value = events.find((event, i) => getEntryId(list, event, i) === id);
-      if (value) return { value, syntax: getInnerSyntax(listSyntax, 0) };
+      const values = asList(this.read(this.file[key] ?? "", listSyntax)).map(asMapping);
+      const syntax = getInnerSyntax(listSyntax, 0);
+      for (const [i, value] of values.entries()) events.set(getEntryId(list, value, i), { value, syntax });
     }
-    return undefined;
+    return events;
   }
 }
 

@@ -128,6 +128,9 @@ function withLongForm(text: string, location: Location): string {
   if (typeof impliedKey === "string") {
     return replace(text, location, { [translator.spellKey(impliedKey, syntax)]: written });
   }
+  // Among several entries, a bare value would be ambiguous: `load: [1/s, 5/s]`.
+  const onlyEntry = isSeq(node) && node.items.length === 1 ? findChild(location, 0) : undefined;
+  if (onlyEntry && isScalar(onlyEntry.node)) return withLongForm(text, onlyEntry);
   if (!isMap(node)) return impliedKey === undefined ? text : replace(text, location, [written]);
 
   const from = findStart(node);
@@ -168,10 +171,11 @@ export function put(original: string, path: Path, value: Value): string {
 
   const { node, syntax, translator } = parent;
   const written = translator.spell(value, getInnerSyntax(syntax, key));
+  if (!target) return append(text, node, translator.spellKey(String(key), syntax), written);
+
   // YAML allows a key without a colon or a value: `{crash}`.
-  if (target)
-    return splice(text, findEnd(text, target.keyNode), findEnd(text, target.keyNode), `: ${formatFlow(written)}`);
-  return append(text, node, translator.spellKey(String(key), syntax), written);
+  const keyEnd = findEnd(text, target.keyNode);
+  return splice(text, keyEnd, keyEnd, `: ${formatFlow(written)}`);
 }
 
 /** Add a value that is already spelled to a mapping, under this key, or to a list. */

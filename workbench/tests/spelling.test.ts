@@ -123,7 +123,12 @@ const EDITS_OF_SHORT_FORMS: [string, Path, Value, string][] = [
     "faults:\n  - at: 5 s # a\n    crash: EM\n\n  - pause: EM",
   ],
   ["faults: [crash: EM]", ["faults", 0, "at"], "5 s", "faults: [{crash: EM, at: 5 s}]"],
-  ["expect: agreement", ["expect", 1], { always: "nothing-lost" }, "expect: [agreement, {always: durability}]"],
+  [
+    "expect: agreement",
+    ["expect", 1],
+    { always: "nothing-lost" },
+    "expect: [{always: agreement}, {always: durability}]",
+  ],
 ];
 
 void test("a short form is expanded only if the edit needs it", () => {
