@@ -183,6 +183,21 @@ def test_a_witness_can_be_added_and_costs_are_not_offered_but_keep_their_slots(u
     assert "signature: 2420 B" in text
 
 
+def test_short_forms_and_names_have_their_slots_and_keep_their_spelling(user):
+    short_forms = "consensus: [raft, hub]\nworkload: {rate: [1/min, 2/min]}\nfaults:\n  at: 5 s\n  packet_loss: 10%\n"
+    open_link(user, f"{ONE_PARTY}{short_forms}expect: agreement\ncompare: {{seeds: 1-1}}\n")
+    assert "each compared option" in user.see(".consortium")
+    user.press("All settings")
+    user.type("at a rate of", "1/min, 3/min")
+    user.type("probability", "20%")
+    user.press("+ Fault")
+    user.press("Clock skew")
+
+    text = text_of(user)
+    assert "workload: {rate: [1/min, 3/min]}\nfaults:\n  - at: 5 s\n    packet_loss: 20%\n" in text
+    assert re.search(r"id: clock-skew-1\n.*clock_skew: \{.*offset: ", text, re.DOTALL)
+
+
 def test_the_other_answers_that_an_edit_changed_are_one_click_away(user):
     user.press(PRIORITY_OUTAGE)
     user.press("Had JPO stayed connected")
