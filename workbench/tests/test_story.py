@@ -4,7 +4,7 @@ import re
 
 import pytest
 from checks import accessibility_findings, downloaded, text_of, wrong_hints
-from tasks import CABLE_CUT, PRIORITY_OUTAGE, add_step, open_link
+from tasks import CABLE_CUT, PRIORITY_OUTAGE, add_step, link, open_link
 from users import PHONE, Mouse, resize
 
 import ipchain
@@ -185,7 +185,7 @@ def test_a_witness_can_be_added_and_costs_are_not_offered_but_keep_their_slots(u
 
 def test_short_forms_and_names_have_their_slots_and_keep_their_spelling(user):
     short_forms = "consensus: [raft, hub]\nworkload: {rate: [1/min, 2/min]}\nfaults:\n  at: 5 s\n  packet_loss: 10%\n"
-    open_link(user, f"{ONE_PARTY}{short_forms}expect: agreement\ncompare: {{seeds: 1-1}}\n")
+    user.go(link(f"{ONE_PARTY}{short_forms}expect: agreement\ncompare: {{seeds: 1-1}}\n"))
     assert "each compared option" in user.see(".consortium")
     user.press("All settings")
     user.type("at a rate of", "1/min, 3/min")
