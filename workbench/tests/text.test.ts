@@ -57,7 +57,9 @@ function expected(
 ) {
   const data = parseValues(text);
   change(get(data, path.slice(0, -1)) as Record<string, unknown>, path.at(-1) ?? "");
-  return parseValues(JSON.stringify(data)); // the new value may be a short form
+  // The new value may be a short form, so it is read once more.
+  const lines = Object.entries(data ?? {}).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
+  return parseValues(lines.join("\n"));
 }
 
 void test("a value is replaced by any text, and nothing else changes", () => {
