@@ -11,9 +11,11 @@ import { focus } from "./screen";
 import { formatPathLabel } from "./settings";
 import type { Answer, Differences } from "./site";
 import { fillTemplate } from "./slots";
+import { spellSetting } from "./spelling";
 import type { Run, Story } from "./story";
 import { Numeral } from "./switch";
-import { entries, get, isSame, switchedOff } from "./text";
+import { switchedOff } from "./text";
+import { entries, get, isSame } from "./values";
 import { withSeparators, localise, lookUp, getVerbName, say, explainNoResult } from "./words";
 
 /** Further edits of one kind are only counted. */
@@ -105,7 +107,7 @@ function Edits({ story, pinned }: { story: Story; pinned: Run }) {
         if (isRemovedEvent) return [];
         const row = findRow(now, id) ?? findRow(pinned, id);
         if (row) return [localise(row.name)];
-        return [id.startsWith("assume.") ? say("an-assumption") : id];
+        return [id.startsWith("assume.") ? say("an-assumption") : spellSetting(id)];
       });
   const withJump = (line: EventLine, { data }: Pick<Run, "data">) => {
     const all = entries(data, line.list);

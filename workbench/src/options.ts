@@ -2,12 +2,12 @@
 import { stepNumber } from "./days";
 import { type Group, type Key, type Shape, site } from "./site";
 import type { Story } from "./story";
+import { freshName } from "./text";
 import {
   asList,
   asMapping,
   asText,
   entries,
-  freshName,
   get,
   getEntryId,
   isMapping,
@@ -15,7 +15,7 @@ import {
   type Mapping,
   getOwn,
   type Value,
-} from "./text";
+} from "./values";
 import { localise, lookUp, getVerbName, optionLabel, say } from "./words";
 
 export interface Option {
@@ -113,7 +113,7 @@ export function listOptions(story: Story, shape: Shape, verbs: string[] = []): O
   // If the file gives only a number of offices, there are no names to offer.
   const members = (...more: string[]) =>
     listOffices(data).length ? [...offices(listOffices(data)), ...words(more)] : null;
-  if (shape.is === "word") return words(shape.words);
+  if (shape.is === "word") return shape.words.map((value, i) => ({ value, label: optionLabel(value, shape.names[i]) }));
   if (shape.is !== "scalar") return null;
   switch (shape.kind) {
     case "office":
