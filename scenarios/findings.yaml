@@ -110,7 +110,7 @@ findings:
           renewals: {is: 300, story: load.marks.renewals.count}
           by_entry: {is: 53, ask: {metric: lapsed_by_delay}, between: [1, 300]}
       - run: renewal-storm                # a later crash, which delays no renewal past the deadline
-        set: ["offices=[DE, EM, CH, FR]", consensus.model=tendermint, consensus.first_leader=DE, faults.leader-stops.at=21 s]
+        set: ["offices=[DE, EM, CH, FR]", consensus.protocol=tendermint, consensus.first_leader=DE, faults.leader-stops.at=21 s]
         seeds: 1008
         values:
           without_delay: {is: 0, ask: {metric: lapsed_by_delay}, incidental: true}
@@ -126,14 +126,14 @@ findings:
       - run: priority-outage
         vary: {leader: all, protocol: [raft, pbft, hotstuff, tendermint, authority], faults.japan-cut-off.at: [2026-07-13, "2026-07-13 02:00"]}
         values:
-          priority_by_entry: {is: lost, ask: {ranks_from: wombat-jp}, pick: value.claim}
+          priority_by_entry: {is: lost, ask: {priority_date: wombat-jp}, pick: value.claim}
           without_the_cut: {is: counts, but_for: japan-cut-off, pick: value.claim}
           priority_by_receipt: {is: counts, but_for: dated_by, pick: value.claim}
       - run: day-of-receipt
         vary: {offices.CN: ["{}"], leader: all, protocol: [raft, pbft, hotstuff, tendermint, authority]}
         values:
           backdated: {is: 7, story: steps.a-week.act.by.days}
-          late_claim: {is: counts, ask: {ranks_from: wombat-qm}, pick: value.claim}
+          late_claim: {is: counts, ask: {priority_date: wombat-qm}, pick: value.claim}
           true_day: {is: lost, but_for: backdated.received_on, pick: value.claim}
 
   - id: stolen-key
@@ -311,8 +311,8 @@ findings:
     runs:
       - run: two-constitutions
         vary:
-          ledgers.north.consensus.model: [raft, pbft, hotstuff, tendermint, authority]
-          ledgers.south.consensus.model: [raft, pbft, hotstuff, tendermint, authority]
+          ledgers.north.consensus.protocol: [raft, pbft, hotstuff, tendermint, authority]
+          ledgers.south.consensus.protocol: [raft, pbft, hotstuff, tendermint, authority]
           ledgers.north.consensus.first_leader: [QM, QN, QP, QR, QS, QT, QX]
           ledgers.south.consensus.first_leader: [QU, QV, QW, QX]
         values:
@@ -407,7 +407,7 @@ findings:
       first assignment. Costs depend on the load and the number of offices, and PBFT's data also on the leader.
     decide: "Must the ledger withstand dishonesty?"
     in_briefing: false
-    compares: {"under Raft, not under PBFT": [consensus.model]}
+    compares: {"under Raft, not under PBFT": [consensus.protocol]}
     figure:
       kind: dots
       title: "Diverged, of {runs} runs"
@@ -420,39 +420,39 @@ findings:
         values:
           offices: {is: 4, story: offices, count: all}
           two_owners: {is: no, ask: {always: one-owner}}
-          raft_whole: {is: no, ask: {always: same-ledger}}
+          raft_whole: {is: no, ask: {always: agreement}}
       - run: lying-office
         seeds: 1-20
         values:
-          raft: {is: 20, ask: {always: same-ledger}, runs: no}
+          raft: {is: 20, ask: {always: agreement}, runs: no}
           runs: {is: 20, story: seed, runs: all}
       - run: lying-office
-        set: [consensus.model=pbft]
+        set: [consensus.protocol=pbft]
         seeds: 1-20
         vary: {leader: all, protocol: [pbft, tendermint], faults.lie.at: [1 s, 5 s 200 ms, 5 s 500 ms, 5 s 650 ms]}
         values:
-          pbft: {is: 0, ask: {always: same-ledger}, runs: no}
-          pbft_whole: {is: yes, ask: {always: same-ledger}}
+          pbft: {is: 0, ask: {always: agreement}, runs: no}
+          pbft_whole: {is: yes, ask: {always: agreement}}
       - run: lying-office
-        set: [consensus.model=hotstuff]
+        set: [consensus.protocol=hotstuff]
         seeds: 1-20
         vary: {leader: all, faults.lie.at: [1 s, 5 s 200 ms, 5 s 500 ms, 5 s 650 ms]}
         values:
-          hotstuff: {is: 0, ask: {always: same-ledger}, runs: no}
-          hotstuff_whole: {is: yes, ask: {always: same-ledger}}
+          hotstuff: {is: 0, ask: {always: agreement}, runs: no}
+          hotstuff_whole: {is: yes, ask: {always: agreement}}
       - run: raft-and-pbft
         where: {consensus: raft, governance: equal}
         seeds: 1
         vary: {leader: all, faults.leader-stops.at: [30 s, 1 min, 80 s]}
         values:
           compared: {is: 7, story: offices, count: all}
-          raft_data: {is: 6.5 kB, ask: {metric: wire_bytes_per_final}, between: [5.8 kB, 7.2 kB]}
+          raft_data: {is: 6.5 kB, ask: {metric: wire_bytes_per_entry}, between: [5.8 kB, 7.2 kB]}
       - run: raft-and-pbft
         where: {consensus: pbft, governance: equal}
         seeds: 1
         vary: {leader: all, faults.leader-stops.at: [30 s, 1 min, 80 s]}
         values:
-          pbft_data: {is: 15.6 kB, ask: {metric: wire_bytes_per_final}, between: [12.0 kB, 18.0 kB]}
+          pbft_data: {is: 15.6 kB, ask: {metric: wire_bytes_per_entry}, between: [12.0 kB, 18.0 kB]}
       - run: larger-signatures
         where: {consensus: pbft, costs: ed25519}
         seeds: 1
@@ -486,7 +486,7 @@ findings:
     limit: The first assignment is timed to follow the order at once.
     decide: "What must linked ledgers share?"
     compares:
-      linked ledgers: [ledgers.*, links.bridge, steps.*.ledger, consensus.members, governance.constitution.members]
+      linked ledgers: [ledgers.*, links.bridge, steps.*.ledger, consensus.validators, governance.constitution.members]
       does not share it: [links.bridge.shares]
     figure:
       kind: dots
@@ -512,8 +512,8 @@ findings:
         seeds: 1-5
         vary:
           # Each ledger has three offices, too few for a Byzantine protocol.
-          variants.ledgers.two.europe.consensus.model: [hub, raft, authority]
-          variants.ledgers.two.east.consensus.model: [hub, raft, authority]
+          variants.ledgers.two.europe.consensus.protocol: [hub, raft, authority]
+          variants.ledgers.two.east.consensus.protocol: [hub, raft, authority]
           variants.ledgers.two.europe.consensus.first_leader: [EM, MT, EE]
           variants.ledgers.two.east.consensus.first_leader: [RU, QP, QN]
           steps.first-order.at: [28 s, 30 s, 30 s 500 ms]
@@ -524,8 +524,8 @@ findings:
         where: {links: titles-only}
         seeds: 1-5
         vary:
-          variants.ledgers.two.europe.consensus.model: [hub, raft, authority]
-          variants.ledgers.two.east.consensus.model: [hub, raft, authority]
+          variants.ledgers.two.europe.consensus.protocol: [hub, raft, authority]
+          variants.ledgers.two.east.consensus.protocol: [hub, raft, authority]
           variants.ledgers.two.europe.consensus.first_leader: [EM, MT, EE]
           variants.ledgers.two.east.consensus.first_leader: [RU, QP, QN]
           steps.first-order.at: [28 s, 30 s, 30 s 500 ms]
@@ -565,8 +565,8 @@ findings:
           faults.leader-stops.crash: [CN, DE, EM, GB, JP, KR]
           faults.leader-stops.at: [7 s, 10 s, 12 s 500 ms]
         values:
-          short_wait: {is: 5 s, ask: {metric: {name: time_to_final, stat: max}}, mean: true, between: [3 s, 7 s]}
-          protocol: {is: tendermint, story: consensus.model}
+          short_wait: {is: 5 s, ask: {metric: {name: commit_latency, stat: max}}, mean: true, between: [3 s, 7 s]}
+          protocol: {is: tendermint, story: consensus.protocol}
           short_timeout: {is: 3 s, story: consensus.settings.propose_timeout_us}
           runs: {is: 3, story: seed, runs: all}
       - run: platforms
@@ -578,7 +578,7 @@ findings:
           faults.leader-stops.crash: [CN, DE, EM, GB, JP, KR]
           faults.leader-stops.at: [7 s, 10 s, 12 s 500 ms]
         values:
-          long_wait: {is: 12 s, ask: {metric: {name: time_to_final, stat: max}}, mean: true, between: [10 s, 14 s]}
+          long_wait: {is: 12 s, ask: {metric: {name: commit_latency, stat: max}}, mean: true, between: [10 s, 14 s]}
           long_timeout: {is: 10 s, story: consensus.settings.propose_timeout_us}
       - run: platforms
         where: {consensus: besu-qbft}
@@ -588,18 +588,18 @@ findings:
           faults.leader-stops.crash: [CN, DE, EM, GB, JP, KR]
           faults.leader-stops.at: [7 s, 10 s, 12 s 500 ms]
         values:
-          besu: {is: 14 s, ask: {metric: {name: time_to_final, stat: max}}, mean: true, between: [10 s, 18 s]}
+          besu: {is: 14 s, ask: {metric: {name: commit_latency, stat: max}}, mean: true, between: [10 s, 18 s]}
       - run: platforms
         where: {consensus: fabric-bft}
         seeds: 1-3
         vary: {leader: [CN, DE, EM, GB, JP, KR], faults.leader-stops.at: [7 s, 10 s, 12 s 500 ms]}
         values:
-          fabric_bft: {is: 25 s, ask: {metric: {name: time_to_final, stat: max}}, mean: true, between: [24 s, 28 s]}
+          fabric_bft: {is: 25 s, ask: {metric: {name: commit_latency, stat: max}}, mean: true, between: [24 s, 28 s]}
       - run: few-validators
         vary: {leader: all, protocol: [pbft, hotstuff, tendermint], faults.three-stop.at: [15 s, 17 s]}
         values:
           members: {is: 20, story: offices, count: all}
-          validators: {is: 7, story: consensus.members, count: all}
+          validators: {is: 7, story: consensus.validators, count: all}
           stopped: {is: 3, fault: three-stop, pick: offices, count: all}
           entered: {is: 54 s, step: second-filing, pick: decided, between: [50 s, 60 s]}
           back: {is: 50 s, fault: three-stop, pick: ended, incidental: true}
@@ -649,16 +649,16 @@ findings:
           second_sale: {is: HOLDS, expect: second-sale-is-refused}
           one_owner: {is: yes, ask: {always: one-owner}}
       - run: cable-cut
-        set: [consensus.model=hub, consensus.first_leader=EM]
+        set: [consensus.protocol=hub, consensus.first_leader=EM]
         vary: {leader: [EM, RU], faults.cable-cut.at: [100 s, 2 min, 145 s]}
         values:
           with_a_database: {is: no, ask: {outcome: second-sale}}
       - run: cable-cut
-        set: [consensus.model=hub, consensus.first_leader=AU]
+        set: [consensus.protocol=hub, consensus.first_leader=AU]
         vary: {faults.cable-cut.at: [100 s, 2 min, 145 s]}
         values:
           first_sale_then: {is: refused, step: first-sale}
-          second_sale_then: {is: final, step: second-sale}
+          second_sale_then: {is: committed, step: second-sale}
       - run: double-sale
         vary: {offices: ["[US, DE, GB, JP]"], leader: all, protocol: all}
         values:
@@ -702,7 +702,7 @@ findings:
           cut_off: {is: registered, ask: {outcome: at-once}, pick: value.states.DE}
           afterwards: {is: surrendered, ask: {outcome: afterwards}, pick: value.states.DE}
       - run: customs-asks
-        set: [consensus.model=hub, consensus.first_leader=DE]
+        set: [consensus.protocol=hub, consensus.first_leader=DE]
         vary: {leader: [DE, EM, FR, GB, IT, PL, NO, US, JP, KR, CN], faults.swiss-line.at: [12 s, 16 s, 20 s]}
         values:
           with_a_database: {is: registered, ask: {outcome: at-once}, pick: value.states.DE}
@@ -735,7 +735,7 @@ findings:
     decide: "Which faults must the system withstand?"
     compares:
       the fault: [faults.fault, faults.fault.kind, faults.fault.what, faults.fault.what.isolate]
-      the protocol: [consensus.model]
+      the protocol: [consensus.protocol]
     figure:
       kind: table
       title: "Filings confirmed during the fault, with {fewest} to {most} offices"
@@ -953,14 +953,14 @@ findings:
         each: {leader: [QM]}
         vary: {variants.faults.byzantine.fault.at: [3 s, 5 s, 9 s]}
         values:
-          database_agrees_if_it_leads: {is: no, ask: {always: same-ledger}}
+          database_agrees_if_it_leads: {is: no, ask: {always: agreement}}
       - run: ledger-or-database
         where: {faults: byzantine, consensus: hub}
         seeds: 1
         cases: [{set: [offices=4]}, {set: [offices=5]}, {set: [offices=6]}, {set: [offices=7]}]
         each: {leader: [QO]}
         values:
-          database_agrees_otherwise: {is: yes, ask: {always: same-ledger}, incidental: true}
+          database_agrees_otherwise: {is: yes, ask: {always: agreement}, incidental: true}
       - run: ledger-or-database
         where: {faults: byzantine, consensus: raft}
         seeds: 1
@@ -968,14 +968,14 @@ findings:
         each: {leader: [QM]}
         vary: {variants.faults.byzantine.fault.at: [3 s, 5 s, 9 s]}
         values:
-          raft_agrees_if_it_leads: {is: no, ask: {always: same-ledger}}
+          raft_agrees_if_it_leads: {is: no, ask: {always: agreement}}
       - run: ledger-or-database
         where: {faults: byzantine, consensus: raft}
         seeds: 1
         cases: [{set: [offices=4]}, {set: [offices=5]}, {set: [offices=6]}, {set: [offices=7]}]
         each: {leader: [QO]}
         values:
-          raft_agrees_otherwise: {is: yes, ask: {always: same-ledger}, incidental: true}
+          raft_agrees_otherwise: {is: yes, ask: {always: agreement}, incidental: true}
       - run: ledger-or-database
         where: {faults: byzantine, consensus: pbft}
         seeds: 1
@@ -983,7 +983,7 @@ findings:
         each: {leader: [QM, QO]}
         vary: {leader: all, variants.faults.byzantine.fault.at: [3 s, 5 s, 9 s]}
         values:
-          pbft_agrees: {is: yes, ask: {always: same-ledger}}
+          pbft_agrees: {is: yes, ask: {always: agreement}}
 
   - id: global-assignment
     stream: use-cases
@@ -1108,7 +1108,7 @@ findings:
           - variants.steps.day-1.resale.assign.territory=[JP]
         where: {steps: day-1, trial: forwarded}
         values:
-          after_a_slow_office: {is: final, step: resale}
+          after_a_slow_office: {is: committed, step: resale}
       - run: global-assignment
         set:
           - variants.steps.day-7.resale.at=2026-09-02
@@ -1116,7 +1116,7 @@ findings:
           - variants.steps.day-7.resale.assign.territory=[KR]
         where: {steps: day-7, trial: database-down}
         values:
-          after_the_outage: {is: final, step: resale, incidental: true}   # both wait, and either may arrive first
+          after_the_outage: {is: committed, step: resale, incidental: true}   # both wait, and either may arrive first
       - run: global-assignment
         set: [variants.steps.day-1.resale.at=2026-09-01]
         where: {steps: day-1}

@@ -51,7 +51,7 @@ from ipchain.report.markdown import describe_differences
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.summary import ASSUMED_LAW_NOTE
 from ipchain.scenario.describing.writer import select_source_to_store
-from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file

@@ -22,8 +22,8 @@ from ipchain.report.build import describe_python, find_commit, find_dependency_v
 from ipchain.report.folder import PROVENANCE, FolderContents
 from ipchain.report.summary import Summary
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.override_text import respell_override
 from ipchain.scenario.reading.redaction import redact_argument
+from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file

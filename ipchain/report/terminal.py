@@ -44,7 +44,7 @@ from ipchain.report.timeline.condense import condense_timeline
 from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal
 from ipchain.report.timeline.model import Timeline
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.reading.translation import respell_override
 from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language

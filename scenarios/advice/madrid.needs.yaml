@@ -17,7 +17,7 @@ filings: {
   SI: 150, SK: 150, SL: 150, SM: 150, ST: 150, SY: 150, SZ: 150, TH: 150, TJ: 150, TM: 150, TN: 150, TT: 150,
   UA: 150, UZ: 150, VN: 150, WS: 150, ZM: 150, ZW: 150}
 validators: 13           # the largest; all members file and vote
-rule: {quota: 2/3, quota_of: cast, present: 1/2}
+rule: {quota: 2/3, quota_of: cast, participation_quorum: 1/2}
 voters: {turnout: 60 %}
 needs:
   down: 2                # any validators, down at the same time

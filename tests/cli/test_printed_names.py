@@ -15,7 +15,7 @@ from ipchain.report.data.run import FILE, RunData
 from ipchain.report.data.stored_names import name_stored_checks
 from ipchain.report.markdown import format_run_markdown
 from ipchain.report.summary import Summary
-from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import LANGUAGES, load_catalogue, load_section
 from ipchain.sentences.localized import in_every_language
 from ipchain.vocabulary import TERMS

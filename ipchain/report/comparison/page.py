@@ -45,7 +45,7 @@ from ipchain.report.page.setting import choose_transport_key
 from ipchain.report.page.sheet import SheetPage, render_sheet_page
 from ipchain.report.page.verdict import choose_banner, translate_territorial_note
 from ipchain.report.page.words import Localizer
-from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.translation import translate_text
 

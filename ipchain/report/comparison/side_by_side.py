@@ -28,7 +28,7 @@ from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.request_counts import describe_request_counts
 from ipchain.report.summary import SIMULATED_NOTE, RunVerdictName, Summary, merge_disclaimers
 from ipchain.report.terminal import VERDICT_TONES
-from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.reading.translation import respell_override
 from ipchain.scenario.sections.comparison import DEFAULT_METRICS, Compared
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.amounts import format_count

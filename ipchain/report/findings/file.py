@@ -19,7 +19,7 @@ from msgspec import Struct, field
 from ipchain.errors import UsageError
 from ipchain.names import DAY, SECOND
 from ipchain.scenario.files import find_shipped_folder
-from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.reading.translation import respell_override
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.sentences.amounts import translate_units

@@ -7,7 +7,7 @@ from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, DescriptionList, Paragraph, SectionFinding
 from ipchain.report.page.governance import BUILT_IN_GOVERNANCE_MODELS
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.scenario.reading.override_text import respell_override
+from ipchain.scenario.reading.translation import respell_override
 
 
 def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:

@@ -16,8 +16,7 @@ from ipchain.scenario.data.assumed_law import ALL_OFFICES, AssumedFact
 from ipchain.scenario.data.office_law import find_fact_parser
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_legal_term
-from ipchain.scenario.reading.override_text import respell_override
-from ipchain.scenario.reading.translation import translate_path
+from ipchain.scenario.reading.translation import respell_override, translate_event_path
 from ipchain.scenario.sections.faults import FAULT, Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
 from ipchain.scenario.sections.steps import STEP, Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
 from ipchain.sentences.clauses import format_date, join_with_and
@@ -121,9 +120,7 @@ def respell_change(text: str, scenario: Scenario) -> str:
 def _name_event_keys(event: Step | Fault, keys: Sequence[str]) -> list[str]:
     """Return the names of the keys of a path in a step or fault. The path need not begin with the event's verb."""
     shape, verb = (STEP, event.verb) if isinstance(event, Step) else (FAULT, event.kind)
-    names, _ = translate_path(keys, shape, to_name)
-    names, _ = translate_path(names, shape.word(verb).shape, to_name)
-    return names
+    return translate_event_path(keys, shape, verb, to_name)
 
 
 def _format_if_date(value: str) -> str:
