@@ -41,7 +41,7 @@ _SENTENCE_END: Final = re.compile(r"(?<=\. )|(?<=\u3002)")
 
 
 class ShippedFile(Struct, frozen=True):
-    """A scenario, a needs file or a worked case, with its YAML as plain values and ids, as in the glossary."""
+    """A scenario, a needs file or a worked case, with its YAML as plain values and ids."""
 
     name: str
     kind: str

@@ -1,7 +1,7 @@
 // The author's caption of a step or fault (`say`), which a row shows if it tells more than the row's own sentence.
 import type { EventLine } from "./lines";
 import { listOfficeNames } from "./offices";
-import { findVerb } from "./options";
+import { findVerb, findWrittenForm } from "./options";
 import { tokenise } from "./search";
 import { type Localized, site } from "./site";
 import type { Story } from "./story";
@@ -33,10 +33,14 @@ function addsToSentence(story: Story, line: EventLine, caption: string): boolean
 
 /** What the row says in English, with the glossary's synonyms: its act, its details, and the names in its slots. */
 function listRowTexts({ data }: Story, { list, value }: EventLine): string[] {
-  const verb = findVerb(list, value)?.key ?? "";
+  const word = findVerb(list, value);
+  const verb = word?.key ?? "";
   const keys = [verb, ...Object.keys(asMapping(value[verb]))];
   const values = listScalars(value[verb]);
-  const terms = site.search.terms.filter((term) => term.keys.some((key) => keys.includes(key)));
+  const shape = word && findWrittenForm(word.shape, value[verb]);
+  const details = shape?.is === "group" ? shape.keys.filter(({ key }) => keys.includes(key)) : [];
+  const names = [word?.name, ...details.map(({ name }) => name)];
+  const terms = site.search.terms.filter((term) => term.keys.some((name) => names.includes(name)));
   const filings = entries(data, "steps").map(({ register }) => asMapping(register));
   return [
     ...values,

@@ -89,9 +89,9 @@ function VerbMenu({ story, list }: { story: Story; list: string }) {
 }
 
 /** The glossary's words for an act or a fault, so that "sale" finds the assignment. */
-const listSynonyms = ({ key }: Key) =>
+const listSynonyms = ({ name }: Key) =>
   site.search.terms
-    .filter(({ keys }) => keys.includes(key))
+    .filter(({ keys }) => keys.includes(name))
     .flatMap(({ term, synonyms }) => [...Object.values(term), ...synonyms]);
 
 export function EventRow({ story, line }: { story: Story; line: EventLine }) {
