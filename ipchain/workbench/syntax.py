@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Final, assert_never
 
 from ipchain.scenario.needs.reading import NEEDS_FILE
+from ipchain.scenario.reading.abbreviations import find_main_key
 from ipchain.scenario.reading.binding import (
     Key,
     KeyGroup,
@@ -56,11 +57,9 @@ def _describe_shape(shape: Shape) -> Json:
             forms = filter(None, (shape.scalar_shape, shape.list_shape, shape.mapping_shape))
             return {part: syntax for form in forms for part, syntax in _describe_shape(form).items()}
         case KeyGroup():
-            required_keys = [key.name for key in shape.fields if key.is_required]
-            return _describe_group(shape.name, shape.fields, required_keys)
+            return _describe_group(shape.name, shape.fields, find_main_key(shape))
         case TaggedGroup():
-            invariant_keys = ["always"] if shape.name == "expectation" else []
-            return _describe_group(shape.name, (*shape.common_keys, *shape.keywords), invariant_keys)
+            return _describe_group(shape.name, (*shape.common_keys, *shape.keywords), find_main_key(shape))
         case Variants():
             variable_keys = [key for key in VARIANTS.fields if key.name not in KEYS_WITHOUT_VARIANTS]
             return _describe_group(VARIANTS.name, variable_keys)
@@ -68,12 +67,12 @@ def _describe_shape(shape: Shape) -> Json:
             assert_never(shape)
 
 
-def _describe_group(scope: str, keys: Sequence[Key], implied_keys: Sequence[str] = ()) -> Json:
-    """Describe a group. A bare value in its place belongs to the implied key, if there is exactly one."""
+def _describe_group(scope: str, keys: Sequence[Key], main_key: Key | None = None) -> Json:
+    """Describe a group. A bare value in its place belongs to `main_key`."""
     fields = {key.name: _describe_shape(key.shape) for key in keys}
     group: Json = {"key": _describe_terms(scope, fields), "fields": fields}
-    if len(implied_keys) == 1:
-        group["impliedKey"] = implied_keys[0]
+    if main_key is not None:
+        group["impliedKey"] = main_key.name
     return group
 
 
