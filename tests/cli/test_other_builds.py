@@ -238,7 +238,7 @@ def test_a_built_in_check_may_be_idle_but_not_broken_in_the_archive(old, tmp_pat
 
     assert output.code == 3
     assert [line for line in output.out.splitlines() if ": check " in line] == [
-        f"  old: check {broken['id']}: was failed, is holds"
+        f"  old: check {broken['term']}: was failed, is holds"
     ]
 
 
