@@ -157,7 +157,7 @@ def test_the_other_way_round_is_the_same_difference_with_the_other_sign(c):
         ("time_to_finl.p95", "'time_to_finl' is not a metric; did you mean 'time_to_final'"),
         ("time_to_final.p96", "'p96' is not a statistic"),
         ("decision_time.max", "no run of this comparison has decision_time.max"),
-        ("time_to_final.p99", "no run of this comparison has time_to_final.p99"),
+        ("time_to_final.p99", "no run of this comparison has commit_latency.p99"),
         ("transit_time", "no run of this comparison has transit_time."),
     ],
 )

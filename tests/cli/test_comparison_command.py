@@ -413,7 +413,7 @@ def test_single_runs_are_put_side_by_side(here):
         (("runs/compared", "--metrics", "leader_changes.p95"), "no run here has leader_changes.p95"),
         (("runs/compared", "--metrics", "thruput"), "is not a metric"),
         (("runs/compared", "--metrics", "foo"), "'foo' is not a metric; these runs have availability, "),
-        (("runs/compared", "--metrics", "time_to_final.foo"), "there is time_to_final."),
+        (("runs/compared", "--metrics", "time_to_final.foo"), "there is commit_latency."),
         (("runs/compared", "runs/compared"), "a comparison stands by itself"),
         (("runs/compared", "--out", "runs"), "runs is there already"),
     ],
