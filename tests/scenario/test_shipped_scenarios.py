@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from ipchain.scenario.describing.rewording import reword_text
 from ipchain.scenario.files import (
     LARGE_GROUP_PREFIX,
     SUFFIX,
@@ -78,13 +79,13 @@ def test_every_shipped_scenario_with_four_offices_is_valid_under_pbft_too():
 def test_every_step_and_fault_of_a_shipped_scenario_has_a_caption_of_its_own(name):
     raw = dict(list_shipped_scenarios(with_large=True))[name].read_bytes().decode()
     scenario = load(name, allow_large=True)
-    assert raw.count("say: ") >= len(scenario.steps) + len(scenario.faults)
+    assert raw.count("label: ") >= len(scenario.steps) + len(scenario.faults)
 
 
 @pytest.mark.parametrize("name", ["rights/cable-cut", "comparisons/two-stories"])
-def test_a_scenario_is_the_sample_to_the_letter(name):
+def test_a_scenario_is_the_sample_with_names_in_place_of_ids(name):
     sample = Path(__file__).parent / "data" / f"{name.rpartition('/')[2]}.ipchain.yaml"
-    assert dict(list_shipped_scenarios())[name].read_bytes() == sample.read_bytes()
+    assert dict(list_shipped_scenarios())[name].read_bytes() == reword_text(sample.read_text("utf-8")).encode()
 
 
 @pytest.mark.slow

@@ -49,7 +49,7 @@ def english_sentences(page, words=()):
 
 
 def test_every_text_of_a_shipped_file_has_its_chinese():
-    shown = texts(SHIPPED, "title", "description", "say", "why", "grounds")
+    shown = texts(SHIPPED, "title", "description", "label", "why", "grounds")
     assert "JPO is cut off" in shown
     assert [text for text in shown if text not in CHINESE] == []
 
