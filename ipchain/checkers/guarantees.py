@@ -154,8 +154,11 @@ class GuaranteeChecker:
         elif tally.coverage_gap or self._lacks_entry:
             finding = Finding.NOT_TESTED
             observed = tally.coverage_gap or observation_sentence("saw-no-entry")
+        elif expects_breach:
+            finding = Finding.DOES_NOT_HOLD
+            observed = observation_sentence("never-violated", checks=tally.evaluation_count)
         else:
-            finding = Finding.DOES_NOT_HOLD if expects_breach else Finding.HOLDS
+            finding = Finding.HOLDS
             observed = tally.success_description or _describe_success(tally.evaluation_count)
         return self._build_verdict(finding, observed)
 

@@ -80,3 +80,10 @@ def test_during_a_fault_the_decision_must_fall_into_it():
 def test_only_the_first_decision_counts():
     records = [*step("sale", 10, 12), (13 * SECOND, StepDecided("sale", "refused", ""))]
     assert judged(records).finding is HOLDS
+
+
+def test_a_step_that_awaits_a_legal_decision_says_how_to_expect_that():
+    found = judged(step("sale", 10, 12, "pending"))
+    assert found.finding is BROKEN
+    assert found.observed.startswith("on the ledger after 2 s, but it awaits a legal decision")
+    assert judged(step("sale", 10, 12, "pending"), "pending").observed == "pending after 2 s"

@@ -244,3 +244,16 @@ def test_the_sentences_that_an_earlier_release_stored_are_shown_with_names(tmp_p
     named_data = name_stored_checks(old_data)
     assert named_data.answer.expected.zh == named_data.diagram.title.en == "not held: agreement and own-same-ledger."
     assert name_stored_checks(data) is data
+
+
+@pytest.mark.parametrize(
+    ("expectation", "observed"),
+    [
+        ("violates: agreement", "the invariant was never violated"),
+        ("limit: {metric: commit_latency, stat: p99, below: 5 s}", "too few for p99, which needs 1000"),
+    ],
+)
+def test_an_unmet_expectation_says_what_was_missing(expectation, observed):
+    text = f"ipchain: 1\ntitle: Unmet\noffices: 3\nduration: 5 s\nload: {{rate: 1/s}}\nexpect:\n  - {expectation}\n"
+    (row,) = (row for row in ipchain.run(text).expectations if row["id"] == "check-1")
+    assert observed in row["observed"]

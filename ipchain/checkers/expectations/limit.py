@@ -25,6 +25,7 @@ from ipchain.metrics.interop_metrics import InteropSource, find_basis_counts
 from ipchain.metrics.metric import MetricFold, Reading, SampleFilter, has_too_few_samples, to_metric_reading
 from ipchain.metrics.outcome_metrics import describe_effective_targets
 from ipchain.metrics.outcomes import Target
+from ipchain.metrics.statistics import MIN_SAMPLES_FOR_P99
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.scenario.sections.metric_words import ALL_METRICS
@@ -109,6 +110,8 @@ class LimitChecker:
             return observation_sentence("run.cut-short", why=timeline.end_reason or "interrupted", end=end)
         if not timeline.list_check_periods(self._window, end):
             return observation_sentence("limit.no-window")
+        if reading.samples and self._check.stat == "p99":
+            return observation_sentence("limit.too-few-for-p99", samples=reading.samples, needed=MIN_SAMPLES_FOR_P99)
         if reading.samples:
             return observation_sentence("limit.too-few", samples=reading.samples, stat=self._check.stat)
         return observation_sentence(f"limit.{ALL_METRICS[self._check.metric].no_sample_sentence_key}")

@@ -99,7 +99,7 @@ class OutcomeChecker:
 
         jumped_us = measure_jumped_wait(self._upgrade_waits.list_jumps(self._scenario), start, decided_at, None)
         observed = observation_sentence(
-            "observed:outcome" if self._is_in_window else "observed:outcome.elsewhere",
+            self._choose_sentence_key(decision),
             word=decision.outcome,
             reason=observation_sentence("because", reason=decision.reason) if decision.reason else "",
             took=self._clock.measure(due_at if is_early else start, decided_at) + jumped_us,
@@ -110,6 +110,12 @@ class OutcomeChecker:
             return CheckResult(Finding.HOLDS, observed, evidence=(self._decided,))
         failed_at = min(deadline, decided_at) if is_expected_outcome and deadline and is_late else decided_at
         return CheckResult(Finding.DOES_NOT_HOLD, observed, first_bad_at=failed_at, evidence=(self._decided,))
+
+    def _choose_sentence_key(self, decision: StepDecided) -> str:
+        # The timeline calls such a step confirmed, so a bare "pending" would contradict it.
+        if decision.outcome == "pending" and self._check.outcome == "final":
+            return "observed:outcome.pending"
+        return "observed:outcome" if self._is_in_window else "observed:outcome.elsewhere"
 
     def _evaluate_undecided(self, end: Micros, deadline: Micros | None) -> CheckResult:
         if deadline is None and not self._timeline.is_run_completed:
