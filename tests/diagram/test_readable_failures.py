@@ -190,4 +190,4 @@ def test_every_rule_of_the_audit_and_every_check_of_a_search_is_explained():
 
     assert len(rules) > 100
     for name in {*rules, *checks, *_INVALID_MESSAGE_REASONS, CRASH, PLUGIN_CRASH, "same-trace"}:
-        assert explain(name).startswith(name)
+        assert explain(name).startswith(to_name("event", to_name("invariant", name)))

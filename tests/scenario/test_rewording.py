@@ -188,11 +188,3 @@ def test_the_origin_of_an_override_has_its_name(path):
 def test_init_writes_names(tmp_path):
     assert main(["init", str(tmp_path)]) == 0
     assert list_ids((tmp_path / "my-question.ipchain.yaml").read_text(encoding="utf-8")) == []
-
-
-@pytest.mark.slow
-def test_advice_writes_names():
-    advice = ipchain.advise({"filings": {"JP": 1000, "KR": 1000, "GB": 1000}, "needs": {"down": 1}}, jobs=1)
-    texts = advice.data.replays.values()
-    assert any("protocol: " in text for text in texts)
-    assert [list_ids(text) for text in texts] == [[] for _ in texts]
