@@ -19,6 +19,7 @@ from ipchain.search.fuzz.campaign import schedule_of
 from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, ShrinkGoal, reproduce_failure, run_for_failure
 from ipchain.search.shrinking.shrink import shrink
 from ipchain.trace.events import PeersAwaited
+from ipchain.vocabulary import to_name
 
 TWO_VOTES = """\
 ipchain: 1
