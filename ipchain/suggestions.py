@@ -142,6 +142,7 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "commits": ("final_entries",),
         "finality": ("time_to_final",),
         "tps": ("throughput", "rate"),
+        "traffic": ("office_traffic",),
         "commit-time": ("time_to_final",),
     }
 )
@@ -171,6 +172,9 @@ AMBIGUOUS_WORDS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "lapsed": ("expired", "in-grace", "ceased"),
         **dict.fromkeys(("active", "valid", "granted"), ("registered", "in-force")),
         "stall": ("silent", "just-in-time", "trickle"),
+        "tps": ("committed_load", "throughput"),
+        "round-trip": ("crossing_time", "round_trip_loss"),
+        "propagation-delay": ("news_time", "time_to_everywhere"),
         "bft": ("pbft", "hotstuff", "tendermint"),
     }
 )

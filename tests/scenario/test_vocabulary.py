@@ -402,3 +402,21 @@ def test_a_metric_is_translated_with_its_statistic_and_filters():
 def test_no_id_is_reworded_to_the_name_of_a_plugin():
     override = "expect=[always: same-ledger, always: nothing-lost]"
     assert translate_override(override, ("agreement",), to_name) == "expect=[always: same-ledger, always: durability]"
+
+
+@pytest.mark.parametrize(
+    ("word", "metric"),
+    [("status_divergence", "divergence"), ("cpu_time", "office_processor_time"), ("time_to_effect", "days_to_effect")],
+)
+def test_the_printed_label_of_a_metric_is_a_synonym(word, metric):
+    assert to_metric_id(word) == metric
+
+
+@pytest.mark.parametrize("word", ["tps", "traffic", "round_trip", "propagation_delay"])
+def test_a_word_with_two_meanings_is_no_metric(word):
+    assert to_metric_id(word) == word
+
+
+def test_a_ledger_takes_its_protocol_as_a_scenario_does():
+    text = "offices: [EM, RU, AU, JP]\nledgers: {west: {offices: [EM, RU], KEY: hub}, east: {offices: [AU, JP]}}"
+    assert resolve(whole(text.replace("KEY", "protocol"))) == resolve(whole(text.replace("KEY", "consensus")))
