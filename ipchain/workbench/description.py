@@ -4,7 +4,7 @@ The page builds its sentences and input fields from this alone, so a new act or 
 would not do: it cannot tell a party from a right.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Final, assert_never
 
 import msgspec
@@ -47,6 +47,8 @@ _KEYS_WITH_FIELDS: Final = (
 )
 """The top-level keys for which the page has input fields. The others are edited as text."""
 _OFFICE_KEYS_WITH_FIELDS: Final = ("recordal_time",)
+_NARROWER_KINDS: Final[Mapping[tuple[str, str], Json]] = {("byzantine", "office"): {"kind": "office-or-leader"}}
+"""The keys for which the loader refuses some values of their kind, so that a drop-down must offer fewer."""
 
 _SECTIONS: Final = {
     "page": ("workbench", "workbench-front", "workbench-story"),
@@ -118,7 +120,7 @@ def _describe_keys(scope: str, keys: Iterable[Key]) -> list[Json]:
             "default": key.default,
             "models": key.models,
             "verbs": VERBS_OF_NAMED_STEP.get(key.name, ()),
-            "shape": _describe_shape(key.shape),
+            "shape": _describe_shape(key.shape) | _NARROWER_KINDS.get((scope, key.name), {}),
         }
         for key in keys
     ]

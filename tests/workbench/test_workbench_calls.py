@@ -230,3 +230,9 @@ def test_a_text_with_names_gets_the_same_answer_rows_and_hints():
         return answer, [call(workbench, "hint", text=text, switch=switch) for switch in switches]
 
     assert collect_results(with_names) == collect_results(with_ids)
+
+
+def test_the_slot_of_a_byzantine_office_offers_no_role_but_the_leader():
+    (faults,) = (key for key in describe_format()["scenario"] if key["key"] == "faults")
+    (byzantine,) = (word for word in faults["shape"]["of"]["words"] if word["key"] == "byzantine")
+    assert byzantine["shape"]["keys"][0]["shape"]["kind"] == "office-or-leader"

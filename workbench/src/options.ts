@@ -54,6 +54,7 @@ export function needsMember(shape: Shape): boolean | undefined {
   const kinds = {
     office: true,
     "office-or-all": true,
+    "office-or-leader": true,
     selection: true,
     "home-office": false,
     "concerned-office": false,
@@ -120,6 +121,8 @@ export function listOptions(story: Story, shape: Shape, verbs: string[] = []): O
       return members();
     case "office-or-all":
       return members("all");
+    case "office-or-leader":
+      return members("leader");
     case "selection":
       return members("leader", "minority", "all");
     case "home-office":
