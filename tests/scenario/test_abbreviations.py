@@ -5,6 +5,7 @@ import pytest
 from ruamel.yaml import YAML
 
 import ipchain
+from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -300,6 +301,26 @@ def test_a_sweep_of_a_whole_section_warns_only_of_settings_that_it_drops(setting
     assert [problem.code for problem in problems] == codes
 
 
+@pytest.mark.parametrize(
+    ("short", "override", "full"),
+    [
+        (
+            "faults: {at: 1 s, crash: EM}",
+            "faults.crash.when=half-sent",
+            "faults: {at: 1 s, crash: {office: EM, when: half-sent}}",
+        ),
+        ("consensus: raft", "protocol.block_size=5", "consensus: {protocol: raft, block_size: 5}"),
+        (
+            f"steps: {{{FILING}}}\nask: {{status: nova}}",
+            "ask.status.as_of=2027-01-01",
+            f"steps: {{{FILING}}}\nask: {{status: {{right: nova, as_of: 2027-01-01}}}}",
+        ),
+    ],
+)
+def test_a_path_leads_into_a_group_that_is_written_as_a_single_value(short, override, full):
+    assert resolve(read(short, override)) == resolve(read(full))
+
+
 def test_a_sweep_can_vary_an_assumed_fact():
     path = "assume.JP.transfer.effect"
     cells = load_all_cells(read(f"sweep: {{{path}: [constitutive, third_party]}}"))
@@ -324,6 +345,7 @@ def test_a_sweep_varies_the_settings_of_the_base_file(tmp_path):
         ("sweep: {consensus: [raft]}\ncompare: {axes: {consensus: [pbft]}}", "E208", "consensus"),
         ("ledgers: {a: {offices: [EM, JP], consensus: hub}}\nsweep: {consensus: [raft]}", "E208", "consensus"),
         (f"steps: {{{FILING}, confidential: {{to: [JP], text: a}}}}\nsweep: {{steps.at: [1 s]}}", "E208", "steps.at"),
+        (f"sweep: {{trial: [{{steps: {{{FILING}, confidential: {{to: [JP], text: a}}}}}}]}}", "E208", "trial"),
         (f"sweep: {{consensus.block_size: {list(range(1, 70))}}}", "E604", "consensus.block_size"),
     ],
 )
@@ -340,6 +362,10 @@ def test_an_invalid_sweep_is_reported_where_it_is_written(text, code, marked):
         ("consensus:\n  protocol:\n    - raft\n    - pbft\n", ["raft", "pbft"]),
         ("duration: [5 s, 9 s]\nload: {rate: [1/s, 2/s]}\n", ["5s+1-s", "5s+2-s", "9s+1-s", "9s+2-s"]),
         ("duration: [5 s, 9 s]\nsweep: {consensus: [hub]}\n", ["5s+hub", "9s+hub"]),
+        *(
+            (f"duration: [5 s, 9 s]\nload: {{rate: [1/s, 1/s]}}\n{sweep}\n", ["5s+1-s+hub", "9s+1-s+hub"])
+            for sweep in ("sweep: {consensus: [hub]}", "sweep:\n  consensus: [hub]")
+        ),
         ("consensus: [raft, pbft]\nmetrics: [commit_latency]\n", ["raft", "pbft"]),
         ("compare: {consensus: [raft, pbft], seeds: 1-3}\n", ["raft", "pbft"]),
         ("faults:\n  - {at: 1 s, loss: [1 %, 5 %]}\n", ["1", "5"]),
@@ -353,6 +379,10 @@ def test_a_list_in_place_of_a_setting_is_a_sweep_and_the_fix_writes_it(text, cel
 
     fixed_text = rewrite_with_fixes((HEAD + text).encode(), "short.ipchain.yaml", problems).decode()
     assert resolve(read(fixed_text.removeprefix(HEAD))) == resolve(scenario)
+
+
+def test_an_unknown_key_in_a_single_load_is_reported_as_in_a_list():
+    assert [error.note for error in find_errors("load: {tps: 2/s}")] == ["did you mean 'rate'?"]
 
 
 def test_an_unknown_setting_in_a_sweep_is_reported_once_with_its_section():
@@ -411,3 +441,19 @@ def test_a_motion_is_rejected_as_its_steps_expect():
 def test_a_load_with_only_a_rate_gives_a_passing_run_without_parties(fault):
     text = HEAD.replace("parties: [Ann, Bob, Cy]\n", "duration: 15 s\nworkload: {rate: 1/s}\n")
     ipchain.run(ipchain.load_text(f"{text}faults: {fault}\nexpect: [agreement, durability]")).assert_holds()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("text", "label"),
+    [
+        ("sweep: {network.loss: [0.5 %, 2 %]}", "network.loss = 0.5 %"),
+        ("network: {loss: [0.5 %, 2 %]}", "network.loss = 0.5 %"),
+        ("compare: {axes: {network.loss: [0.5 %, 2 %]}}", "network.loss = 0.5 %"),
+        ("variants: {network: {a: {loss: 0.5 %}, b: {loss: 2 %}}}\ncompare: {axes: {network: [a, b]}}", None),
+    ],
+)
+def test_generated_variants_are_labelled_with_their_values(text, label):
+    scenario = ipchain.load_text(f"{HEAD}duration: 3 s\nload: 1/s\n{text}").set("compare.seeds", "1-2")
+    (axis,) = summarize_comparison(ipchain.compare(scenario, jobs=1)._made).axes
+    assert axis.labels.get(axis.variants[0]) == label
