@@ -142,7 +142,6 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "commits": ("final_entries",),
         "finality": ("time_to_final",),
         "tps": ("throughput", "rate"),
-        "traffic": ("office_traffic",),
         "commit-time": ("time_to_final",),
     }
 )

@@ -412,7 +412,7 @@ def test_the_printed_label_of_a_metric_is_a_synonym(word, metric):
     assert to_metric_id(word) == metric
 
 
-@pytest.mark.parametrize("word", ["tps", "traffic", "round_trip", "propagation_delay"])
+@pytest.mark.parametrize("word", ["tps", "storage", "traffic", "round_trip", "propagation_delay"])
 def test_a_word_with_two_meanings_is_no_metric(word):
     assert to_metric_id(word) == word
 
