@@ -42,6 +42,8 @@ FINDINGS_BY_STORY = {
     CANDIDATE + "steps:\n" + write_motion("admit-office", "KR", "no"): {
         "eventually: {member: KR}": FAILED,
         "at_end: {not_member: KR}": HOLDS,
+        "eventually: {not_member: KR}": NOT_TESTED,
+        "eventually: {suspended: []}": NOT_TESTED,
     },
     EXPULSION + "faults: [{at: 1 s, crash: US}]\n": {
         "eventually: {not_member: US}": HOLDS,
@@ -55,6 +57,7 @@ FINDINGS_BY_STORY = {
     },
     SUSPENSION + write_motion("readmit-office", "US", at_s=8): {
         "at_end: {suspended: []}": HOLDS,
+        "eventually: {suspended: []}": HOLDS,
         "eventually: {suspended: [US]}": FAILED,
         "eventually: {suspended: [US]}, after: suspend-office ends, within: 5 s": HOLDS,
     },
@@ -63,7 +66,10 @@ FINDINGS_BY_STORY = {
         "eventually: {member: KR, at_offices: [EM, GB]}": HOLDS,
     },
     ADMISSION + "faults: [{at: 9 s, crash: JP}]\n": {"at_end: {member: KR}": NOT_TESTED},
-    ADMISSION + "faults: [{at: 9 s, for: 1 s, crash: JP}]\n": {"at_end: {member: KR}": HOLDS},
+    ADMISSION + "faults: [{id: outage, at: 9 s, for: 1 s, crash: JP}]\n": {
+        "at_end: {member: KR}": HOLDS,
+        "eventually: {member: KR}, after: outage ends, within: 1 s": NOT_TESTED,
+    },
     ADMISSION + "budget: {events: 100}\n": {"at_end: {not_member: KR}": NOT_TESTED},
     INVENTED + "faults: [{at: 1 s, byzantine: {office: QM, behaviour: silent}}]\n": {
         "at_end: {member: QM}": HOLDS,
@@ -110,6 +116,34 @@ def test_after_a_restart_a_copy_has_the_decisions_of_the_blocks_on_its_disk(has_
     assert checker.evaluate(3).finding is finding
 
 
+@pytest.mark.parametrize("kind", ["at_end", "eventually"])
+@pytest.mark.parametrize(
+    ("check", "decision", "office"),
+    [
+        ("member: KR", "admit-office", "KR"),
+        ("not_member: JP", "expel-office", "JP"),
+        ("members: [EM, GB, US]", "expel-office", "JP"),
+        ("suspended: [JP]", "suspend-office", "JP"),
+    ],
+)
+def test_an_office_that_skips_a_decision_fails_the_check(kind, check, decision, office):
+    scenario = load_valid(write_story(CANDIDATE, [f"{kind}: {{{check}}}"]))
+    offices = ("EM", "GB", "JP", "US", "KR")
+
+    def judge(enacting_offices):
+        checker = MembershipChecker(scenario.expect[0], scenario)
+        for code in enacting_offices:
+            checker.observe(1, DecisionEnacted(code, 4, "motion", decision, office))
+        for code in offices:
+            checker.observe(2, LedgerShown(code, up=True, height=4, head="", state_root=""))
+        checker.observe(2, RunEnded("completed"))
+        return checker.evaluate(2)
+
+    assert judge(offices).finding is HOLDS
+    verdict = judge(set(offices) - {"US"})
+    assert (verdict.finding, verdict.offices) == (FAILED, ("US",))
+
+
 @pytest.mark.slow
 def test_a_live_run_is_judged_like_a_simulated_one():
     scenario = load_valid(write_story(ADMISSION, ["eventually: {member: KR}", "at_end: {not_member: KR}"]))
@@ -139,7 +173,8 @@ def test_a_refounding_sets_the_members():
 
 
 def test_the_resolved_text_keeps_every_check():
-    checks = [check for findings in FINDINGS_BY_STORY.values() for check in findings if "QM" not in check]
+    all_checks = (check for findings in FINDINGS_BY_STORY.values() for check in findings)
+    checks = [check for check in all_checks if "QM" not in check and "outage" not in check]
     scenario = load_valid(write_story(ADMISSION + write_motion("suspend-office", "US", at_s=5), checks))
     reloaded = load_valid(dump_resolved_yaml(scenario))
     assert [(entry.kind, entry.check) for entry in reloaded.expect] == [

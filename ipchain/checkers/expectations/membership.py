@@ -4,8 +4,8 @@ A copy's membership follows from the decisions and refoundings that its office h
 offices, the members according to the longest honest copy are asked, so an expelled office need not be running.
 
 Under `at_end` the condition must be true when the run ends. Under `eventually` it must become true and stay so until
-the deadline, or without one until the run ends. An office that is down at the end leaves the check not tested, unless
-another one fails it.
+the deadline, or without one until the run ends. It is not tested if it was true from the start, or before the fault or
+step of `after` began. An office that is down at the end leaves the check not tested, unless another one fails it.
 """
 
 from collections import defaultdict
@@ -170,12 +170,22 @@ class MembershipChecker:
 
         if self._expectation.kind == "at_end":
             observed = observation_sentence("observed:at_end.right", checks=len(offices))
-        else:
-            reached_at = max([start, *filter(None, true_since.values())])
-            allowed = "" if within is None else observation_sentence("allowed", within=within)
-            took = self._clock.measure(start, reached_at)
-            observed = observation_sentence("membership.reached", checks=len(offices), took=took, allowed=allowed)
-        return CheckResult(Finding.HOLDS, observed, len(offices))
+            return CheckResult(Finding.HOLDS, observed, len(offices))
+        return self._judge_change(max(filter(None, true_since.values()), default=0), start, len(offices))
+
+    def _judge_change(self, true_since_us: Micros, start: Micros, office_count: int) -> CheckResult:
+        """Judge an `eventually` that is true in time. It holds only if its window saw the membership change."""
+        if not true_since_us:
+            return build_untested_result(observation_sentence("membership.unchanged"))
+        after = build_window(self._expectation).after
+        if after is not None and true_since_us < (self._timeline.get_start_time(after) or 0):
+            return build_untested_result(observation_sentence("before-window", at=true_since_us, since=start))
+
+        within = self._expectation.within_us
+        allowed = "" if within is None else observation_sentence("allowed", within=within)
+        took = self._clock.measure(start, max(start, true_since_us))
+        observed = observation_sentence("membership.reached", checks=office_count, took=took, allowed=allowed)
+        return CheckResult(Finding.HOLDS, observed, office_count)
 
     def _list_asked_offices(self) -> list[OfficeId]:
         """List the offices whose copies count, sorted by code."""
