@@ -4,7 +4,10 @@ Checkers and metrics must know from the first event on which offices they cannot
 so a trial run up to the last such fault shows who leads.
 """
 
+import sys
 from collections.abc import Callable
+from contextlib import redirect_stdout
+from io import StringIO
 
 from ipchain.experiment.transports import build_worlds
 from ipchain.names import Micros
@@ -35,12 +38,19 @@ def resolve_byzantine_leaders(
         if not pending_ids or is_over_budget():
             raise StopRun("budget")
 
-    trial, worlds = build_worlds(
-        "simulated", scenario, watchers=lambda *_: (), signatures=signatures, keep_messages=False, speed="max"
-    )
-    for world in worlds.values():
-        world.listen({FaultBegan: (record_start,)})
-    trial.run(stop_when_known)
+    # The judged run repeats what a plugin prints. After an exception there is none, so the output is shown then.
+    plugin_output = StringIO()
+    try:
+        with redirect_stdout(plugin_output):
+            trial, worlds = build_worlds(
+                "simulated", scenario, watchers=lambda *_: (), signatures=signatures, keep_messages=False, speed="max"
+            )
+            for world in worlds.values():
+                world.listen({FaultBegan: (record_start,)})
+            trial.run(stop_when_known)
+    except Exception:
+        sys.stdout.write(plugin_output.getvalue())
+        raise
 
     _, last_event = trial.trace.compact[-1]
     if last_event == RunEnded("interrupted"):

@@ -6,12 +6,15 @@ from applied_edits import correct, load_valid
 import ipchain
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
+from ipchain.metrics.evidence import build_evidence_time_rule
+from ipchain.metrics.metric import Folds, SampleFilter
 from ipchain.report.run_folder import read_run
 from ipchain.scenario.completing.guarantees import find_byzantine_offices, is_within_fault_bound
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.trace import FaultBegan
+from ipchain.trace.events import EvidenceHeld, Lied
 
 HEAD = "ipchain: 1\ntitle: A Byzantine leader\nduration: 8 s\n"
 LOAD = "load: [{rate: 1/s, register: {kind: trade-mark}, until: 5 s}]\n"
@@ -188,3 +191,35 @@ def test_a_leader_with_nothing_to_propose_is_not_told_to_lead():
     }
     assert "first_leader" not in observations["QM"]
     assert "first_leader: QN" in observations["QN"]
+
+
+def test_only_an_honest_office_ends_the_wait_for_evidence():
+    accomplice = "{at: 1 s, byzantine: {office: QN, behaviour: silent}}, "
+    folds = Folds(load_valid(f"{HEAD}offices: 7\nconsensus: pbft\n{write_fault('QM', before=accomplice)}"))
+    compute = build_evidence_time_rule(folds)
+    lie = Lied("QM", "equivocate", "PrePrepare", ("QO",))
+    proofs = [(at_us, EvidenceHeld(office, "QM", "", "", b"")) for at_us, office in ((3, "QN"), (7, "QO"))]
+    folds.show([(2, lie), *proofs])
+    assert compute("max", SampleFilter(((0, 10),), 10))[0] == 5
+
+
+TALKING_PLUGIN = """\
+from ipchain.consensus.raft.core import RaftCore
+
+
+class Talking(RaftCore):
+    def start(self, now):
+        print("a core starts")
+        return super().start(now)
+"""
+
+
+@pytest.mark.slow
+def test_a_plugin_prints_nothing_in_the_trial_run(tmp_path, capsys):
+    (tmp_path / "talking.py").write_text(TALKING_PLUGIN)
+    file = tmp_path / "story.ipchain.yaml"
+    file.write_text(f"{HEAD}offices: 3\nconsensus: talking.py:Talking\n{write_fault(behaviour='silent')}")
+    scenario = ipchain.load(file, allow_code=True)
+    capsys.readouterr()
+    ipchain.run(scenario)
+    assert capsys.readouterr().out.count("a core starts") == 3
