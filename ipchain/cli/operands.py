@@ -39,6 +39,8 @@ _SCENARIO_KEY: Final = re.compile(
     re.MULTILINE,
 )
 """A top-level key of a scenario or needs file, in block style or in braces."""
+_SCENARIO_ONLY_KEY: Final = re.compile(rb'\b(?:extends|offices|nodes|duration|steps|faults|expect)"? *:')
+"""A key that no needs file has. Without one, a file may be a needs file in which `filings` is misspelt."""
 _AMBIGUOUS_SUFFIXES: Final = (".json", ".txt", ".zip", ".gz")
 """Register exports can have these suffixes, but so can much else."""
 
@@ -113,7 +115,8 @@ def _describe_scenario(text: str) -> Operand:
         operand = Operand(text, "a needs file", _use_in("advise", "check"))
     else:
         commands = ("run", "check", "explain", "fuzz", "shrink", "certify", "network up")
-        operand = Operand(text, "a scenario", _use_in(*commands))
+        is_certain = source.path.endswith(SUFFIX) or _SCENARIO_ONLY_KEY.search(source.raw)
+        operand = Operand(text, "a scenario", _use_in(*commands), explained_by=() if is_certain else ("advise",))
 
     if Path(source.path).is_file():
         return operand
@@ -189,7 +192,7 @@ def _find_keys_argument(certificate: Path) -> str:
     """
     from ipchain.report.verification import read_limited_bytes, verify_certificate  # noqa: PLC0415 - slow to load
 
-    for keys in sorted(certificate.parent.glob("*.keys.json")):
+    for keys in sorted(filter(Path.is_file, certificate.parent.glob("*.keys.json"))):
         if verify_certificate(read_limited_bytes(certificate), read_limited_bytes(keys)).verdict == "demonstration":
             return shlex.quote(str(keys))
     return "CONSORTIUM_FILE"

@@ -1,5 +1,6 @@
 """A command that is given the wrong thing names the right command, and that command works."""
 
+import os
 import re
 import shlex
 import shutil
@@ -203,3 +204,18 @@ def test_the_errors_of_a_file_that_is_no_scenario_are_left_out(folder):
         "  Try: ipchain import marks.csv\n"
         "(exit 2)\n"
     )
+
+
+def test_a_needs_file_with_errors_is_not_taken_for_a_scenario(tmp_path):
+    (tmp_path / "ours.yaml").write_text("ipchain: 1\n" + NEEDS.replace("filings", "filngs"), encoding="utf-8")
+    result = ipchain("advise", "ours.yaml", cwd=tmp_path)
+    assert "error E" in result.err
+    assert "Try:" not in result.err
+
+
+@pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="this system has no named pipes")
+@pytest.mark.timeout(60)
+def test_a_named_pipe_beside_a_certificate_is_not_read(tmp_path):
+    (tmp_path / "mark.txt").write_text("-----BEGIN IPCHAIN CERTIFICATE-----\n", encoding="utf-8")
+    os.mkfifo(tmp_path / "mark.keys.json")
+    assert find_suggestion("report mark.txt", tmp_path) == "verify mark.txt --keys CONSORTIUM_FILE"
