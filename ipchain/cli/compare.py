@@ -21,7 +21,7 @@ from ipchain.problems import InvalidValue
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.folder import is_comparison, read_comparison, write_analysis
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
-from ipchain.report.comparison.side_by_side import compare_stored_runs, format_cell_verdict_lines
+from ipchain.report.comparison.side_by_side import compare_stored_runs, format_cell_verdict_lines, with_printed_names
 from ipchain.report.comparison.terminal import (
     format_comparison_answer,
     format_comparison_results,
@@ -86,8 +86,9 @@ def compare(
         terminal.print_blocks(() if output.quiet else (*map(Paragraph, lines), BLANK))
 
     if not output.quiet:
-        terminal.print_blocks(format_cell_verdict_lines(table))
-        terminal.print_blocks(format_metric_tables(table.figures, table.baseline, table.confidence))
+        printed_table = with_printed_names(table, summaries)
+        terminal.print_blocks(format_cell_verdict_lines(printed_table))
+        terminal.print_blocks(format_metric_tables(printed_table.figures, printed_table.baseline, table.confidence))
         if assumption := describe_student_t(find_interval_methods(table.figures), table.confidence, Localizer(ENGLISH)):
             terminal.print_blocks([Paragraph(f"  {assumption}", "faint")])
     if output.json:

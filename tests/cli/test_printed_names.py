@@ -244,3 +244,17 @@ def test_the_sentences_that_an_earlier_release_stored_are_shown_with_names(tmp_p
     named_data = name_stored_checks(old_data)
     assert named_data.answer.expected.zh == named_data.diagram.title.en == "not held: agreement and own-same-ledger."
     assert name_stored_checks(data) is data
+
+
+@pytest.mark.slow
+def test_compared_runs_keep_the_ids_in_json_and_a_baseline_takes_either_spelling(tmp_path):
+    write(tmp_path, small=SMALL)
+    run_command("run", "small", cwd=tmp_path)
+    run_command("run", "small", "--set", "consensus.protocol=pbft", cwd=tmp_path)
+    for key in ("model", "protocol"):
+        baseline = f"small consensus.{key}=pbft"
+        result = run_command("compare", "small-1", "small-1-2", "--baseline", baseline, "--json", cwd=tmp_path)
+        assert json.loads(result.out)["baseline"] == "small consensus.model=pbft"
+        assert "consensus.protocol" not in result.out
+        assert "minus small consensus.protocol=pbft" in result.err
+        assert "consensus.model" not in result.err

@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator, Sequence
 from fractions import Fraction
 from typing import Annotated, Final, Literal
 
-import msgspec
 from msgspec import Meta, Struct
+from msgspec.structs import replace
 
 from ipchain.answers.what_changed import WhatChanged
 from ipchain.errors import UsageError
@@ -68,8 +68,11 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
     Raises UsageError for a duplicate run or an unknown baseline.
     """
     cells = _group_into_cells(summaries)
+    cell_by_printed_name = {name: cell for cell, name in _find_printed_names(summaries).items()}
     if baseline and baseline not in cells:
-        raise UsageError(f"--baseline {baseline}: there is no such cell; cells: {', '.join(cells)}")
+        if baseline not in cell_by_printed_name:
+            raise UsageError(f"--baseline {baseline}: there is no such cell; cells: {', '.join(cell_by_printed_name)}")
+        baseline = cell_by_printed_name[baseline]
 
     finished_runs = {
         name: [_to_finished_run(name, runs[seed]) for seed in sorted(runs)] for name, runs in cells.items()
@@ -86,7 +89,7 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
     for metric in summarize_metrics(estimates, CONFIDENCE, _find_deadline(summaries, estimates.metrics)):
         differences = tuple(difference for difference in metric.differences if difference.cell in pairable_cells)
         term = terms[metric.metric] + metric.name.removeprefix(metric.metric)
-        metric_summaries.append(msgspec.structs.replace(metric, differences=differences, term=term))
+        metric_summaries.append(replace(metric, differences=differences, term=term))
 
     notes = (run.note for runs in cells.values() for run in runs.values())
     return StoredRunComparison(
@@ -97,6 +100,31 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
         confidence=float(CONFIDENCE),
         figures=tuple(metric_summaries),
     )
+
+
+def with_printed_names(comparison: StoredRunComparison, summaries: Sequence[Summary]) -> StoredRunComparison:
+    """Rename the cells for people. In JSON, the overrides in a cell's name keep their ids."""
+    names = _find_printed_names(summaries)
+    figures = []
+    for figure in comparison.figures:
+        estimates = tuple(replace(estimate, cell=names[estimate.cell]) for estimate in figure.cells)
+        differences = tuple(
+            replace(difference, cell=names[difference.cell], baseline=names[difference.baseline])
+            for difference in figure.differences
+        )
+        figures.append(replace(figure, cells=estimates, differences=differences))
+
+    cells = tuple(replace(cell, name=names[cell.name]) for cell in comparison.cells)
+    return replace(comparison, cells=cells, baseline=names[comparison.baseline], figures=tuple(figures))
+
+
+def _find_printed_names(summaries: Sequence[Summary]) -> dict[str, str]:
+    """Map each cell to the name under which it is printed."""
+    names = {}
+    for summary, cell in zip(summaries, _name_cells(summaries), strict=True):
+        overrides = summary.made_from.overrides
+        names[cell] = cell.replace(" ".join(overrides), " ".join(map(respell_override, overrides)))
+    return names
 
 
 def format_cell_verdict_lines(comparison: StoredRunComparison) -> Iterator[Block]:
@@ -140,7 +168,7 @@ def _name_cells(summaries: Sequence[Summary]) -> Iterator[str]:
         trace_indices = trace_indices_by_run.setdefault((inputs, origin.seed), {})
         trace_index = trace_indices.setdefault(summary.trace_sha256, len(trace_indices))
 
-        base_name = " ".join((origin.scenario, *origin.cell.values(), *map(respell_override, origin.overrides)))
+        base_name = " ".join((origin.scenario, *origin.cell.values(), *origin.overrides))
         unique_name = base_name
         number = 1
         while unique_name in name_by_key.values():
