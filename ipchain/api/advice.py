@@ -44,7 +44,7 @@ _COLUMNS: Final = (
 
 
 class Tolerance(NamedTuple):
-    """The theoretical fault tolerance of a consensus model with a given number of offices."""
+    """The theoretical fault tolerance of a consensus protocol with a given number of offices."""
 
     quorum: int
     """The number of offices in a quorum."""
@@ -55,7 +55,7 @@ class Tolerance(NamedTuple):
 
 
 def tolerance(model: str, offices: int) -> Tolerance:
-    """Compute the quorum size and fault tolerance of a consensus model. Nothing is simulated.
+    """Compute the quorum size and fault tolerance of a consensus protocol. Nothing is simulated.
 
     Args:
         model: `"raft"`, `"pbft"`, `"hotstuff"`, `"tendermint"`, `"authority"`, or `"hub"` for one central database.
@@ -85,7 +85,7 @@ def advise(
     progress: ComparisonProgress = None,
     finished: str | Path | None = None,
 ) -> "Advice":
-    """Recommend a consensus model and a voting rule that meet a consortium's requirements ("needs").
+    """Recommend a consensus protocol and a voting rule that meet a consortium's requirements ("needs").
 
     The call simulates the candidate configurations, and blocks until that is done.
 

@@ -1,6 +1,6 @@
 """`ipchain explore`: model-check a protocol among a few offices.
 
-The code uses four terms of their own. A "story" is a schedule of events, a "world" a global state,
+The code uses four terms of its own. A "story" is a schedule of events, a "world" a global state,
 a "ring" a timeout, and a "surprise" a deviation from the default order of events (delay-bounded scheduling).
 """
 
@@ -20,13 +20,12 @@ from ipchain.errors import UsageError
 from ipchain.plugins.plugin import Plugin
 from ipchain.problems import truncate
 from ipchain.report.folder import check_writable
-from ipchain.search.exploration.diagram import build_story_diagram
+from ipchain.search.exploration.diagram import build_story_diagram, name_violation
 from ipchain.search.exploration.explore import Exploration, build_exploration
 from ipchain.search.exploration.global_state import ExplorationLimits, ExplorationStep
 from ipchain.search.exploration.search import Progress, SearchResult, StepNotEnabled
 from ipchain.search.exploration.story_file import replay_story, save_story
 from ipchain.sentences.amounts import format_count
-from ipchain.vocabulary import to_name
 
 DEFAULT_LIMITS: Final = ExplorationLimits()
 
@@ -101,7 +100,7 @@ def _summarise(
     if result.violation:
         step_count = len(result.counterexample)
         return (
-            f"BROKEN   {_name_invariant(result.violation)}",
+            f"FAILED   {name_violation(result.violation)}",
             f"  {setup}: found after {coverage}",
             f"  it takes {_format_surprises(progress.surprises)}; the shortest schedule has {step_count} steps:",
             "",
@@ -119,12 +118,6 @@ def _summarise(
         f"  {setup}: {coverage}; all with up to {_format_surprises(progress.surprises - 1)} are among them",
         _describe_limits(limits),
     )
-
-
-def _name_invariant(violation: str) -> str:
-    """Replace the id with which a violation begins by its name. A saved schedule keeps the id."""
-    invariant_id, colon, details = violation.partition(":")
-    return to_name("invariant", invariant_id) + colon + details
 
 
 def _describe_limits(limits: ExplorationLimits) -> str:
@@ -149,7 +142,7 @@ def _replay_story(path: Path) -> Exit:
         print(f"NOT TESTED  {path}: {error}; the offices now send other messages")
         return Exit.NOT_TESTED
     if violation:
-        print(f"BROKEN   {_name_invariant(violation)}\n")
+        print(f"FAILED   {name_violation(violation)}\n")
     else:
         print("HOLDS    the schedule no longer violates an invariant\n")
     _print_story(explorer, story, violation)

@@ -235,7 +235,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     offices: tuple[str, ...]
     model: Annotated[str, Meta(description="with several ledgers, that of each, joined by +")]
     governance: str
-    promise: Annotated[str, Meta(description="what the model withstands at this number of offices")]
+    promise: Annotated[str, Meta(description="what the protocol withstands at this number of offices")]
     cautions: Annotated[tuple[str, ...], Meta(description="what a reader must know before relying on the verdict")]
     expectations: Counts
     steps: tuple[StepTaken, ...]

@@ -6,8 +6,11 @@ import re
 import pytest
 
 from ipchain.cli.app import main
+from ipchain.consensus.core import Observe
 from ipchain.consensus.pbft import committee
 from ipchain.consensus.raft import rules
+from ipchain.consensus.raft.core import RaftCore
+from ipchain.trace import CopyConfirmed
 
 
 @pytest.mark.slow
@@ -32,10 +35,10 @@ def test_a_broken_rule_is_told_saved_and_lived_again(tmp_path, capsys, monkeypat
         planted.setattr(rules, "vote_refusal", lambda *_: None)
         assert main(["explore", "raft", "--save", str(story)]) == 1
         told = capsys.readouterr().out
-        assert "BROKEN   raft.one-vote-per-term" in told
+        assert "FAILED   raft.one-vote-per-term" in told
         assert "on receiving RequestVote" in told
         assert main(["explore", str(story)]) == 1
-        assert "BROKEN" in capsys.readouterr().out
+        assert "FAILED" in capsys.readouterr().out
     assert main(["explore", str(story)]) == 3, "the mended office says something else: that is no proof"
     assert "no longer applies at step" in capsys.readouterr().out
 
@@ -81,3 +84,15 @@ def test_a_story_file_is_trusted_no_more_than_a_flag(tmp_path, capsys, change, s
     story.write_text(json.dumps(tape | change))
     assert main(["explore", str(story)]) == 2
     assert said in capsys.readouterr().err
+
+
+@pytest.mark.slow
+def test_a_stale_read_is_printed_by_its_name(capsys, monkeypatch):
+    def confirm_at_once(core, _now, reference):
+        return (Observe(CopyConfirmed("AA", reference, core._replica.commit)),)
+
+    monkeypatch.setattr(RaftCore, "confirm", confirm_at_once)
+    assert main(["explore", "raft", "--reads", "1", "--max-timeouts", "2", "--max-deviations", "1"]) == 1
+    output = capsys.readouterr().out
+    assert "FAILED   stale-read" in output
+    assert "old-answer" not in output

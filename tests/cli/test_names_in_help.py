@@ -76,9 +76,7 @@ def test_explain_refuses_a_path_to_a_key_of_another_group():
 def test_explain_mentions_an_id_only_as_what_is_stored():
     for word in (*build_lexicon(), *load_alarm_entries()):
         lines = [line for line in explain(word).splitlines() if not line.startswith("  Stored as `")]
-
-        # `old-answer` is also a check of the fuzzer, which has no other name.
-        assert find_ids("\n".join(lines)) <= {"old-answer"} & {word}, word
+        assert not find_ids("\n".join(lines)), word
 
 
 def test_explain_names_the_metrics_of_a_comparison_and_the_invariants_of_a_scenario(output_of):

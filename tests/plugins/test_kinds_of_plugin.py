@@ -265,7 +265,7 @@ def test_an_installed_entry_point_needs_no_flag(tmp_path, monkeypatch, request):
     list_entry_points.cache_clear()
     assert "backups 1.2" in (tmp_path / "runs" / "latest" / "scenario.resolved.yaml").read_text()
     assert command("export runs/latest", tmp_path)[0] == 0
-    with pytest.raises(ScenarioError, match="not a consensus model"):
+    with pytest.raises(ScenarioError, match="not a consensus protocol"):
         ipchain.load(tmp_path / "small.ipchain.yaml")
 
 

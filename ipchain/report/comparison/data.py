@@ -90,7 +90,7 @@ class ComparisonPageData(Struct, frozen=True, kw_only=True):
     required: Annotated[dict[str, LocalizedText], Meta(description="what each expectation requires, by its name")]
     promised: Annotated[dict[str, LocalizedText], Meta(description="what each guarantee says, by its name")]
     definitions: Annotated[dict[str, LocalizedText], Meta(description="what each metric counts, by its name")]
-    withstands: Annotated[dict[str, LocalizedText], Meta(description="what the model of each cell withstands")]
+    withstands: Annotated[dict[str, LocalizedText], Meta(description="what the protocol of each cell withstands")]
     cautions: tuple[LocalizedText, ...]
     examples: Annotated[
         dict[str, dict[str, ExampleObservation]],

@@ -81,7 +81,7 @@ class Consensus(Struct, frozen=True):
 
 
 MODEL_KEYWORDS: Final = OneOf(
-    "consensus model",
+    "consensus protocol",
     {
         "raft": "a leader and a majority; tolerates crashes, but no Byzantine faults",
         "pbft": "a leader and two rounds of votes; fewer than a third of the offices may be Byzantine",

@@ -17,6 +17,7 @@ from ipchain.names import OfficeId
 from ipchain.search.exploration.global_state import HEALED, LOST, SPLIT, ExplorationStep, NextStateRelation
 from ipchain.search.exploration.transitions import CRASH, FILE, READ, START, TIMEOUT
 from ipchain.trace import LeaderChosen, OfficeStarted, OfficeStopped, VoteCast
+from ipchain.vocabulary import to_name
 
 
 def build_story_diagram(
@@ -66,7 +67,8 @@ def build_story_diagram(
                 )
                 recording.observe(now, sentence, office)
             if broken and transition.violation:
-                recording.observe(now, diagram_sentence("halts", office=office, why=transition.violation), office)
+                sentence = diagram_sentence("halts", office=office, why=name_violation(transition.violation))
+                recording.observe(now, sentence, office)
 
             # A message that is already in flight is not sent twice.
             new_ids = [
@@ -90,6 +92,12 @@ def build_story_diagram(
         has_clock=False,
         round_word=round_word,
     )
+
+
+def name_violation(violation: str) -> str:
+    """Replace the id with which a violation begins by its name. A saved schedule keeps the id."""
+    invariant_id, colon, details = violation.partition(":")
+    return to_name("event", to_name("invariant", invariant_id)) + colon + details
 
 
 def format_story_diagram(

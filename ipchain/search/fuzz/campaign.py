@@ -284,7 +284,7 @@ def find_violations(
     """Fuzz a protocol or a scenario, by running one random fault schedule for each seed. No file is written.
 
     Args:
-        target: A consensus model such as `"raft"`, a plugin's protocol, `"ledgers"` for linked ledgers, `"law"` for the
+        target: A protocol such as `"raft"`, a plugin's protocol, `"ledgers"` for linked ledgers, `"law"` for the
             rules on rights, or the name or path of a scenario to which random faults are added.
         seeds: The seeds, which are run in order.
         stop_at_first: Stop after the first schedule that violates a check.
