@@ -257,3 +257,17 @@ def test_an_unmet_expectation_says_what_was_missing(expectation, observed):
     text = f"ipchain: 1\ntitle: Unmet\noffices: 3\nduration: 5 s\nload: {{rate: 1/s}}\nexpect:\n  - {expectation}\n"
     (row,) = (row for row in ipchain.run(text).expectations if row["id"] == "check-1")
     assert observed in row["observed"]
+
+
+@pytest.mark.slow
+def test_compared_runs_keep_the_ids_in_json_and_a_baseline_takes_either_spelling(tmp_path):
+    write(tmp_path, small=SMALL)
+    run_command("run", "small", cwd=tmp_path)
+    run_command("run", "small", "--set", "consensus.protocol=pbft", cwd=tmp_path)
+    for key in ("model", "protocol"):
+        baseline = f"small consensus.{key}=pbft"
+        result = run_command("compare", "small-1", "small-1-2", "--baseline", baseline, "--json", cwd=tmp_path)
+        assert json.loads(result.out)["baseline"] == "small consensus.model=pbft"
+        assert "consensus.protocol" not in result.out
+        assert "minus small consensus.protocol=pbft" in result.err
+        assert "consensus.model" not in result.err
