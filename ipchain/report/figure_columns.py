@@ -13,7 +13,7 @@ _RELEASED: Final = (
     "followed revocation_time holder_precision holder_recall"
 )
 _RELEASED_LATER: Final = (
-    "losing_share evidence_time wire_bytes_per_final wire_bytes_per_decision office_storage office_traffic "
+    "losing_share wire_bytes_per_final wire_bytes_per_decision office_storage office_traffic "
     "office_processor_time storage_per_year traffic_per_year processor_time_per_year lapsed_by_delay "
     "charged_after_end time_to_witnessed crossed news_time"
 )

@@ -25,7 +25,6 @@ from ipchain.node.local_network.folder import CONSORTIUM_FILE, build_test_consor
 from ipchain.node.replay import replay
 from ipchain.report import figure_columns
 from ipchain.scenario.data.law_editions import NEWEST_EDITION
-from ipchain.scenario.describing.rewording import reword_text
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.testing import lock
@@ -184,11 +183,6 @@ def test_a_lock_is_read_and_another_hash_names_both_versions(release):
     assert "--ipchain-update-lock" in message
 
 
-def read_choice(folder):
-    """Read the recommended scenario with names, which releases before 0.5.0 did not write."""
-    return reword_text(Path(folder, "choice.yaml").read_text(encoding="utf-8"))
-
-
 @pytest.mark.slow
 @of(*SINCE_0_2)
 def test_a_folder_of_advice_gives_its_page_and_repeats_with_its_choice(command):
@@ -198,7 +192,7 @@ def test_a_folder_of_advice_gives_its_page_and_repeats_with_its_choice(command):
     command("run advice/three/exclusions/hub-down.ipchain.yaml", exit_code=1)
     assert ipchain.load("advice/three/choice.yaml").value.consensus.model == "raft"
     command("run advice/three --jobs 1 --runs again")
-    assert read_choice("again/latest") == read_choice("advice/three")
+    assert Path("again/latest/choice.yaml").read_bytes() == Path("advice/three/choice.yaml").read_bytes()
 
 
 @pytest.mark.slow
@@ -210,7 +204,7 @@ def test_an_archive_of_advice_repeats_with_its_choice_and_says_whose_word_that_i
     listing.write_text(json.dumps(provenance | {"files_sha256": kept}))
     command("archive advice/three")
     assert "archive's own word" in command("run three.ipchain.zip --jobs 1 --runs again")
-    assert read_choice("again/latest") == read_choice("advice/three")
+    assert Path("again/latest/choice.yaml").read_bytes() == Path("advice/three/choice.yaml").read_bytes()
 
 
 @pytest.mark.slow
