@@ -7,12 +7,13 @@ meanings gets a choice.
 Known words are ids. Given their `scope` in `ipchain.vocabulary`, their names match too, and suggestions use the names.
 """
 
-import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping
+from functools import cache
 from types import MappingProxyType
 from typing import Final
 
-from ipchain.vocabulary import TERMS, list_ids_in_any_scope, to_name
+from ipchain.spelling import list_closest_spellings, list_related_words, normalise
+from ipchain.vocabulary import TERMS, Term, to_name
 
 SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
     {
@@ -59,7 +60,7 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "description": ("say", "words"),
         "version": ("ipchain",),
         "scenario": ("title",),
-        "type": ("kind", "model", "behaviour", "what"),
+        **dict.fromkeys(("type", "kind"), ("kind", "model", "behaviour", "what")),
         **dict.fromkeys(("class", "classes"), ("nice_classes", "part_of")),
         "goods": ("part_of",),
         "t": ("at",),
@@ -176,12 +177,6 @@ AMBIGUOUS_WORDS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
 )
 """Words with several meanings. Where two of these are known, the author must choose."""
 
-_MIN_LENGTH_FOR_TWO_TYPOS: Final = 8
-_MIN_LENGTH_FOR_WRONG_INITIAL: Final = 6
-_MAX_COMPARED_LENGTH: Final = 80
-_ARTICLES: Final = frozenset({"a", "an", "the"})
-_INFLECTION: Final = re.compile(r"(?<=[a-z]{4})(?:ions?|ing|als?|e[ds]?|s)$")
-
 _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
     "inheritance": ("inherit", "bequeath", "heir"),
     "seniority": ("seniority",),
@@ -191,14 +186,20 @@ _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
 
 def find_nearest_word(word: str, known: Iterable[str], scope: str = "") -> str | None:
     """Return the known word that was probably meant. None if there is none, or more than one."""
-    words_by_spelling = index_spellings(known, scope)
+    return _find_nearest(word, index_spellings(known, scope), scope)
+
+
+def _find_nearest(word: str, words_by_spelling: Mapping[str, str], scope: str) -> str | None:
     if list_meanings(word, words_by_spelling):
         return None
-    spelling = find_synonym(word, words_by_spelling)
+    spelling = find_synonym(word, words_by_spelling, scope)
     if spelling:
         return words_by_spelling[spelling]
 
-    closest_words = {words_by_spelling[spelling] for spelling in _list_closest_spellings(word, words_by_spelling)}
+    # A word of the field is spelt as intended: `licensor` is no misspelt `licensee`.
+    max_typos = 1 if _list_synonyms(word, scope="") else 2
+    spellings = list_closest_spellings(word, words_by_spelling, max_typos)
+    closest_words = {words_by_spelling[spelling] for spelling in spellings}
     return closest_words.pop() if len(closest_words) == 1 else None
 
 
@@ -211,28 +212,37 @@ def index_spellings(known: Iterable[str], scope: str) -> dict[str, str]:
     return words_by_spelling
 
 
-def find_synonym(word: str, known: Collection[str]) -> str | None:
+def find_synonym(word: str, known: Collection[str], scope: str = "") -> str | None:
     """Find the known word of which this one is a synonym."""
-    return next(iter(_select_known(_list_synonyms(word), known)), None)
+    return next(iter(_select_known(_list_synonyms(word, scope), known)), None)
 
 
 def list_meanings(word: str, known: Collection[str]) -> list[str]:
     """List the known words that an ambiguous word can mean. Empty unless there are several."""
-    meanings = _select_known(AMBIGUOUS_WORDS.get(_normalise(word), ()), known)
+    meanings = _select_known(AMBIGUOUS_WORDS.get(normalise(word), ()), known)
     return meanings if len(meanings) > 1 else []
 
 
-def list_related_words(word: str, known: Iterable[str]) -> list[str]:
-    """List the known words that have a part in common with this one, those with the most first."""
-    stems = {stem for stem in _list_stems(word) if len(stem) > len("per")}
-    shared_counts = {candidate: len(stems.intersection(_list_stems(candidate))) for candidate in known}
-    return sorted(filter(shared_counts.get, shared_counts), key=lambda candidate: -shared_counts[candidate])
+def _list_synonyms(word: str, scope: str) -> tuple[str, ...]:
+    spelling = normalise(word)
+    if guesses := SYNONYMS.get(spelling.replace("-", "_"), SYNONYMS.get(spelling, ())):
+        return guesses
+
+    # A name or an exact synonym may be misplaced. But one id can have several meanings, which its names tell apart:
+    # `model` is the `protocol` of the consensus and the `arrivals` of a load.
+    terms = _index_terms().get(spelling, ())
+    return tuple(term.id for term in terms if not scope or to_name(scope, term.id) == term.name)
 
 
-def _list_synonyms(word: str) -> tuple[str, ...]:
-    spelling = _normalise(word)
-    guesses = SYNONYMS.get(spelling.replace("-", "_"), SYNONYMS.get(spelling, ()))
-    return guesses or list_ids_in_any_scope(spelling)  # an exact synonym may be misplaced
+@cache
+def _index_terms() -> dict[str, list[Term]]:
+    """Map each name and exact synonym to its terms in all scopes."""
+    terms_by_spelling: dict[str, list[Term]] = {}
+    for term in TERMS:
+        for spelling in (term.name, *term.synonyms):
+            if spelling != term.id:
+                terms_by_spelling.setdefault(normalise(spelling), []).append(term)
+    return terms_by_spelling
 
 
 def _select_known(ids: Iterable[str], known: Collection[str]) -> list[str]:
@@ -244,93 +254,23 @@ def _select_known(ids: Iterable[str], known: Collection[str]) -> list[str]:
     return selected
 
 
-def _list_closest_spellings(word: str, known: Collection[str]) -> list[str]:
-    """List the words that equal this one but for case and separators, else its ending, else one or two typos."""
-    parts = _split_parts(word)
-    parts_by_word = {candidate: _split_parts(candidate) for candidate in known}
-    if matches := [candidate for candidate in known if "".join(parts_by_word[candidate]) == "".join(parts)]:
-        return matches
-    stems = _list_stems(word)
-    if matches := [candidate for candidate in known if _list_stems(candidate) == stems]:
-        return matches
-
-    # A word of the field is spelt as intended: `licensor` is no misspelt `licensee`.
-    for max_typos in (1,) if _list_synonyms(word) else (1, 2):
-        if matches := [candidate for candidate in known if _is_mistyped(parts, parts_by_word[candidate], max_typos)]:
-            return matches
-    return []
-
-
-def _is_mistyped(written_parts: Sequence[str], known_parts: Sequence[str], max_typos: int) -> bool:
-    """Return whether a word is a known one with typing errors.
-
-    Two errors must be likely in their part of the word: `max_share` is no misspelt `min_share`.
-    """
-    written = "".join(written_parts)
-    known = "".join(known_parts)
-    if not _is_within_distance(written, known, max_typos):
-        return False
-    if max_typos == 1:
-        return _is_mistyped_part(written, known)
-    return len(written_parts) == len(known_parts) and all(map(_is_mistyped_part, written_parts, known_parts))
-
-
-def _is_mistyped_part(written: str, known: str) -> bool:
-    """Return whether the difference is small for the length of the word, and in none of its numbers."""
-    written_numbers = re.findall(r"\d+", written)
-    known_numbers = re.findall(r"\d+", known)
-    if written_numbers and known_numbers and written_numbers != known_numbers:
-        return False
-
-    length = max(len(written), len(known))
-    if length <= len("on"):
-        return written == known
-    if written[:1] == known[:1]:
-        return _is_within_distance(written, known, 2 if length >= _MIN_LENGTH_FOR_TWO_TYPOS else 1)
-
-    # Another beginning mostly makes another word: `block` and `clock`, `register` and `unregister`.
-    is_replaced = len(written) == len(known) and written[1:] == known[1:]
-    if is_replaced and length < _MIN_LENGTH_FOR_WRONG_INITIAL:
-        return False
-    return _is_within_distance(written, known, 1)
-
-
-def _is_within_distance(first: str, second: str, limit: int) -> bool:
-    """Return whether `limit` insertions, deletions, replacements or swaps of neighbours make the texts equal."""
-    if first == second:
-        return True
-    if limit == 0 or abs(len(first) - len(second)) > limit:
-        return False
-
-    start = 0
-    while first[start : start + 1] == second[start : start + 1]:
-        start += 1
-    first, second = first[start:], second[start:]
-    remainders = [(first[1:], second), (first, second[1:]), (first[1:], second[1:])]
-    if first[:2] == second[:2][::-1]:
-        remainders.append((first[2:], second[2:]))
-    return any(_is_within_distance(*remainder, limit - 1) for remainder in remainders)
-
-
-def _split_parts(word: str) -> list[str]:
-    return re.split(r"[-.]", _normalise(word)[:_MAX_COMPARED_LENGTH])
-
-
-def _list_stems(word: str) -> list[str]:
-    return [_INFLECTION.sub("", part) for part in _split_parts(word) if part not in _ARTICLES]
-
-
 def did_you_mean(word: str, known: Iterable[str], scope: str = "") -> str:
     """Return the suggestion that is shown beside an error's marker; empty if no known word is a safe guess."""
-    words = list(known)
-    if meanings := list_meanings(word, words):
-        *others, last = (f"'{to_name(scope, meaning)}'" for meaning in meanings)
+    ids_by_spelling = index_spellings(known, scope)
+    names_by_spelling = {spelling: to_name(scope, word_id) for spelling, word_id in ids_by_spelling.items()}
+    return suggest_name(word, names_by_spelling, scope)
+
+
+def suggest_name(word: str, names_by_spelling: Mapping[str, str], scope: str = "") -> str:
+    """Suggest a name, as `did_you_mean` does. Several spellings of one name are no tie."""
+    if meanings := list_meanings(word, names_by_spelling):
+        *others, last = (f"'{names_by_spelling[meaning]}'" for meaning in meanings)
         return f"did you mean {', '.join(others)} or {last}?"
 
-    meant = find_nearest_word(word, words, scope)
+    meant = _find_nearest(word, names_by_spelling, scope)
     if dealing := find_unmodelled_dealing(word, meant or ""):
         return f"ipchain does not model {dealing}"
-    return f"did you mean '{to_name(scope, meant)}'?" if meant else ""
+    return f"did you mean '{meant}'?" if meant else ""
 
 
 def describe_candidates(word: str, meanings: Mapping[str, str], scope: str) -> tuple[str, ...]:
@@ -350,7 +290,7 @@ def find_unmodelled_dealing(word: str, nearest_word: str) -> str:
     """Find the dealing that the word names and the registers lack. Empty if there is none."""
     for dealing, stems in _NOT_MODELLED.items():
         # The user's own names may have such a stem.
-        if _normalise(word).startswith(stems) and not any(stem in _normalise(nearest_word) for stem in stems):
+        if normalise(word).startswith(stems) and not any(stem in normalise(nearest_word) for stem in stems):
             return dealing
     return ""
 
@@ -360,7 +300,3 @@ def format_short_list(words: Iterable[str], limit: int = 12) -> str:
     names = list(words)
     more = f" and {len(names) - limit} more" if len(names) > limit else ""
     return ", ".join(names[:limit]) + more
-
-
-def _normalise(word: str) -> str:
-    return word.strip().lower().replace(" ", "-").replace("_", "-")

@@ -1,27 +1,29 @@
 """Errors of the Python API."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 from ipchain.errors import IpchainError, UsageError
 from ipchain.problems import truncate
-from ipchain.suggestions import did_you_mean, format_short_list
+from ipchain.suggestions import format_short_list, suggest_name
 
 
 class NoSuchName(UsageError, KeyError):
     """An unknown name, such as that of a metric, office or column. The message suggests known names."""
 
-    def __init__(self, what: str, name: str, known: Iterable[str]) -> None:
+    def __init__(self, what: str, name: str, known: Iterable[str], rename: Callable[[str], str] = str) -> None:
         """Build the message.
 
         Args:
             what: The kind of thing that was looked up.
             name: The unknown name.
             known: The names that exist.
+            rename: Gives the spelling that people read, if `known` has ids.
         """
         names = tuple(known)
-        hint = did_you_mean(str(name), names)
+        names_by_spelling = {spelling: rename(word) for word in names for spelling in (word, rename(word))}
+        hint = suggest_name(str(name), names_by_spelling)
         if not hint:
-            hint = f"there is {format_short_list(names)}" if names else "there is none"
+            hint = f"there is {format_short_list(map(rename, names))}" if names else "there is none"
         super().__init__(f"there is no {what} '{truncate(str(name))}'; {hint}")
         self.name = name
         self.known = names

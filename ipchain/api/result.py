@@ -28,7 +28,7 @@ from ipchain.answers.model import Answer, Asked, Rerun
 from ipchain.answers.what_changed import WhatChanged
 from ipchain.answers.what_changed import what_changed as compare_answers
 from ipchain.api.arguments import require_matplotlib, require_one_of
-from ipchain.api.errors import DoesNotHold
+from ipchain.api.errors import DoesNotHold, NoSuchName
 from ipchain.api.failure_messages import describe_failure
 from ipchain.api.governance import Governance
 from ipchain.api.ledger import Ledger
@@ -86,6 +86,7 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.model import Scenario as ScenarioModel
 from ipchain.sentences.catalogue import Language, language_or_english, parse_language
 from ipchain.trace import Trace
+from ipchain.vocabulary import to_id, to_name
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -697,7 +698,7 @@ def explain(result: Result, check: str = "") -> Diagram | None:
 
     Args:
         result: The result of `run`.
-        check: The id of a check, as in `Result.verdicts`. If empty, the run's first violation is explained.
+        check: The name of a check, or its id as in `Result.verdicts`. If empty, the run's first violation is explained.
 
     Returns:
         A diagram to print, or `None` if there is no violation that messages explain.
@@ -707,8 +708,11 @@ def explain(result: Result, check: str = "") -> Diagram | None:
     """
     if not check:
         return result._diagram  # noqa: SLF001 - beside its class
-    require_one_of(check, "check", tuple(verdict.id for verdict in result.verdicts))
-    return explain_violation(result._played, check)  # noqa: SLF001 - beside its class
+    check_ids = [verdict.id for verdict in result.verdicts]
+    check_id = check if check in check_ids else to_id("invariant", check)
+    if check_id not in check_ids:
+        raise NoSuchName("check in this run", check, check_ids, lambda known_id: to_name("invariant", known_id))
+    return explain_violation(result._played, check_id)  # noqa: SLF001 - beside its class
 
 
 def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:

@@ -24,7 +24,7 @@ from ipchain.report import tables
 from ipchain.report.tables import Kind, Value, encode_csv, encode_parquet
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.vocabulary import to_metric_id
+from ipchain.vocabulary import to_metric_id, to_metric_name
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -189,7 +189,7 @@ class Table:
         """Find a column. That of a metric has the metric's id, but its name finds it too."""
         column = name if name in self.columns else to_metric_id(name, self.columns)
         if column not in self.columns:
-            raise NoSuchName("column", name, self.columns)
+            raise NoSuchName("column", name, self.columns, to_metric_name)
         return self.columns.index(column)
 
     def _row(self, key: object) -> tuple[Value, ...]:

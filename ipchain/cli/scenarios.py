@@ -5,7 +5,6 @@ import os
 import re
 import shlex
 from collections.abc import Mapping
-from difflib import get_close_matches
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -19,6 +18,7 @@ from ipchain.scenario.files import NEEDS_SUFFIX, list_shipped_cases, list_shippe
 from ipchain.scenario.loader import load
 from ipchain.scenario.needs import reading
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.suggestions import did_you_mean
 
 SCHEMA_FILE: Final = "ipchain.schema.json"
 
@@ -36,8 +36,8 @@ def read_example(name: str) -> tuple[str, bytes]:
     matches = {full_name: file for full_name, file in examples if name in (full_name, full_name.rpartition("/")[2])}
     if not matches:
         names = [full_name.rpartition("/")[2] for full_name, _ in list_shipped_scenarios(with_large=True)]
-        close_matches = get_close_matches(name, names, n=1)
-        hint = f"did you mean '{close_matches[0]}'?" if close_matches else f"there are: {', '.join(names)}"
+        known_names = (full_name.rpartition("/")[2] for full_name, _ in examples)
+        hint = did_you_mean(name.rpartition("/")[2], known_names) or f"there are: {', '.join(names)}"
         raise UsageError(f"there is no shipped scenario '{name}'; {hint}")
     file = next(iter(matches.values()))
     return file.name, file.read_bytes()

@@ -133,8 +133,10 @@ def test_a_metric_that_does_not_exist_is_reported_with_the_nearest():
 
     assert "time_to_finl" not in metrics
     assert list(metrics) == list(METRICS)
-    with pytest.raises(NoSuchName, match=r"^there is no metric 'time_to_finl'; did you mean 'time_to_final'\?$"):
+    with pytest.raises(NoSuchName, match=r"^there is no metric 'time_to_finl'; did you mean 'commit_latency'\?$"):
         metrics["time_to_finl"]
+    with pytest.raises(NoSuchName, match=r"did you mean 'commit_latency'\?$"):
+        metrics["comit_latency"]
     with pytest.raises(UsageError):
         metrics["<b>"]
 

@@ -28,6 +28,12 @@ def list_errors(piece):
     ("written", "corrected"),
     [
         ("consensus: {protocl: raft}", "consensus: {protocol: raft}"),
+        ("workload: {rtae: 2/s}", "workload: {rate: 2/s}"),
+        ("expect: {alwys: agreement}", "expect: {always: agreement}"),
+        (
+            FILED + "  - {at: 5 s, for: 2 s, loss: 10%}",
+            "faults:\n  - {at: 5 s, for: 2 s, loss: {probability: 10%}}\n" + FILED,
+        ),
         ("consensus: {modl: raft}", "consensus: {protocol: raft}"),
         (LIMIT % "comit_latency, below: 5 s", LIMIT % "commit_latency, below: 5 s"),
         (LIMIT % "time_to_finl, below: 5 s", LIMIT % "commit_latency, below: 5 s"),
@@ -79,6 +85,20 @@ def list_errors(piece):
 def test_the_corrected_lines_have_names_and_keep_the_rest_as_written(written, corrected):
     assert paste_corrections(HEAD + written).strip() == (HEAD + corrected).strip()
     assert meaning_of(HEAD + corrected)
+
+
+@pytest.mark.parametrize(
+    "piece",
+    [
+        "steps:\n  - propose: {at_office: GB, decision: admit, office: KIPO}\nexpect: {at_end: {member: KR}}",
+        FILED.replace("US", "EM") + "faults: {at: 5 s, byzantine: {office: primary, behavior: equivocate}}",
+    ],
+    ids=["admission", "byzantine-leader"],
+)
+def test_a_correction_of_the_offices_is_the_same_under_the_synonyms_of_sections(piece):
+    text = f"{HEAD}consensus: pbft\n{piece}"
+    reworded = text.replace("consensus:", "algorithm:").replace("steps:", "actions:").replace("offices:", "nodes:")
+    assert meaning_of(paste_corrections(reworded)) == meaning_of(paste_corrections(text))
 
 
 def test_the_behaviour_of_a_byzantine_office_is_moved_under_it():
@@ -163,6 +183,43 @@ def test_a_similar_word_with_another_meaning_is_not_suggested(word, other):
     assert did_you_mean(word, [other]) == ""
 
 
+@pytest.mark.parametrize(
+    ("piece", "other_meaning"),
+    [
+        ("load: [{rate: 1/s, protocol: raft}]", "arrivals"),
+        ("consensus: {protocol: raft}\ngovernance: {arrivals: poisson}", "model"),
+        (FILED + "  - assign: {right: nova, at_office: US, from: Ann, to: Bob, probability: 1/2}", "share"),
+        (FILED + "  - {at: 5 s, type: outage, duration: 10 s}", "license"),
+        (FILED + "  - {at: 5 s, kind: holiday}", "register"),
+    ],
+)
+def test_a_word_of_another_scope_does_not_bring_its_meaning_along(piece, other_meaning):
+    errors = list_errors(piece)
+    assert errors
+    assert not any(f"'{other_meaning}'" in error.heading + error.note for error in errors)
+
+
+@pytest.mark.parametrize("fault", ["crash: GB", "kill: GB", "action: crash, node: GB", "type: crash, office: GB"])
+@pytest.mark.parametrize("length", ["duration: 10 s", "for: 10 s", "until: 15 s"])
+def test_the_length_of_a_fault_among_the_steps_does_not_make_it_a_step(fault, length):
+    text = f"{HEAD}{FILED}  - {{at: 5 s, {fault}, {length}}}"
+    assert meaning_of(paste_corrections(text)) == meaning_of(
+        f"{HEAD}{FILED}faults: [{{at: 5 s, for: 10 s, crash: GB}}]"
+    )
+
+
+@pytest.mark.parametrize(
+    ("piece", "name"),
+    [
+        ("sweep: {workloda: [[]]}", "load"),
+        ("sweep: {consensus.modl: [raft, pbft]}", "protocol"),
+        ("sweep: {offices: [3, 4]}\ncompare: {metrics: [commit_latency.avreage]}", "mean"),
+    ],
+)
+def test_a_misspelt_id_or_synonym_in_a_comparison_leads_to_the_name(piece, name):
+    assert f"did you mean '{name}'?" in list_errors(piece)[0].note
+
+
 def test_a_typing_error_needs_one_clear_winner():
     assert did_you_mean("mix", ["min", "mean"]) == "did you mean 'min'?"
     assert did_you_mean("mix", ["min", "max"]) == ""
@@ -177,7 +234,7 @@ def test_a_word_without_a_safe_guess_gets_the_related_words():
 @pytest.mark.parametrize(
     ("template", "written", "offered"),
     [
-        ("%s", "rate: 2/s", "load: [{rate: 2/s, register: {kind: trade-mark}}]"),
+        ("%s", "rate: 2/s", "load: {rate: 2/s}"),
         (LICENSED, "royalty: 5%", "royalty: {amount: 1000 USD, every: 1 year}"),
         (FILED + "expect:\n  - %s", "at_end: {right: nova, owner: {one_of: [Ann, Bob]}}", "always: one-owner"),
         (
@@ -196,7 +253,6 @@ def test_what_the_language_lacks_is_one_error_with_a_valid_alternative(template,
 @pytest.mark.parametrize(
     ("written", "offered", "section"),
     [
-        ("duration: 12 years", "jump: 2 years", ""),
         ("duration: 12 years", "jump: 2038-01-01", ""),
         ("ask: {licensees: nova}", "at_end: {right: nova, licensees: [Bob]}", "expect:\n"),
     ],
@@ -205,6 +261,33 @@ def test_an_alternative_in_another_section_is_valid(written, offered, section):
     (error,) = list_errors(FILED + written)
     assert f"'{offered}'" in error.text()
     assert meaning_of(f"{HEAD}{FILED}{section}  - {offered}")
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+@pytest.mark.parametrize(
+    ("written", "corrected"),
+    [
+        (f"duration: 12 years\n{FILED}seed: 2", f"{FILED}  - jump: 2038-01-01\nseed: 2"),
+        (
+            "start_date: 2030-05-31\nduration: 9 months\nsteps: [{jump: 1 day}]",
+            "start_date: 2030-05-31\nsteps: [{jump: 1 day}, {jump: 2031-02-28}]",
+        ),
+        (
+            f"{FILED}    at: 2020-03-01\nduration: 2 years",
+            f"{FILED}    at: 2020-03-01\n  - jump: 2022-03-01",
+        ),
+    ],
+)
+def test_a_duration_in_years_becomes_a_last_jump(written, corrected, newline):
+    assert paste_corrections((HEAD + written).replace("\n", newline)).strip() == HEAD + corrected
+    assert meaning_of(HEAD + corrected)
+
+
+def test_a_duration_in_years_never_edits_the_steps_of_a_base_file(tmp_path):
+    (tmp_path / "base.yaml").write_text(HEAD + FILED)
+    (tmp_path / "own.yaml").write_text("extends: base.yaml\nduration: 2 years\n")
+    (error,) = examine(tmp_path / "own.yaml")[1]
+    assert (error.edits, "'jump: 2028-01-01'" in error.text()) == ((), True)
 
 
 def test_a_missing_key_gets_no_line_with_a_placeholder():

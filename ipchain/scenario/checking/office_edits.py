@@ -4,22 +4,20 @@ They work on the file as it is written, with its questions and variants. Each fu
 the correction cannot be written, because half of it would not load.
 """
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
 from ipchain.names import OfficeId
-from ipchain.problems import Edit, Position
+from ipchain.problems import Edit
 from ipchain.scenario.data.offices import find_offices_by_name
-from ipchain.scenario.reading.edits import insert_before, insert_key, is_editable, replace_scalar
+from ipchain.scenario.reading.edits import find_span, insert_before, insert_key, is_editable, replace_scalar
 from ipchain.scenario.reading.parsed import ParsedMapping, iter_scalars
 from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.reading.translation import translate_keys
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.writing import format_inline_list
-
-_ONE_LINE_LIST: Final = re.compile(r"\[[^\[\]#]*\]")
-_EMPTY_MAPPING: Final = re.compile(r"\{ *\}")
 
 _KEYS_THAT_KEEP_REAL_OFFICES: Final = frozenset(
     {"near", "home", "parties", "owner", "name", "city", "title", "description", "label", "say", "why", "tags"}
@@ -37,8 +35,10 @@ class WrittenFile:
         self._offices_key = top.locate_key("offices")
         source = self._offices_key.source
         tree = parse_with_repairs("\n".join(source.lines).encode(), source.name, allow_large=True).tree
-        self._tree = tree if isinstance(tree, MapNode) else MapNode(self._offices_key, ())
-        self._offices = self._find_value_at(self._offices_key)
+        self._tree = (
+            translate_keys(tree, TOP_LEVEL_KEYS) if isinstance(tree, MapNode) else MapNode(self._offices_key, ())
+        )
+        self._offices = self._tree.get("offices")
 
     @property
     def has_one_consensus(self) -> bool:
@@ -99,10 +99,6 @@ class WrittenFile:
             return []
         return [Edit(consensus.spot, f"{{protocol: {consensus.text}, {key}: {text}}}")]
 
-    def _find_value_at(self, key: Position) -> Node | None:
-        """Find the value of the top-level key at this position, however the key is spelt."""
-        return next((entry.value for entry in self._tree.entries if entry.key.spot.line == key.line), None)
-
     def _declare_stand_ins(self, offices: Sequence[OfficeId], stand_ins: Mapping[OfficeId, OfficeId]) -> list[Edit]:
         """Rewrite the section `offices`. A list becomes a mapping, because an invented office needs a name."""
         section = self._offices
@@ -114,8 +110,8 @@ class WrittenFile:
             return []
 
         declarations = [format_declaration(office, stand_ins) for office in offices]
-        if written_list := _ONE_LINE_LIST.match(_read_rest_of_line(section.spot)):
-            return [Edit(replace(section.spot, length=written_list.end()), f"{{{', '.join(declarations)}}}")]
+        if span := find_span(section):
+            return [Edit(span, f"{{{', '.join(declarations)}}}")]
         if any(item.spot.before.strip() != "-" for item in section.items):
             return []
         return [
@@ -142,15 +138,11 @@ def _rewrite_entry(entry: Entry, office: OfficeId, stand_ins: Mapping[OfficeId, 
         return []
 
     identity = f"{_name_stand_in(office, stand_ins)}, near: {office}"
-    if braces := _EMPTY_MAPPING.match(_read_rest_of_line(details.spot)):
-        edits: tuple[Edit, ...] = (Edit(replace(details.spot, length=braces.end()), f"{{name: {identity}}}"),)
+    if not details.entries and (span := find_span(details)):
+        edits: tuple[Edit, ...] = (Edit(span, f"{{name: {identity}}}"),)
     else:
         edits = (*insert_key(details, "name", _name_stand_in(office, stand_ins)), *insert_key(details, "near", office))
     return [*replace_scalar(entry.key, stand_ins[office]), *edits] if edits else []
-
-
-def _read_rest_of_line(start: Position) -> str:
-    return start.source.lines[start.line - 1][start.column - 1 :]
 
 
 def _walk_scalars(node: Node) -> Iterator[ScalarNode]:

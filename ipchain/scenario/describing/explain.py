@@ -58,7 +58,7 @@ from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.glossary import GlossaryEntry, find_meanings, load_glossary
 from ipchain.sentences.sentence import Count
-from ipchain.suggestions import did_you_mean, find_nearest_word
+from ipchain.suggestions import suggest_name
 
 _KEYS_AFFECTING_VOTES: Final = frozenset({"governance", "offices", "steps", "duration"})
 
@@ -215,9 +215,8 @@ def explain_word(word: str) -> str:
             *(sense.term for sense in load_glossary()),
             *(list_fact_patterns() if "." in keyword else ()),
         )
-        note = did_you_mean(word, known_words) or "'ipchain list' shows what there is"
-        if nearest_word := find_nearest_word(word, known_words):
-            note = note.replace(f"'{nearest_word}'", f"'{find_name(nearest_word)}'")
+        names_by_spelling = {known_word: find_name(known_word) for known_word in known_words}
+        note = suggest_name(word, names_by_spelling) or "'ipchain list' shows what there is"
         raise UsageError(f"'{truncate(word)}' is not a key, code, legal fact or glossary term; {note}")
 
     paragraphs = [_format_entry(entry.name or keyword, entry) for entry in entries]

@@ -38,7 +38,7 @@ def read_as_jumps(tree: Node) -> Node:
     """Replace each bare date by a jump before its step. Any other tree is returned as it is."""
     if not isinstance(tree, MapNode) or not has_bare_dates(tree):
         return tree
-    top = _start_calendar_in_time(tree)
+    top = start_calendar_in_time(tree)
 
     def insert_jumps(steps: ListNode) -> Node:
         return ListNode(steps.spot, tuple(item for items in _split_steps(steps, top) for item in items))
@@ -95,7 +95,7 @@ def _add_step_ids(steps: ListNode, top: MapNode) -> ListNode:
     return ListNode(steps.spot, tuple(named_steps))
 
 
-def _start_calendar_in_time(top: MapNode) -> MapNode:
+def start_calendar_in_time(top: MapNode) -> MapNode:
     """Set `calendar` to the first date if the default is later. Replayed acts set it themselves."""
     date_entries = filter(None, map(_find_date_entry, iter_events(top, "steps")))
     first_day = min(filter(None, (parse_date_node(entry.value) for entry in date_entries)), default=DEFAULT_CALENDAR)

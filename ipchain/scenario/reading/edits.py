@@ -72,7 +72,7 @@ def insert_after(entry: Entry, text: str) -> tuple[Edit, ...]:
     if value is None or value.line != key.line or value.column <= key.column or _is_json(key):
         return ()
     if _is_in_brackets(key):
-        return (Edit(replace(value, column=value.column + value.length, length=0), f", {text}"),)
+        return (Edit(_find_end(value), f", {text}"),)
     line_end = replace(key, column=len(key.source.lines[key.line - 1]) + 1, length=0)
     return (Edit(line_end, f"\n{' ' * len(key.before)}{text}"),)
 
@@ -95,6 +95,21 @@ def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
         indent = " " * len(first_key.before)
         return (Edit(replace(first_key, length=0), f"{key}: {value}\n{indent}"),)
     return insert_before(first_key, f"{key}: {value}")
+
+
+def append_item(node: ListNode, entry: str) -> tuple[Edit, ...]:
+    """Add a mapping of one entry to the end of a list that has items."""
+    if not node.items or _is_json(node.spot) or node.spot.source.name == OVERRIDE_SOURCE:
+        return ()
+    last_item = node.items[-1]
+    start = last_item.spot
+    if start.before.strip() != "-":
+        span = find_span(last_item)
+        return (Edit(_find_end(span), f", {{{entry}}}"),) if span else ()
+
+    last_line = Edit(_find_lines(start, start.before.index("-") + 1), "").last_line
+    line_end = Position(start.source, last_line, len(start.source.lines[last_line - 1]) + 1, 0)
+    return (Edit(line_end, f"\n{start.before}{entry}"),)
 
 
 def replace_item(item: MapNode, entries: Sequence[str]) -> tuple[Edit, ...]:
@@ -159,12 +174,12 @@ def replace_braces(group: MapNode, text: str) -> tuple[Edit, ...]:
 def wrap_entry(entry: Entry, key: str) -> tuple[Edit, ...]:
     """Put an entry that stands on one line into a new mapping under `key`."""
     start = entry.key.spot
-    end = _find_end(entry.value)
-    if end is None or end.line != start.line or _is_json(start):
+    value = find_span(entry.value)
+    if value is None or value.line != start.line or _is_json(start) or start.source.name == OVERRIDE_SOURCE:
         return ()
     if isinstance(entry.value, ScalarNode) and "," in entry.value.text:
         return ()  # in braces, the comma would end the value
-    return Edit(replace(start, length=0), f"{key}: {{"), Edit(end, "}")
+    return Edit(replace(start, length=0), f"{key}: {{"), Edit(_find_end(value), "}")
 
 
 def keep_first_item(node: ListNode) -> tuple[Edit, ...]:
@@ -172,8 +187,8 @@ def keep_first_item(node: ListNode) -> tuple[Edit, ...]:
     items = [item for item in node.items if isinstance(item, ScalarNode) and is_editable(item)]
     if len(items) != len(node.items):
         return ()
-    if end := _find_end(node):
-        return (Edit(replace(node.spot, length=end.column - node.spot.column), items[0].spot.marked),)
+    if span := find_span(node):
+        return () if span.source.name == OVERRIDE_SOURCE else (Edit(span, items[0].spot.marked),)
     if any(item.spot.before.strip() != "-" for item in items):
         return ()
 
@@ -183,16 +198,9 @@ def keep_first_item(node: ListNode) -> tuple[Edit, ...]:
     return Edit(hyphen, " "), *(Edit(line, "") for line in lines)
 
 
-def _find_end(node: Node) -> Position | None:
-    """Find the point after a scalar, or after a list of scalars in brackets on one line. None for anything else."""
-    if isinstance(node, ScalarNode):
-        end = replace(node.spot, column=node.spot.column + node.spot.length, length=0)
-        return end if is_editable(node) else None
-    if not isinstance(node, ListNode) or node.spot.source.name == OVERRIDE_SOURCE:
-        return None
-    start = node.spot
-    brackets = re.match(r"\[[^\[\]#]*\]", start.source.lines[start.line - 1][start.column - 1 :])
-    return replace(start, column=start.column + brackets.end(), length=0) if brackets else None
+def _find_end(span: Position) -> Position:
+    """Find the point after these characters."""
+    return replace(span, column=span.column + span.length, length=0)
 
 
 def _find_lines(start: Position, min_indent: int) -> Position:

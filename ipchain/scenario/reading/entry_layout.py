@@ -25,6 +25,8 @@ from ipchain.suggestions import find_nearest_word, find_synonym, find_unmodelled
 from ipchain.vocabulary import to_id, to_name
 
 KEYS_NAMING_A_TYPE: Final = frozenset({"action", "type", "kind", "op", "operation", "do", "event", "fault", "check"})
+_DETAILS_OF_ANY_TYPE: Final = KEYS_NAMING_A_TYPE | {"duration", "for", "until"}
+"""These imply no type, even if only one accepts them: `duration` is the `term` of a licence, but faults last too."""
 _KEYS_NAMING_A_VALUE: Final = frozenset({"is", "equals", "value", "party"})
 
 
@@ -43,7 +45,7 @@ def guess_key(text: str, free_keys: Collection[str], written_keys: Collection[st
     that ipchain does not model.
     """
     all_keys = [*free_keys, *written_keys]
-    guess = find_same_key(text, all_keys, scope) or find_synonym(text, free_keys)
+    guess = find_same_key(text, all_keys, scope) or find_synonym(text, free_keys, scope)
     if not guess:
         guess = find_nearest_word(text, all_keys, scope) or ""
     return guess if guess in free_keys and not find_unmodelled_dealing(text, guess) else ""
@@ -340,6 +342,8 @@ def _nest_under_implied_type(
 
     common_keys = [key.name for key in shape.common_keys]
     for detail in unknown_entries:
+        if detail.key.text in _DETAILS_OF_ANY_TYPE:
+            continue
         candidates = [word.name for word in shape.keywords if _has_subkey(word, detail.key.text)]
         if len(candidates) != 1 or guess_key(detail.key.text, common_keys, scope=shape.name):
             continue

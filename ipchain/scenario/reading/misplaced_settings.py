@@ -86,7 +86,7 @@ def _has_other_explanation(text: str, section: MapNode, group: KeyGroup) -> bool
     if text.startswith(NOTE_PREFIX) or (group.name, text) in KEY_REMEDIES or find_same_key(text, keys, group.name):
         return True
     free_keys = [key for key in keys if section.get_entry(key) is None]
-    if find_synonym(text, free_keys) or list_meanings(text, keys):
+    if find_synonym(text, free_keys, group.name) or list_meanings(text, keys):
         return True
     is_key_elsewhere = any(other.find_key(text) for other in _GROUPS.values())
     return not is_key_elsewhere and bool(guess_key(text, free_keys, scope=group.name))
@@ -103,7 +103,7 @@ def _find_move(entry: Entry, origin: str) -> _Move | None:
             continue
         if key := find_same_key(text, keys, group.name):
             exact_moves.append(_Move(entry, origin, destination, key))
-        elif origin == _TOP and (synonym := find_synonym(text, keys)):
+        elif origin == _TOP and (synonym := find_synonym(text, keys, group.name)):
             synonym_moves.append(_Move(entry, origin, destination, synonym))
     moves = exact_moves or synonym_moves
     return moves[0] if len(moves) == 1 else None
