@@ -117,7 +117,7 @@ def test_the_words_of_a_mark_are_never_translated():
         ("term: 5 years", "term: long", "long"),
         ("at: 5 min", "at: 50 min", "10"),
         ("      to: daintree\n", "", CHINESE["the licensee"]),
-        ("model: raft", "model: pbft", "4"),
+        ("protocol: raft", "protocol: pbft", "4"),
         ("certificate_of: certificate", "certificate_of: nothing", "nothing"),
     ],
 )
