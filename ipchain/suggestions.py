@@ -31,6 +31,7 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "via": ("route",),
         "backdate": ("received_on",),
         "recordal": ("record",),
+        "effective": ("legal_effect",),
         "object": ("oppose",),
         "certificate": ("certify", "certificate_of"),
         "check": ("verify", "always"),
@@ -145,6 +146,8 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "commit-time": ("time_to_final",),
     }
 )
+
+_MAX_RELATED: Final = 6
 
 _BYTES_PER_ENTRY: Final = ("bytes_per_final", "wire_bytes_per_final")
 _BYTES_PER_BLOCK: Final = ("bytes_per_decision", "wire_bytes_per_decision")
@@ -342,8 +345,27 @@ def describe_candidates(word: str, meanings: Mapping[str, str], scope: str) -> t
         return tuple(f"'{to_name(scope, candidate)}': {meanings[candidate]}." for candidate in candidates)
     if find_nearest_word(word, meanings, scope):
         return ()
-    related_names = list_related_words(word, (to_name(scope, keyword) for keyword in meanings))
-    return (f"Related: {format_short_list(related_names, 6)}.",) if related_names else ()
+    related = list_related_keywords(word, meanings, scope)
+    if not related:
+        return ()
+    descriptions = [f"'{to_name(scope, keyword)}': {meanings[keyword]}." for keyword in related[:3]]
+    return (f"Related: {', '.join(to_name(scope, keyword) for keyword in related)}.", *descriptions)
+
+
+def list_related_keywords(word: str, known: Collection[str], scope: str) -> list[str]:
+    """List the first few known ids whose name shares a part with the word, or of which a part is a synonym.
+
+    Those that begin like the word come first: `messages_per_commit` is about messages, not about commits.
+    """
+    ids_by_name = {to_name(scope, keyword): keyword for keyword in known}
+    parts = word.replace("-", "_").split("_")[:_MAX_RELATED]
+    names = list_related_words(word, ids_by_name)
+    names.sort(key=lambda name: not name.startswith(parts[0]))
+
+    related = [ids_by_name[name] for name in names]
+    if not related:
+        related = [synonym for part in parts if (synonym := find_synonym(part, known))]
+    return list(dict.fromkeys(related))[:_MAX_RELATED]
 
 
 def find_unmodelled_dealing(word: str, nearest_word: str) -> str:
@@ -356,10 +378,11 @@ def find_unmodelled_dealing(word: str, nearest_word: str) -> str:
 
 
 def format_short_list(words: Iterable[str], limit: int = 12) -> str:
-    """Format the first words as `a, b, c`, and say how many more there are."""
+    """Format the first words as `a, b, c`, and say how many more there are. A single further word is listed too."""
     names = list(words)
-    more = f" and {len(names) - limit} more" if len(names) > limit else ""
-    return ", ".join(names[:limit]) + more
+    if len(names) <= limit + 1:
+        return ", ".join(names)
+    return f"{', '.join(names[:limit])} and {len(names) - limit} more"
 
 
 def _normalise(word: str) -> str:

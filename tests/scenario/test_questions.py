@@ -109,7 +109,7 @@ BAD = [
     ("{ownr: nova}", "E202", "ownr", "owner"),
     ("{but_for: cut}", "E203", "but_for", "exactly one kind"),
     ("{owner: nova, status: nova}", "E204", "status", "a question of its own"),
-    ("{owner: {at_office: EM}}", "E203", "owner", "right: ..."),
+    ("{owner: {at_office: EM}}", "E203", "owner", "right: RIGHT"),
     ("{owner: novo}", "E403", "novo", "did you mean 'nova'"),
     ("{owner: other/2}", "E403", "other/2", "register"),
     ("{owner: {right: nova, at_office: US}}", "E401", "US", "EM, JP"),

@@ -170,7 +170,7 @@ def test_a_typing_error_needs_one_clear_winner():
 
 def test_a_word_without_a_safe_guess_gets_the_related_words():
     (error,) = list_errors(LIMIT % "storage, below: 9 KB")
-    assert (error.edits, error.advice[0]) == ((), "Related: office_storage, storage_per_year.")
+    assert (error.edits, error.advice[0]) == ((), "Related: storage_per_year, office_storage.")
 
 
 @pytest.mark.sampled(3)

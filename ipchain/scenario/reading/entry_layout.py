@@ -17,7 +17,16 @@ from itertools import permutations
 from typing import Final, NamedTuple
 
 from ipchain.problems import truncate
-from ipchain.scenario.reading.binding import Key, KeyGroup, OneOf, Scalar, ShapeByYamlForm, TaggedGroup
+from ipchain.scenario.reading.binding import (
+    Key,
+    KeyGroup,
+    OneOf,
+    Scalar,
+    ShapeByYamlForm,
+    TaggedGroup,
+    find_subkey_group,
+    has_subkey,
+)
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
 from ipchain.scenario.reading.reader import NOTE_PREFIX, lacks_space_after_colon, list_allowed_keywords
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
@@ -53,12 +62,6 @@ def find_same_key(text: str, keys: Collection[str], scope: str) -> str:
     """Find the id of the key that the text spells in an accepted way, by its name or its id. Empty if there is none."""
     keys_by_spelling = index_spellings(keys, scope)
     return keys_by_spelling.get(find_equivalent_keyword(text, keys_by_spelling), "")
-
-
-def find_subkey_group(key: Key) -> KeyGroup | None:
-    """Find the declaration of the keys that can be nested below this key. None if it takes no fixed subkeys."""
-    shape = key.shape.mapping_shape if isinstance(key.shape, ShapeByYamlForm) else key.shape
-    return shape if isinstance(shape, KeyGroup) else None
 
 
 def guess_layout(node: MapNode, shape: TaggedGroup) -> GuessedLayout | None:
@@ -135,7 +138,7 @@ def _rename_type_by_details(node: MapNode, type_entry: Entry, shape: TaggedGroup
     if not unknown_details or any(guess_key(entry.key.text, own_keys, scope=group.name) for entry in unknown_details):
         return None
 
-    candidates = [key for key in shape.keywords if all(_has_subkey(key, entry.key.text) for entry in details)]
+    candidates = [key for key in shape.keywords if all(has_subkey(key, entry.key.text) for entry in details)]
     if len(candidates) != 1:
         return None
     cause = unknown_details[0].key
@@ -340,7 +343,7 @@ def _nest_under_implied_type(
 
     common_keys = [key.name for key in shape.common_keys]
     for detail in unknown_entries:
-        candidates = [word.name for word in shape.keywords if _has_subkey(word, detail.key.text)]
+        candidates = [word.name for word in shape.keywords if has_subkey(word, detail.key.text)]
         if len(candidates) != 1 or guess_key(detail.key.text, common_keys, scope=shape.name):
             continue
         type_key = candidates[0]
@@ -349,15 +352,22 @@ def _nest_under_implied_type(
         for entry in node.entries:
             flat_entries.extend(_flatten(entry) if entry is detail else (entry,))
         outer_entries, inner_entries = _split_levels(flat_entries, shape, type_key)
+        if _lacks_other_required_keys(shape.word(type_key), detail, inner_entries):
+            continue
         type_node = replace(detail.key, text=type_key)
         message = f"'{detail.key.text}' belongs under '{to_name(shape.name, type_key)}'"
         return GuessedLayout(_build_entry(node, shape, outer_entries, type_node, inner_entries), detail.key, message)
     return None
 
 
-def _has_subkey(key: Key, name: str) -> bool:
-    group = find_subkey_group(key)
-    return group is not None and group.find_key(to_id(group.name, name)) is not None
+def _lacks_other_required_keys(type_key: Key, detail: Entry, entries: Sequence[Entry]) -> bool:
+    """Return whether a type requires keys besides this detail, and the entries have none of them."""
+    group = find_subkey_group(type_key)
+    assert group is not None, type_key
+    detail_id = to_id(group.name, detail.key.text)
+    required_keys = [key.name for key in group.fields if key.is_required and key.name != detail_id]
+    has_any = any(guess_key(entry.key.text, required_keys, scope=group.name) for entry in entries)
+    return bool(required_keys) and not has_any
 
 
 def _flatten(detail: Entry) -> Sequence[Entry]:

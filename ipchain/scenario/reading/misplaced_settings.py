@@ -11,9 +11,9 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, truncate
-from ipchain.scenario.reading.binding import KeyGroup
+from ipchain.scenario.reading.binding import KeyGroup, find_subkey_group
 from ipchain.scenario.reading.edits import delete_entry, find_span, insert_before, insert_key
-from ipchain.scenario.reading.entry_layout import find_same_key, find_subkey_group, guess_key
+from ipchain.scenario.reading.entry_layout import find_same_key, guess_key
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.reading.remedies import KEY_REMEDIES

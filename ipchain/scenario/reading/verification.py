@@ -27,6 +27,7 @@ MAX_TRIALS: Final = 6
 """How often a file with errors is loaded again at most. All corrections are tried together, so once is usual."""
 
 _SYNTAX_ERROR_CODE: Final = "E101"
+_UNKNOWN_KEY_CODES: Final = frozenset({"E201", "E202"})
 
 
 def verify_corrections(
@@ -37,7 +38,7 @@ def verify_corrections(
     `list_problems` loads the scenario with edited texts.
     """
     warnings = [problem for problem in problems if problem.severity != "error"]
-    errors = [problem for problem in problems if problem.severity == "error"]
+    errors = _withdraw_incomplete_guesses([problem for problem in problems if problem.severity == "error"])
     uncovered: list[Problem] = []
     for _ in range(MAX_TRIALS):
         if not any(error.edits for error in errors):
@@ -59,6 +60,22 @@ def verify_corrections(
             return in_order((*errors, *uncovered, *warnings))
 
     return in_order((*(replace(error, edits=()) for error in errors), *warnings))
+
+
+def _withdraw_incomplete_guesses(errors: Sequence[Problem]) -> list[Problem]:
+    """Withdraw each guessed key that has an uncorrectable error itself, such as a missing subkey.
+
+    The author never wrote that key, so its errors only become advice on the unknown one.
+    """
+    guesses = {error.spot: error for error in errors if error.edits and error.code in _UNKNOWN_KEY_CODES}
+    other_errors = []
+    for error in errors:
+        guess = guesses.get(error.spot)
+        if guess is not None and not error.edits:
+            guesses[error.spot] = _withdraw_edits(guess, error)
+        elif guess is None or error.code not in _UNKNOWN_KEY_CODES:
+            other_errors.append(error)
+    return [*guesses.values(), *other_errors]
 
 
 class _Span(NamedTuple):
@@ -213,5 +230,5 @@ def _withdraw_edits(error: Problem, consequence: Problem) -> Problem:
     if consequence.code == _SYNTAX_ERROR_CODE:
         return replace(error, edits=())  # the edit is at fault, not the suggestion
     reason = "; ".join(filter(None, (consequence.message, consequence.note)))
-    advice = (f"That is not enough: {reason}", *error.advice, *consequence.advice)
+    advice = (f"That is not enough: {reason}", *consequence.advice, *error.advice)
     return replace(error, edits=(), advice=tuple(dict.fromkeys(advice)))

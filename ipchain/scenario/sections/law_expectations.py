@@ -217,7 +217,7 @@ LAW_CHECKS: Final = (
         RanksFrom,
         "a right's priority date: its filing date, or an earlier date that it claims",
         Key("right", Scalar("right"), "the right concerned", is_required=True),
-        Key("day", Scalar("date"), "the day", is_required=True),
+        Key("day", Scalar("date"), "the expected priority date", is_required=True),
         Key("at_office", Scalar("office"), "whose register is meant", default="the office where it was filed"),
         since=EDITION_2027,
     ),

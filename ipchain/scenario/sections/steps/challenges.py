@@ -151,7 +151,7 @@ CHALLENGE_VERBS: Final = (
             RIGHT,
             AT_OFFICE,
             Key("by", Scalar("party"), "the challenger", is_required=True),
-            Key("ground", _GROUND, "why", is_required=True),
+            Key("ground", _GROUND, "the legal ground of the challenge", is_required=True),
             PART_OF,
             GROUNDS,
             Key("absolute", Scalar("yes-no"), "the invalidity rests on no earlier right", default="no"),

@@ -35,6 +35,7 @@ from ipchain.scenario.reading.binding import (
     read_fields,
     read_value,
 )
+from ipchain.scenario.reading.key_examples import describe_options, format_key_example
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, read_voting_rule
 from ipchain.scenario.sections.link_motions import LINK_DRAFT_KEYS, draft_link_motion
@@ -192,8 +193,12 @@ def _check_motion_keys(details: ParsedMapping, kind: str, required_keys: Sequenc
     for key in required_keys:
         if key not in details.key_positions:
             declaration = PROPOSE.find_key(key)
-            meaning = declaration.meaning.removeprefix(f"for {kind}: ") if declaration else ""
-            report.add("E203", details.fields["decision"].position, f"'{kind}' needs the key '{key}': {meaning}")
+            assert declaration is not None, key
+            meaning = declaration.meaning.removeprefix(f"for {kind}: ")
+            message = f"'{kind}' needs the key '{key}': {meaning}"
+            note = f"write '{format_key_example(declaration, PROPOSE.name)}'"
+            advice = describe_options(declaration, PROPOSE.name)
+            report.add("E203", details.fields["decision"].position, message, note, *advice)
     for key, position in details.key_positions.items():
         if key not in (*_COMMON_KEYS, *required_keys, *_OPTIONAL_KEYS.get(kind, ())):
             report.add("E209", position, f"'{to_name(PROPOSE.name, key)}' says nothing about '{kind}'", "remove it")

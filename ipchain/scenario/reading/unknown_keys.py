@@ -1,0 +1,109 @@
+"""Advise on an unknown key that has no safe correction: show the keys that it may mean, here or on a nearby level.
+
+Not here: keys that can be corrected (`guesses`), and what the language lacks (`remedies`).
+"""
+
+from collections.abc import Collection, Sequence
+from typing import Final
+
+from ipchain.problems import InvalidValue, truncate
+from ipchain.scenario.reading.binding import Key, KeyGroup, Scalar, TaggedGroup, has_subkey
+from ipchain.scenario.reading.key_examples import describe_key
+from ipchain.scenario.reading.remedies import find_list_remedy
+from ipchain.scenario.reading.scalars import SCALARS
+from ipchain.scenario.yaml.tree import Entry, ScalarNode
+from ipchain.suggestions import find_nearest_word, list_meanings, list_related_keywords
+from ipchain.vocabulary import to_name
+
+Group = KeyGroup | TaggedGroup
+
+_MIN_LENGTH_FOR_OTHER_GROUPS: Final = 3
+"""Words such as `by` and `to` mean something else in each group."""
+
+_MAX_DESCRIBED_KEYS: Final = 2
+"""More candidates than this are no help: nearly every step has a `right`."""
+
+
+def list_keys(group: Group) -> Sequence[Key]:
+    """List all keys of a group, its type keys first."""
+    return (*group.keywords, *group.common_keys) if isinstance(group, TaggedGroup) else group.fields
+
+
+def advise_on_unknown_key(entry: Entry, group: Group, written_keys: Collection[str], parent: Group | None) -> list[str]:
+    """Describe the keys that the entry may mean. `written_keys` stand beside it, and `parent` contains its group."""
+    word = entry.key.text
+    keys_by_id = {key.name: key for key in list_keys(group)}
+    if meanings := list_meanings(word, keys_by_id):
+        return [sentence for key_id in meanings for sentence in _describe_choice(entry, keys_by_id[key_id], group)]
+
+    if key_id := find_nearest_word(word, keys_by_id, group.name):
+        if remedy := find_list_remedy(group.name, key_id, entry.value):
+            return [remedy]
+        return [] if key_id in written_keys else describe_key(keys_by_id[key_id], group.name)
+
+    written_holders = [key for key in keys_by_id.values() if key.name in written_keys and has_subkey(key, word)]
+    if advice := _describe_holders(word, written_holders, group):
+        return advice
+    if _lacks_required_key(group, written_keys) or len(word) < _MIN_LENGTH_FOR_OTHER_GROUPS:
+        parent = None
+    if parent is not None and (advice := _describe_outer_key(word, parent)):
+        return advice
+
+    free_keys = [key for key in keys_by_id.values() if key.name not in written_keys]
+    holders = [key for key in free_keys if has_subkey(key, word)]
+    advice = _describe_holders(word, holders, group) or _describe_related_keys(entry, free_keys, group)
+    if advice or not isinstance(parent, TaggedGroup):
+        return advice
+    return _describe_holders(word, [key for key in parent.keywords if has_subkey(key, word)], parent)
+
+
+def _lacks_required_key(group: Group, written_keys: Collection[str]) -> bool:
+    """Return whether a required key is missing. An unknown key more likely means that one than a key elsewhere."""
+    return any(key.is_required and key.name not in written_keys for key in list_keys(group))
+
+
+def _describe_choice(entry: Entry, key: Key, group: Group) -> list[str]:
+    """Describe one meaning of an ambiguous key, with the entry's value if it fits."""
+    text = entry.value.text if isinstance(entry.value, ScalarNode) else ""
+    if isinstance(key.shape, Scalar) and not isinstance(SCALARS[key.shape.kind].read(text), InvalidValue):
+        return [f"'{to_name(group.name, key.name)}: {truncate(text)}': {key.meaning}."]
+    return describe_key(key, group.name)
+
+
+def _describe_outer_key(word: str, parent: Group) -> list[str]:
+    """Describe the key one level up that the word stands for. Empty if there is none."""
+    key_id = find_nearest_word(word, [key.name for key in list_keys(parent)], parent.name)
+    key = parent.find_key(key_id or "")
+    if key is None:
+        return []
+
+    name = to_name(parent.name, key.name)
+    if isinstance(parent, TaggedGroup) and key in parent.keywords:
+        return [f"Write a separate {parent.name} with '{name}'.", *describe_key(key, parent.name)]
+    return [f"'{name}' belongs one level up.", *describe_key(key, parent.name)]
+
+
+def _describe_holders(word: str, holders: Sequence[Key], group: Group) -> list[str]:
+    """Describe the keys of the group that have the word as a subkey. Empty if there are too many."""
+    if len(holders) > _MAX_DESCRIBED_KEYS:
+        return []
+    sentences = []
+    for key in holders:
+        sentences.append(f"'{word}' is a key of '{to_name(group.name, key.name)}'.")
+        sentences += describe_key(key, group.name)
+    return sentences
+
+
+def _describe_related_keys(entry: Entry, keys: Sequence[Key], group: Group) -> list[str]:
+    """Describe the keys that share a part with the entry's key, or else with its value: `safety: violated`."""
+    keys_by_id = {key.name: key for key in keys}
+    related_ids = list_related_keywords(entry.key.text, keys_by_id, group.name)
+    if not related_ids and isinstance(entry.value, ScalarNode):
+        related_ids = list_related_keywords(entry.value.text, keys_by_id, group.name)
+    if not related_ids:
+        return []
+
+    sentences = [f"Related: {', '.join(to_name(group.name, key_id) for key_id in related_ids)}."]
+    for key_id in related_ids[:_MAX_DESCRIBED_KEYS]:
+        sentences += describe_key(keys_by_id[key_id], group.name)
+    return sentences
