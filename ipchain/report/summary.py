@@ -54,9 +54,9 @@ from ipchain.scenario.parts import (
 from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import RelayFault
-from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, find_metric_term
 from ipchain.scenario.sections.steps import Step
-from ipchain.scenario.terms import find_check_term, find_metric_term, restore_check_term
+from ipchain.scenario.terms import find_check_term, restore_check_term
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText, in_every_language

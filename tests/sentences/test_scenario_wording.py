@@ -149,7 +149,7 @@ def test_the_scenarios_of_a_release_keep_their_chinese():
         for member in archive:
             if member.name.startswith("scenarios/") and member.name.endswith(".ipchain.yaml"):
                 tree = yaml.load(archive.extractfile(member).read(), yaml.CBaseLoader)
-                texts += [tree["title"], *(step["label"] for step in tree.get("steps", ()) if "label" in step)]
+                texts += [tree["title"], *(step["say"] for step in tree.get("steps", ()) if "say" in step)]
 
     assert "Aurora sells the mark to Borealis through EUIPO" in texts
     assert [text for text in texts if text not in load_translations("zh")] == []

@@ -22,10 +22,16 @@ from ipchain.checkers.verdict import (
     observation_sentence,
 )
 from ipchain.metrics.interop_metrics import InteropSource, find_basis_counts
-from ipchain.metrics.metric import MetricFold, Reading, SampleFilter, has_too_few_samples, to_metric_reading
+from ipchain.metrics.metric import (
+    MIN_SAMPLES_FOR_P99,
+    MetricFold,
+    Reading,
+    SampleFilter,
+    has_too_few_samples,
+    to_metric_reading,
+)
 from ipchain.metrics.outcome_metrics import describe_effective_targets
 from ipchain.metrics.outcomes import Target
-from ipchain.metrics.statistics import MIN_SAMPLES_FOR_P99
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.scenario.sections.metric_words import ALL_METRICS
