@@ -407,7 +407,7 @@ findings:
       first assignment. Costs depend on the load and the number of offices, and PBFT's data also on the leader.
     decide: "Must the ledger withstand dishonesty?"
     in_briefing: false
-    compares: {"under Raft, not under PBFT": [consensus.protocol]}
+    compares: {"under Raft, not under PBFT": [consensus.model]}
     figure:
       kind: dots
       title: "Diverged, of {runs} runs"
@@ -486,7 +486,7 @@ findings:
     limit: The first assignment is timed to follow the order at once.
     decide: "What must linked ledgers share?"
     compares:
-      linked ledgers: [ledgers.*, links.bridge, steps.*.ledger, consensus.validators, governance.constitution.members]
+      linked ledgers: [ledgers.*, links.bridge, steps.*.ledger, consensus.members, governance.constitution.members]
       does not share it: [links.bridge.shares]
     figure:
       kind: dots
@@ -735,7 +735,7 @@ findings:
     decide: "Which faults must the system withstand?"
     compares:
       the fault: [faults.fault, faults.fault.kind, faults.fault.what, faults.fault.what.isolate]
-      the protocol: [consensus.protocol]
+      the protocol: [consensus.model]
     figure:
       kind: table
       title: "Filings confirmed during the fault, with {fewest} to {most} offices"

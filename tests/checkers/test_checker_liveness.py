@@ -124,7 +124,8 @@ def test_a_run_in_which_nothing_happened_is_no_test():
     checker = LivenessGuarantee()
     checker.close(600 * SECOND)
     assert checker.tally.evaluation_count == 0
-    assert wording("observed.agree.nothing-asked") == checker.tally.untested_reason
+    assert checker.tally.untested_reason.startswith(wording("observed.agree.nothing-asked"))
+    assert checker.tally.untested_reason.endswith("the run must go on for 1 min after one")
 
 
 def test_a_run_without_a_fault_speaks_of_none():
