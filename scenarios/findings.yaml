@@ -658,7 +658,7 @@ findings:
         vary: {faults.cable-cut.at: [100 s, 2 min, 145 s]}
         values:
           first_sale_then: {is: refused, step: first-sale}
-          second_sale_then: {is: committed, step: second-sale}
+          second_sale_then: {is: final, step: second-sale}
       - run: double-sale
         vary: {offices: ["[US, DE, GB, JP]"], leader: all, protocol: all}
         values:
@@ -1108,7 +1108,7 @@ findings:
           - variants.steps.day-1.resale.assign.territory=[JP]
         where: {steps: day-1, trial: forwarded}
         values:
-          after_a_slow_office: {is: committed, step: resale}
+          after_a_slow_office: {is: final, step: resale}
       - run: global-assignment
         set:
           - variants.steps.day-7.resale.at=2026-09-02
@@ -1116,7 +1116,7 @@ findings:
           - variants.steps.day-7.resale.assign.territory=[KR]
         where: {steps: day-7, trial: database-down}
         values:
-          after_the_outage: {is: committed, step: resale, incidental: true}   # both wait, and either may arrive first
+          after_the_outage: {is: final, step: resale, incidental: true}   # both wait, and either may arrive first
       - run: global-assignment
         set: [variants.steps.day-1.resale.at=2026-09-01]
         where: {steps: day-1}

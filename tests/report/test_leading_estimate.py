@@ -177,8 +177,8 @@ def test_terminal_and_markdown_put_the_interval_after_the_median_and_forecast_no
     sections = normalize(format_comparison_markdown(summary, "")).replace("\\", "").split("\n## ")
     by_title = dict(section.split("\n", 1) for section in sections)
     assert "1.05 s (1 to 1.1 s)" in by_title["Estimates with 95 % intervals"]
-    assert "seed 9 (2.9 s)" in by_title[LATENCY]
-    assert "More runs" not in by_title[LATENCY]
+    assert "seed 9 (2.9 s)" in by_title["commit_latency.p95"]
+    assert "More runs" not in by_title["commit_latency.p95"]
     assert "More runs" in by_title["throughput.mean"]
 
 
