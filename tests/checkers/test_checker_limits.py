@@ -92,7 +92,8 @@ def test_a_figure_refused_for_too_few_samples_says_so():
             return Reading(None, 12)
 
     found = judged([], Limit("time_to_final", "p99", high=Fraction(1)), gauge=TooFew())
-    assert (found.finding, found.observed) == (UNTESTED, wording("observed.limit.too-few", samples=12, stat="p99"))
+    assert found.finding is UNTESTED
+    assert found.observed == wording("observed.limit.too-few-for-p99", samples=12, needed=1000)
 
 
 def test_zero_is_a_figure():
