@@ -150,7 +150,7 @@ def test_a_row_offers_the_detail_that_it_lacks_and_an_orphaned_expectation_is_se
     add_step(user, "Motion")
     user.choose("decision", "suspend office", NEW_STEP)
     user.choose("office concerned", "(omit)", NEW_STEP)
-    user.press("Add: office")
+    user.press("Add: office concerned")
     user.answer()
     user.press("More for step 7")
     user.press("✕ Remove")
