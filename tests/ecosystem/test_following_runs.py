@@ -52,7 +52,7 @@ def registry(more):
     ("code", "pieces"),
     [
         ("E412", [link("{⟦south⟧: [upgrade]}")]),
-        ("E205", [link("{east: [⟦suspend⟧]}")]),
+        ("E205", [link("{east: [⟦remove-office⟧]}")]),
         ("E205", [link("{east: {decisions: [upgrade], test: ⟦most⟧}}")]),
         ("E412", ["expect: [{fits: {decisions_of: west, at: ⟦south⟧, at_least: 50 %}}]"]),
         ("E409", ["expect: [{fits: {decisions_of: west, at: ⟦west⟧, at_least: 50 %}}]"]),
