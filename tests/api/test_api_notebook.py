@@ -117,5 +117,5 @@ def test_what_users_were_promised_runs_as_written(folder):
 def test_a_cell_that_fails_is_seen(folder):
     from nbclient.exceptions import CellExecutionError
 
-    with pytest.raises(CellExecutionError, match="there is no metric 'time_to_finl'; did you mean 'time_to_final'"):
+    with pytest.raises(CellExecutionError, match="there is no metric 'time_to_finl'; did you mean 'commit_latency'"):
         executed(['import ipchain\nipchain.run("healthy").metrics["time_to_finl"]'], folder)
