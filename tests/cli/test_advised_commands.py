@@ -29,7 +29,7 @@ _FIELD = re.compile(r"\{[^{}]*\}")
 _PROSE = {"is", "does", "has", "knows"}
 """Words after which "ipchain" is the subject of a sentence."""
 
-_OF_OTHERS = {"--nthreads", "--ipchain-update-lock", "--ipchain-where", "--rootdir"}
+_OF_OTHERS = {"--nthreads", "--ipchain-lock", "--ipchain-update-lock", "--ipchain-where", "--rootdir"}
 _OF_EVERY_VERB = {"--help", "--version", "--allow-code"}
 
 
