@@ -1,4 +1,4 @@
-"""Renew the demo's output in the README and the picture of its report in the manual: `make docs` runs this."""
+"""Renew the demo's output in the manual and the picture of its report: `make docs` runs this."""
 
 import hashlib
 import os
@@ -12,7 +12,7 @@ import zlib
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-README = ROOT / "README.md"
+INSTALL_PAGE = ROOT / "docs" / "install.md"
 PICTURE = ROOT / "docs" / "images" / "report.png"
 IPCHAIN = Path(sys.executable).with_name("ipchain")
 OUTPUT = re.compile(r"(```console\n\$ ipchain run tour --signatures ed25519\n)(.*?)(```)", re.DOTALL)
@@ -20,8 +20,8 @@ PAGE = "runs/latest/report.html"
 
 
 def in_document():
-    """The output that the README shows."""
-    return OUTPUT.search(README.read_text(encoding="utf-8"))[2]
+    """The output that the manual shows."""
+    return OUTPUT.search(INSTALL_PAGE.read_text(encoding="utf-8"))[2]
 
 
 def run_demo(folder):
@@ -35,7 +35,7 @@ def run_demo(folder):
 
 
 def excerpt(output):
-    """Cut the footnote, the legal grounds and the last lines, which the README has no room for."""
+    """Cut the footnote, the legal grounds and the last lines, which the manual has no room for."""
     without_grounds = re.sub(r"^  (?:\[1\]|because) .*?\n\n", "  ...\n", output, flags=re.MULTILINE | re.DOTALL)
     return re.sub(r"^  ipchain \d.*", "  ...\n", without_grounds, flags=re.MULTILINE | re.DOTALL)
 
@@ -64,14 +64,14 @@ def picture_of(folder):
 
 
 def renew():
-    """Write today's output, if it differs from that in the README, and today's picture. This needs Chromium."""
+    """Write today's output, if it differs from that in the manual, and today's picture. This needs Chromium."""
     with tempfile.TemporaryDirectory() as folder:
         real = excerpt(run_demo(folder))
         PICTURE.write_bytes(picture_of(folder))
     if real != in_document():
-        text = README.read_text(encoding="utf-8")
-        README.write_text(OUTPUT.sub(lambda found: found[1] + real + found[3], text), encoding="utf-8")
-        print("README.md: output renewed")
+        text = INSTALL_PAGE.read_text(encoding="utf-8")
+        INSTALL_PAGE.write_text(OUTPUT.sub(lambda found: found[1] + real + found[3], text), encoding="utf-8")
+        print("install.md: output renewed")
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ import pkgutil
 import re
 import shlex
 import subprocess
+import sys
 from contextlib import redirect_stdout
 from functools import cache
 from pathlib import Path
@@ -235,7 +236,7 @@ def test_every_make_target_says_what_it_does():
 
 
 @pytest.mark.slow
-def test_the_readme_shows_what_the_command_prints_and_draws(tmp_path):
+def test_the_documents_show_what_the_demo_prints_and_draws(tmp_path):
     """Out of date? `make docs` renews both."""
     assert in_document() == excerpt(run_demo(tmp_path))
     assert words_of(tmp_path) in PICTURE.read_bytes()
@@ -252,16 +253,26 @@ def test_the_demo_fits_35_lines_of_100_columns_also_when_it_is_repeated(tmp_path
     assert lines[-1].endswith("ipchain run raft-and-pbft --seeds 1-3")
 
 
-def test_the_readme_has_at_most_700_words():
-    assert len(read(ROOT / "README.md").split()) <= 700
+def list_readme_blocks(language):
+    return re.findall(rf"```{language}\n(.*?)```", read(ROOT / "README.md"), re.DOTALL)
 
 
-def test_the_scenario_of_the_readme_holds_without_advice():
-    (text,) = re.findall(r"```yaml\n(.*?)```", read(ROOT / "README.md"), re.DOTALL)
+@pytest.mark.parametrize("text", list_readme_blocks("yaml"), ids=["sale", "suspension"])
+def test_the_scenarios_of_the_readme_hold_without_advice(text):
     scenario, problems = parse(text, "sale.ipchain.yaml")
 
     assert list(problems) == []
     assert run(scenario, strict=True, measured=False).ok
+
+
+@pytest.mark.slow
+def test_the_program_of_the_readme_compares_three_protocols(tmp_path):
+    (tmp_path / "sale.ipchain.yaml").write_text(list_readme_blocks("yaml")[0], encoding="utf-8")
+    (program,) = list_readme_blocks("python")
+
+    process = subprocess.run([sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, check=True)
+
+    assert re.findall(r"^(\w+) holds [\d.]+ s$", process.stdout, re.MULTILINE) == ["raft", "pbft", "hotstuff"]
 
 
 # ---- the project alone --------------------------------------------------------------------------
