@@ -14,7 +14,7 @@ All members vote yes or no, and all coalitions (or orders) are equally likely.
 
 The indices follow from the two tables of `CoalitionCounts`, which take a second for 200 members instead of 2^200 steps:
 
-1.  The veto players are removed, and the thresholds reduced by their votes (`coalitions.parted`).
+1.  The veto players are removed, and the thresholds reduced by their votes (`decompose_game`).
 2.  Thresholds that share no player form independent parts. The counts of a part are a polynomial in y, whose
     coefficient of y^s counts coalitions of size s. The polynomials of the game are products of those of its parts.
 3.  Within a part, a table indexed by vote totals is filled player by player (generating functions: Mann and Shapley
@@ -70,7 +70,7 @@ class CoalitionCounts(Struct, frozen=True):
 def count_coalitions(game: VotingGame) -> CoalitionCounts:
     """Count the winning coalitions and each player's swings, by size.
 
-    Raise GameTooLarge if a part has both too many vote totals (`Packing.max_cells`) and more than 20 players.
+    Raise GameTooLarge if a part has both more vote totals than the packing allows and more than 20 players.
     """
     decomposition = decompose_game(game)
     packing = PolynomialPacking(len(game.players))

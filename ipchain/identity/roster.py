@@ -29,7 +29,7 @@ class Member(Struct, frozen=True):
 
 
 class Membership:
-    """The members at one height, sorted by office code. `index_by_office` has each one's position in that order.
+    """The members at one height, sorted by office code. `seat_of` has each one's position in that order.
 
     `observers` are sorted in the same way and have no index.
     """

@@ -3,7 +3,7 @@
 Consensus votes cover the order of a block's entries, not their results. So members sign the head of the outbox on
 request, after execution. That works under every consensus model and changes no consensus message.
 
-Each `fault_of_*` function returns a reason code, or an empty string if its check passes. `trusted` are the signers
+Each `find_*_fault` function returns a reason code, or an empty string if its check passes. `trusted` are the signers
 of the sending ledger that the receiver currently trusts.
 
 Not here: the outbox (`outbox`), and whether an item was received before (`inbox`).

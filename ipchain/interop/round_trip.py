@@ -3,7 +3,7 @@
 Each direction is a separate conversion. An office's status code is converted to its common status word. A word is
 converted to the first of the receiver's codes that has this word both at that office and by the model's default rule,
 or else to the first that has it at all. A field that the receiver cannot hold is dropped. If no source says whether it
-can, or which word a code has, the value becomes `UNSAID`.
+can, or which word a code has, the value becomes `UNKNOWN_VALUE`.
 
 The loss is 1 - equal / fields, so unknown values count as lost; `least` counts only certain losses. The true loss lies
 between the two.

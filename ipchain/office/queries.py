@@ -30,7 +30,7 @@ class CertificateQuery:
 
 @dataclass(frozen=True, slots=True)
 class CertificateCheck:
-    """Asks whether a certificate is genuine and, with a legal date, whether it is still true (`OUTDATED`).
+    """Asks whether a certificate is genuine and, with a legal date, whether it is still true.
 
     `right` names the right that it was issued for, if its entry concerns several rights, as a division does.
     """

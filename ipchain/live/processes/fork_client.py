@@ -1,6 +1,6 @@
 """Client of the fork server: requests a process for an office or a relayer, and learns when it exits.
 
-async with fork_server(layout) as forks:
+async with run_fork_server(layout) as forks:
     process = await forks.spawn(SpawnRequest(...))
     process.kill()
     await process.ended

@@ -216,7 +216,7 @@ def renew_consortium(consortium: ConsortiumFile, signed: Sequence[SignedKeyChang
 
 _FORMAT: Final = "ipchain-consortium"
 _NEW_TURNS: Final = "new-turns"
-"""`Renewal.begins_epoch`. It is written out, so that a version that would go on with the old turns refuses the file."""
+"""`KeyRenewal.begins_epoch`. It is written out, so that a version that would keep the old turns refuses the file."""
 _KEYS: Final = (_FORMAT, "network", "epoch", "members", "changes", "name", "scenario")
 
 

@@ -109,7 +109,7 @@ MARKS: Final = (
     EventMarker("rejected", "up", 1, "charts.mark_rejected", "charts.tells_rejected", ("sender", "kind", "reason")),
     EventMarker("contradicted", "up", 7, "charts.mark_contradicted", "charts.tells_contradicted", ("against",)),
 )
-"""In the order of the legend. Each mark's facts are in the order of `Marks.says`."""
+"""In the order of the legend."""
 
 MARK_BY_ID: Final = MappingProxyType({mark.id: mark for mark in MARKS})
 
