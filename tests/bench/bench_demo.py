@@ -1,51 +1,71 @@
-"""Compare the CPU time of `make demo` with that of `ipchain run cable-cut` at a5fcb29b. `make bench-all` prints it.
+"""Compare the CPU time of the demo and of a comparison with that of earlier releases. `make bench-all` prints it.
 
-    python tests/bench/bench_demo.py            # medians of 9 rounds
+    python tests/bench/bench_demo.py            # medians of 5 rounds
     python tests/bench/bench_demo.py --quick    # one round
 
-The method is that of `bench_commands.py`: a process per command, compiled bytecode, and alternating sides.
-The exit code is 1 if the ratio is above 0.7.
+Each command is a process with compiled bytecode. The sides take turns in short slices, and the ratio is the median of
+the ratios within each round. The exit code is 1 if a ratio is above its limit.
 """
 
 import argparse
 import statistics
 import sys
-from pathlib import Path
+from collections.abc import Sequence
+from typing import NamedTuple
 
-from sides import Side, open_sides
+from sides import Side, open_sides, run_commands_in_slices
 
 DEMO = ("run", "tour", "--signatures", "ed25519")
-BASELINE = ("run", "cable-cut")
-BASELINE_COMMIT = "a5fcb29b"
-MAX_RATIO = 0.7
-ROUNDS = 9
+COMPARISON = ("run", "raft-and-pbft", "--seeds", "1-3", "--jobs", "1")
+ROUNDS = 5
 
 
-def measure_cpu_seconds(current: Side, baseline: Side, rounds: int) -> tuple[float, float]:
-    """Return the median CPU time of the demo and of the baseline."""
-    demo_times = []
+class Limit(NamedTuple):
+    """A command may take `max_ratio` times the CPU time of an earlier release's command."""
+
+    command: Sequence[str]
+    baseline_command: Sequence[str]
+    max_ratio: float
+
+
+LIMITS_BY_COMMIT = {
+    "48a63052": (Limit(DEMO, DEMO, 1.1), Limit(COMPARISON, COMPARISON, 1.1)),
+    "a5fcb29b": (Limit(DEMO, ("run", "cable-cut"), 0.7),),
+}
+
+
+def check_limit(limit: Limit, sides: Sequence[Side], commit: str, rounds: int) -> bool:
+    """Measure both commands, print their CPU times, and return whether the ratio is within the limit."""
+    commands = [("-m", "ipchain", *command) for command in (limit.command, limit.baseline_command)]
+    current_times = []
     baseline_times = []
+    ratios = []
     for _ in range(rounds):
-        demo_times.append(current.measure_command(DEMO).processor_s)
-        baseline_times.append(baseline.measure_command(BASELINE).processor_s)
-    return statistics.median(demo_times), statistics.median(baseline_times)
+        current, baseline = run_commands_in_slices(sides, commands)
+        current_times.append(current.processor_s)
+        baseline_times.append(baseline.processor_s)
+        ratios.append(current.processor_s / baseline.processor_s)
+
+    ratio = statistics.median(ratios)
+    print(f"{statistics.median(current_times):5.2f} s  ipchain {' '.join(limit.command)}")
+    print(f"{statistics.median(baseline_times):5.2f} s  ipchain {' '.join(limit.baseline_command)} at {commit}")
+    print(f"{ratio:5.2f}    ratio of CPU times; at most {limit.max_ratio} is required\n", flush=True)
+    return ratio <= limit.max_ratio
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--against", default=BASELINE_COMMIT, metavar="COMMIT_OR_FOLDER", help="default: %(default)s")
+    parser.add_argument("--against", choices=LIMITS_BY_COMMIT, help="only this release; default: all")
     parser.add_argument("--quick", action="store_true")
     arguments = parser.parse_args()
     rounds = 1 if arguments.quick else ROUNDS
+    commits = [arguments.against] if arguments.against else list(LIMITS_BY_COMMIT)
 
-    with open_sides(arguments.against) as (current, baseline):
-        demo_s, baseline_s = measure_cpu_seconds(current, baseline, rounds)
-
-    ratio = demo_s / baseline_s
-    print(f"{demo_s:5.2f} s  ipchain {' '.join(DEMO)}")
-    print(f"{baseline_s:5.2f} s  ipchain {' '.join(BASELINE)} at {Path(arguments.against).name}")
-    print(f"{ratio:5.2f}    ratio of CPU times; at most {MAX_RATIO} is required")
-    return 0 if ratio <= MAX_RATIO else 1
+    verdicts = []
+    for commit in commits:
+        with open_sides(commit) as sides:
+            verdicts += [check_limit(limit, sides, commit, rounds) for limit in LIMITS_BY_COMMIT[commit]]
+    return 0 if all(verdicts) else 1
 
 
 if __name__ == "__main__":

@@ -81,14 +81,19 @@ class Finished(NamedTuple):
 
 
 def run_in_slices(sides: Sequence[Side], arguments: Sequence[str]) -> list[Finished]:
-    """Run Python with these arguments on each side, in an empty folder. The program must start no workers.
+    """Run Python with the same arguments on each side."""
+    return run_commands_in_slices(sides, [arguments] * len(sides))
+
+
+def run_commands_in_slices(sides: Sequence[Side], arguments_by_side: Sequence[Sequence[str]]) -> list[Finished]:
+    """Run Python on each side with its arguments, in an empty folder. The programs must start no workers.
 
     On a shared computer, the processor time of equal work varies by a third within seconds. So the processes take turns
     in short slices, and meet the same conditions.
     """
     with ExitStack() as stack:
         processes = {}
-        for side in sides:
+        for side, arguments in zip(sides, arguments_by_side, strict=True):
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="ipchain-bench-")))
             with (folder / "stdout").open("w") as stdout, (folder / "stderr").open("w") as stderr:
                 command = [sys.executable, *arguments]
