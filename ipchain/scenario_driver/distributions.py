@@ -7,11 +7,14 @@ are computed with `ipchain.portable_math` and are equal on all platforms, which 
 from array import array
 from functools import cache
 from itertools import accumulate
+from typing import Final, TypeAlias
 
 from ipchain.portable_math import artanh, ln, normal_quantile
 
 TABLE_UNIT = 65_536
 """One whole standard deviation (normal), half-width (uniform) or mean (exponential) in the tables."""
+
+JitterTable: TypeAlias = "array[int] | dict[int, int]"
 
 
 @cache
@@ -20,10 +23,31 @@ def build_normal_table() -> "array[int]":
 
     It ends at about 4.3 deviations.
     """
-    upper_half = [
-        round(TABLE_UNIT * normal_quantile((TABLE_UNIT // 2 + i + 0.5) / TABLE_UNIT)) for i in range(TABLE_UNIT // 2)
-    ]
+    upper_half = [_compute_normal_quantile(index) for index in range(TABLE_UNIT // 2, TABLE_UNIT)]
     return array("i", [-value for value in reversed(upper_half)] + upper_half)
+
+
+class LazyNormalTable(dict[int, int]):
+    """The normal table, computed as its entries are drawn. A short run draws too few to pay for all of them."""
+
+    def __missing__(self, index: int) -> int:
+        upper_index = max(index, TABLE_UNIT - 1 - index)
+        quantile = _compute_normal_quantile(upper_index)
+        self[upper_index] = quantile
+        self[TABLE_UNIT - 1 - upper_index] = -quantile
+        return self[index]
+
+
+_LAZY_NORMAL_TABLE: Final = LazyNormalTable()
+
+
+def choose_normal_table() -> JitterTable:
+    """Return the lazy table until this process has needed a quarter of it, then the whole one, which is faster."""
+    return _LAZY_NORMAL_TABLE if len(_LAZY_NORMAL_TABLE) < TABLE_UNIT // 4 else build_normal_table()
+
+
+def _compute_normal_quantile(index: int) -> int:
+    return round(TABLE_UNIT * normal_quantile((index + 0.5) / TABLE_UNIT))
 
 
 @cache

@@ -21,7 +21,13 @@ from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.plugins.plugin import Plugin
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.sections.network import DelayShape
-from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
+from ipchain.scenario_driver.distributions import (
+    JitterTable,
+    build_exponential_table,
+    build_normal_table,
+    build_uniform_table,
+    choose_normal_table,
+)
 from ipchain.trace import NEVER
 
 PROBABILITY_SCALE: Final = 1 << 32
@@ -212,7 +218,7 @@ def exponential_delay(link: Transmission, random: RandomStream) -> Micros:
     return _draw_delay(build_exponential_table(), link.delay_us, link.jitter_us, random)
 
 
-def _draw_delay(table: "array[int]", mean_us: Micros, spread_us: Micros, stream: RandomStream) -> Micros:
+def _draw_delay(table: JitterTable, mean_us: Micros, spread_us: Micros, stream: RandomStream) -> Micros:
     """Draw a delay of at least a tenth of the mean from a table. The fast paths of `Network` draw the same."""
     if not spread_us:
         return mean_us
@@ -229,6 +235,7 @@ class Network:
 
     __slots__ = (
         "_backlogs",
+        "_build_jitter_table",
         "_delay_model",
         "_delay_shape",
         "_delay_tables",
@@ -265,7 +272,9 @@ class Network:
         self._uplink_backlogs: defaultdict[OfficeId, Backlog] = defaultdict(Backlog)
         self._backlogs: defaultdict[tuple[OfficeId, OfficeId], Backlog] = defaultdict(Backlog)
         self._delay_shape = shape
-        self._jitter_table: array[int] = _TABLES["uniform" if delay_model else shape]()
+        table_shape = "uniform" if delay_model else shape
+        self._build_jitter_table = _TABLES[table_shape]
+        self._jitter_table: JitterTable = choose_normal_table() if table_shape == "normal" else self.jitter_table
         self._has_fast_path: dict[OfficeId, bool] = {}
         """Whether each sender can take the fast path without loss."""
         self._fast_path_links: dict[OfficeId, list[tuple[Micros, Micros]]] = {}
@@ -312,7 +321,7 @@ class Network:
     @property
     def jitter_table(self) -> "array[int]":
         """The sorted quantiles of the jitter, for a spread of `distributions.TABLE_UNIT`."""
-        return self._jitter_table
+        return self._build_jitter_table()
 
     def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the link from one office to another."""
@@ -362,10 +371,10 @@ class Network:
             link_shape = self._fast_path_links[office][0]
             if link_shape not in tables:
                 mean, spread = link_shape
-                delays = [mean + (spread * quantile >> 16) for quantile in self._jitter_table] if spread else [mean]
+                delays = [mean + (spread * quantile >> 16) for quantile in self.jitter_table] if spread else [mean]
                 # Access is random, so a smaller table has fewer cache misses.
                 table = array("i" if max(delays) < 1 << 31 else "q", delays)
-                tables[link_shape] = table if spread else table * len(self._jitter_table)
+                tables[link_shape] = table if spread else table * len(self.jitter_table)
             self._delay_tables[office] = tables[link_shape]
 
     def broadcast(self, now: Micros, sender: OfficeId, size_bytes: int) -> list[Micros] | None:

@@ -8,6 +8,7 @@ import pytest
 
 from ipchain.scenario_driver.distributions import (
     TABLE_UNIT,
+    LazyNormalTable,
     build_exponential_table,
     build_normal_table,
     build_uniform_table,
@@ -23,6 +24,15 @@ def test_the_normal_table_is_the_normal_quantile():
         round(TABLE_UNIT * reference.inv_cdf((i + 0.5) / TABLE_UNIT)) for i in range(TABLE_UNIT)
     ]
     assert sum(build_normal_table()) == 0
+
+
+@pytest.mark.slow
+def test_the_lazy_normal_table_equals_the_whole_one_in_either_order_of_access():
+    ascending = LazyNormalTable()
+    descending = LazyNormalTable()
+
+    assert [ascending[index] for index in range(TABLE_UNIT)] == list(build_normal_table())
+    assert [descending[index] for index in reversed(range(TABLE_UNIT))] == list(reversed(build_normal_table()))
 
 
 @pytest.mark.slow

@@ -8,7 +8,6 @@ import re
 from collections.abc import Iterator, Mapping
 from datetime import date
 from enum import Enum
-from functools import cache
 from typing import Any, Final
 
 from ipchain.names import OfficeId
@@ -260,12 +259,23 @@ _GROUPS: Final[Mapping[str, tuple[str, ...]]] = {
 """The groups and keys that all editions have."""
 
 
-@cache
+def _index_keys_by_group() -> Mapping[str, tuple[str, ...]]:
+    """Index the keys of each group by its path: first those of `_GROUPS`, then those that lead to a fact."""
+    keys_by_group = {group: dict.fromkeys(keys) for group, keys in _GROUPS.items()}
+    for path in FACT_PATHS:
+        group = ""
+        for key in path.split("."):
+            keys_by_group.setdefault(group, {})[key] = None
+            group = f"{group}.{key}" if group else key
+    return {group: tuple(keys) for group, keys in keys_by_group.items()}
+
+
+_KEYS_BY_GROUP: Final = _index_keys_by_group()
+
+
 def _list_keys(group: str) -> tuple[str, ...]:
     """List the keys that the group with this path may have. The empty path is the top level."""
-    prefix = f"{group}." if group else ""
-    optional_keys = (path.removeprefix(prefix).partition(".")[0] for path in FACT_PATHS if path.startswith(prefix))
-    return tuple(dict.fromkeys((*_GROUPS.get(group, ()), *optional_keys)))
+    return _KEYS_BY_GROUP.get(group, ())
 
 
 LAW_KEYS: Final = _list_keys("")
