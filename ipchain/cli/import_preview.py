@@ -117,22 +117,22 @@ def preview(
     with _wrapped_errors(list_all=output.verbose > 0):
         reading = read_register(tuple(_read_files(files)), hints, law, today, office=code, is_plain=mapping == PLAIN)
     report = ImportReport(reading, law, code, today, list_all=output.verbose > 0)
-    table = write_table if reading.imported else ""
-    if table:
-        _write_new_file(Path(table), format_plain_table(reading))
+    if write_table:
+        _write_new_file(Path(write_table), format_plain_table(reading))
 
     lines: list[str] = []
     if output.json:
-        print_json(report.format_json(table))
+        print_json(report.format_json(write_table))
     elif output.quiet:
         lines += report.describe_refusals()
     else:
         lines += report.describe_reading()
         lines += report.describe_table(write_table)
-        if table:
-            lines += report.format_scenario_snippet([table], Hints(), PLAIN, skips_refused=False)
+        skips_refused = bool(reading.refused)
+        if write_table:
+            lines += report.format_scenario_snippet([write_table], Hints(), PLAIN, skips_refused=skips_refused)
         else:
-            lines += report.format_scenario_snippet(files, option_hints, mapping, skips_refused=bool(reading.refused))
+            lines += report.format_scenario_snippet(files, option_hints, mapping, skips_refused=skips_refused)
     for line in lines:
         print(line)
     return Exit.FAILURE if reading.refused else Exit.SUCCESS

@@ -13,9 +13,9 @@ from msgspec.structs import asdict
 
 from ipchain.names import PartyId, RightId
 from ipchain.problems import WRAP_WIDTH, truncate, wrap_message
+from ipchain.register_files.garbled_names import MAX_NOTED_NAMES, describe_garbled_name
 from ipchain.register_files.open_points import UnresolvedImportIssues
 from ipchain.register_files.places import MAX_LISTED_COLUMNS
-from ipchain.register_files.plain_table import count_left_out
 from ipchain.register_files.records import PLAIN, Hints, ImportResult, ParsedRight, Refusal, UnreadableRegister
 from ipchain.rights.importing import build_imported_part
 from ipchain.rights.law import OfficeLaw
@@ -36,13 +36,9 @@ _MAX_COLUMN_NAME_LENGTH: Final = 90
 _EXAMPLE_COUNT: Final = 3
 _YAML_ITEM: Final = re.compile(r'(?:"(?:\\.|[^"\\])*"|[^,])+,?')
 """The text up to and including the next comma outside quotes."""
-_LEFT_OUT_NOUNS: Final = {
-    "refused_records": ("refused record", "refused records"),
-    "licences": ("licence", "licences"),
-    "pledges": ("pledge", "pledges"),
-    "priorities": ("priority claim", "priority claims"),
-    "basic_marks": ("basic mark", "basic marks"),
-}
+_MAX_GARBLED_IN_JSON: Final = 1_000
+_NOTHING_LEFT_OUT: Final = {"refused_records": 0, "licences": 0, "pledges": 0, "priorities": 0, "basic_marks": 0}
+"""Programs written for 0.4.0 read these counts."""
 
 
 class ImportReport:
@@ -79,7 +75,9 @@ class ImportReport:
             "files": reading.files,
             "notes": reading.notes,
             "assumptions": reading.assumption_counts,
-            "table": {"file": escape_controls(table), "left_out": count_left_out(reading)} if table else None,
+            "table": {"file": escape_controls(table), "left_out": _NOTHING_LEFT_OUT} if table else None,
+            "garbled_count": len(reading.garbled),
+            "garbled": reading.garbled if self._list_all else reading.garbled[:_MAX_GARBLED_IN_JSON],
         }
         return msgspec.json.encode(document | lists)
 
@@ -111,25 +109,22 @@ class ImportReport:
     def describe_table(self, table: str) -> Iterator[str]:
         """Yield what the written table holds and how to go on. Without a table, say how to get one."""
         reading = self._reading
-        if not reading.imported:
-            if table:
-                yield from ("", "No table was written, because no record can be imported.")
-            return
         if not table:
-            if not reading.is_plain:
+            if reading.imported and not reading.is_plain:
                 yield from (
                     "",
                     "Import guesses. To compare every right with your file and correct it, add --write-table FILE.csv",
                 )
             return
 
-        left_out = [_format_count(count, *_LEFT_OUT_NOUNS[key]) for key, count in count_left_out(reading).items()]
+        contents = _format_count(len(reading.imported), "right", "rights")
+        if reading.refused:
+            contents += f" and {_format_count(len(reading.refused), 'refused record', 'refused records')}"
         office_option = f" --office {self._office}" if self._office else ""
         yield from _wrap(
             (
                 "",
-                f"Wrote {_format_count(len(reading.imported), 'right', 'rights')} to {table}",
-                f"  left out: {', '.join(left_out)}",
+                f"Wrote {contents} to {table}",
                 "  Import guesses. Compare the table with your file, correct it, and read it back:",
             )
         )
@@ -227,6 +222,11 @@ class ImportReport:
         """Yield the doubts, then the assumptions with the number of rights behind each."""
         counts = self._reading.assumption_counts
         yield from (f"  {note}" for note in self._reading.notes if note not in counts)
+        further_names = self._reading.garbled[MAX_NOTED_NAMES:]
+        if self._list_all:
+            yield from (f"  {describe_garbled_name(name)}" for name in further_names)
+        elif further_names:
+            yield f"  -v lists all {len(self._reading.garbled):,} garbled names"
         for note, count in Counter(counts).most_common():
             yield f"  {_format_count(count, 'right', 'rights')}: {note}"
 

@@ -16,6 +16,9 @@ Read `reading` first.
 | cells, dates, parties, particulars | the value of one field, or why it has none |
 | reading | the rights that are taken, and the records that are refused |
 | plain_table, plain_reading, plain_cells | the table in which a user corrects an import: writing, reading, its cells |
+| plain_dealings | its cells for licences, pledges, priority claims and basic marks |
+| refused_rows, plain_refusals | its rows for refused records, and how they stay refused until corrected |
+| garbled_names | names that a legacy encoding has damaged |
 | number_formats | what a workbook shows for a number |
 | st96 | the other way: a register as WIPO ST.96 |
 """

@@ -7,12 +7,12 @@ that are not read.
 
 import re
 from collections.abc import Collection, Iterator, Sequence
-from contextlib import suppress
 from itertools import combinations, filterfalse, islice, product
 from typing import Final, NamedTuple
 
 from ipchain.problems import truncate
 from ipchain.register_files.columns import normalise_words
+from ipchain.register_files.garbled_names import is_decoded_wrongly, repair_encoding
 from ipchain.register_files.parties import (
     BARE_SEMICOLON,
     NO_SEPARATOR,
@@ -202,10 +202,8 @@ def find_ambiguities_across_records(
         unconfirmed = [name for name in owners if name not in confirmed_names]
         if any(map(_PLACEHOLDER_NAME.fullmatch, unconfirmed)):
             return OwnerAmbiguity("this may not be a name")
-        if any(map(_is_garbled, unconfirmed)):
-            return OwnerAmbiguity(
-                "a change of encoding may have damaged the name", tuple(map(_repair_encoding, owners))
-            )
+        if any(map(is_decoded_wrongly, unconfirmed)):
+            return OwnerAmbiguity("a change of encoding may have damaged the name", tuple(map(repair_encoding, owners)))
         if any(map(_OPEN_BRACKET.search, unconfirmed)):
             return OwnerAmbiguity("the name may be cut off", tuple(_OPEN_BRACKET.sub("", name) for name in owners))
         if any(name in possible_lists for name in owners):
@@ -247,19 +245,6 @@ def _find_spelling_variants(co_owner_lists: Sequence[Names], *, has_items: bool)
     if not has_items or len(with_two_scripts) > max(1, len(co_owner_lists) // 4):
         return with_variants | with_two_scripts
     return with_variants
-
-
-def _is_garbled(name: str) -> bool:
-    """Return whether a name was decoded wrongly: it has control characters, or is itself UTF-8, like `MÃ¼ller`."""
-    may_be_utf8 = re.search("[Â-ÅÎ-Ñâ-í]", name)  # the usual first bytes; `CAFÉ®` is UTF-8 by chance
-    return bool(re.search("[\x80-\x9f]", name) or (may_be_utf8 and _repair_encoding(name) != name))
-
-
-def _repair_encoding(name: str) -> str:
-    for encoding in ("windows-1252", "latin-1"):
-        with suppress(UnicodeError):
-            return name.encode(encoding).decode()
-    return name
 
 
 def _find_possible_lists(names: Collection[str], hints: Hints, *, has_lists: bool) -> dict[str, list[str]]:

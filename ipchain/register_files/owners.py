@@ -6,6 +6,7 @@ whether a record whose owners remain unclear is refused or imported.
 
 import re
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from datetime import date
 from typing import Final
 
@@ -125,6 +126,13 @@ class OwnerReader:
         if len(owners) > 1 and len(texts) > len(present_parties) and not name_ends_with_country:
             self._split_owners.add(owners)
         return self._unwrap_lines(owners), parse_country(country.partition(";")[0])
+
+    def list_owner_texts(self, parts: Sequence[Fields]) -> list[str]:
+        """List the unparsed texts of a record's present owners; of all its parties, if their ranks are unreadable."""
+        parties = [part for part in parts if "owner" in part]
+        with suppress(InvalidField):
+            parties = self._select_present_owners([_normalise_party(party, self._dates) for party in parties])
+        return [text for party in parties for text in _list_full_names(party) if text]
 
     def _select_present_owners(self, parties: Sequence[Fields]) -> list[Fields]:
         """Select the parties with the highest rank, and note where that may be wrong."""

@@ -38,6 +38,12 @@ def mark_as_text(text: str) -> str:
     return TEXT_MARK + text if _is_fragile(text) and not _SAFE_INTEGER.fullmatch(text) else text
 
 
+def defuse_formula(cell: str) -> str:
+    """Put an apostrophe before a cell that a spreadsheet would evaluate. Any other cell keeps its meaning."""
+    is_formula = cell.startswith(_SPECIAL_STARTS) and not cell.startswith((TEXT_MARK, "#")) and not is_blank(cell)
+    return TEXT_MARK + cell if is_formula else cell
+
+
 def strip_text_mark(cell: str) -> str:
     """Undo `mark_as_text`. An apostrophe that protects nothing, as in `'t Hoekje`, belongs to the text."""
     text = cell.removeprefix(TEXT_MARK)
@@ -63,7 +69,12 @@ def _is_fragile(text: str) -> bool:
 
 def escape_characters(text: str) -> str:
     """Escape the characters that a spreadsheet or a CSV reader would drop or change."""
-    return _UNSAFE_CHARACTER.sub(lambda match: f"_x{ord(match[0]):04X}_", text)
+    return _UNSAFE_CHARACTER.sub(escape_match, text)
+
+
+def escape_match(match: re.Match[str]) -> str:
+    """Escape the one character that a pattern has matched."""
+    return f"_x{ord(match[0]):04X}_"
 
 
 def unescape_characters(text: str) -> str:

@@ -6,6 +6,7 @@ separator, the encoding and the format of dates may be any that spreadsheets sav
 
 import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from datetime import date
 from typing import Final
 
@@ -20,8 +21,17 @@ from ipchain.register_files.dates import DateReader, check_not_in_future, conver
 from ipchain.register_files.delimited import MAX_TITLE_ROWS, TableRow, read_table
 from ipchain.register_files.joining import MAX_NAME_LENGTH, read_registration_number
 from ipchain.register_files.number_formats import apply_number_formats
-from ipchain.register_files.plain_cells import TEXT_MARK, split_names, strip_text_mark, unescape_characters
-from ipchain.register_files.plain_table import COLUMNS, DATE_COLUMNS, SOURCE_COLUMN
+from ipchain.register_files.plain_cells import (
+    TEXT_MARK,
+    defuse_formula,
+    join_names,
+    split_names,
+    strip_text_mark,
+    unescape_characters,
+)
+from ipchain.register_files.plain_dealings import parse_filings, parse_licences, parse_pledges
+from ipchain.register_files.plain_refusals import REFUSED_COLUMN, describe_fault, find_uncorrected_fault, format_causes
+from ipchain.register_files.plain_table import BASIC_COLUMNS, COLUMNS, DATE_COLUMNS, SOURCE_COLUMN, format_text
 from ipchain.register_files.records import (
     DAMAGED_REGISTRATION_NOTE,
     EQUAL_SHARES_NOTE,
@@ -70,8 +80,8 @@ _HEADER_REMEDY: Final = "keep the header that --write-table wrote, or read anoth
 
 
 def has_plain_header(sheet: RegisterSheet) -> bool:
-    """Return whether a table has every column that `--write-table` writes, which no office's file has."""
-    return not sheet.is_xml and set(map(_find_field, sheet.samples_by_column)).issuperset(COLUMNS)
+    """Return whether a table has the basic columns of `--write-table`, which no office's file has."""
+    return not sheet.is_xml and set(map(_find_field, sheet.samples_by_column)).issuperset(BASIC_COLUMNS)
 
 
 def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> ImportResult:
@@ -87,6 +97,7 @@ def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today:
 
     rights: dict[tuple[str, str], ParsedRight] = {}
     refusals: list[Refusal] = []
+    refused_rows: list[Fields] = []
     duplicates = []
     assumptions_by_right = []
     for sheet in sheets:
@@ -96,6 +107,7 @@ def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today:
                 right = reader.read(row)
             except InvalidField as fault:
                 refusals.append(build_refusal(row, row.fields.get("number", "").removeprefix(TEXT_MARK), fault))
+                refused_rows.append(reader.copy_refused_row(row, fault))
                 continue
 
             first = rights.setdefault((right.kind, cells.normalise_number_for_name(right.number)), right)
@@ -104,22 +116,31 @@ def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today:
             elif replace(right, file=first.file, row=first.row) == first:
                 duplicates.append(DuplicateRecord(row.file, row.row, first.row))
             else:
-                refusals.append(_refuse_repeated_number(right, first))
+                repetition = _build_repetition_fault(right, first)
+                refusals.append(build_refusal(right, right.number, repetition))
+                refused_rows.append(reader.copy_refused_row(row, repetition))
 
     imported = tuple(rights.values())
     assumption_counts = count_assumptions(assumptions_by_right)
     notes += [*assumption_counts, *describe_contradictions(imported, law, today)]
     usages = tuple(ColumnUsage(sheet.name, sheet.field_by_column, tuple(sheet.unused_columns)) for sheet in sheets)
     return ImportResult(
-        usages, tuple(notes), tuple(refusals), tuple(duplicates), imported, assumption_counts, is_plain=True
+        usages,
+        tuple(notes),
+        tuple(refusals),
+        tuple(duplicates),
+        imported,
+        assumption_counts,
+        is_plain=True,
+        build_refused_rows=lambda: refused_rows,
     )
 
 
-def _refuse_repeated_number(right: ParsedRight, first: ParsedRight) -> Refusal:
+def _build_repetition_fault(right: ParsedRight, first: ParsedRight) -> InvalidField:
     file_suffix = f" of {first.file}" if first.file != right.file else ""
     reason = f"the number is already used in row {first.row}{file_suffix}"
     remedy = "keep one row for each right, with ' | ' between co-owners"
-    return build_refusal(right, right.number, InvalidField("number", right.number, reason, remedy))
+    return InvalidField("number", right.number, reason, remedy)
 
 
 def _find_field(heading: str) -> str:
@@ -258,9 +279,16 @@ class _RowReader:
         self.notes: dict[str, None] = {}
         """What was assumed about the row that was read last, as an ordered set."""
 
-        date_texts = {row.fields.get(field, "") for row in sheet.rows for field in DATE_COLUMNS}
+        date_texts = {
+            row.fields.get(field, "")
+            for row in sheet.rows
+            for field in DATE_COLUMNS
+            if not _is_original_date(row.fields, field)
+        }
         date_order = hints.dates or infer_date_order(text.removeprefix(TEXT_MARK) for text in date_texts)
         self._dates = DateReader(date_order, today, is_stated=bool(hints.dates), notes=self.notes)
+        self._text_dates = DateReader(hints.dates, today, is_stated=bool(hints.dates), notes=self.notes)
+        """For dates within texts. A spreadsheet does not reformat them, so the order of the others proves nothing."""
 
     def read(self, row: RegisterRow) -> ParsedRight:
         """Read one row. Raises InvalidField."""
@@ -268,17 +296,24 @@ class _RowReader:
         if row.error:
             raise row.error
         fields = row.fields
+        if fault := find_uncorrected_fault(fields):
+            raise fault
+
         number = _read_number(fields.get("number", ""))
         kind = self._read_kind(fields.get("kind", ""))
         status = fields.get("status", "")
         state = translate_state(kind, self._read_state(status, kind))
-        dates = self._read_dates(fields)
+        priorities = parse_filings("priorities", fields.get("priorities", ""), self._text_dates.read)
+        dates = self._read_dates(fields, [priority.filed for priority in priorities])
         if not dates["expires"] and PHASE[State(state)] is Phase.PROTECTED:
             self.notes[NO_EXPIRY_NOTE] = None
 
         words = _read_text_cell("words", fields.get("words", ""))
         owners = self._read_owners(fields.get("owner", ""))
-        check_record_size(words, owners)
+        licences = parse_licences(fields.get("licences", ""), self._text_dates.read)
+        pledges = parse_pledges(fields.get("pledges", ""), self._text_dates.read)
+        parties = (*owners, *(licence.licensee for licence in licences), *(pledge.pledgee for pledge in pledges))
+        check_record_size(words, parties)
         return ParsedRight(
             file=row.file,
             row=row.row,
@@ -296,9 +331,27 @@ class _RowReader:
             country=cells.parse_country(unescape_characters(strip_text_mark(fields.get("country", "")))),
             classes=cells.parse_nice_classes(fields.get("classes", "")) if kind is Kind.TRADE_MARK else (),
             territory=cells.parse_offices("territory", fields.get("territory", "")),
-            licences=(),
+            licences=licences,
+            priorities=priorities,
+            basic_marks=parse_filings("basic_marks", fields.get("basic_marks", ""), self._text_dates.read),
+            pledges=pledges,
             fee_due=dates["fee_due"],
         )
+
+    def copy_refused_row(self, row: RegisterRow, fault: InvalidField) -> Fields:
+        """Copy a refused row for a new table, whose dates no longer show the order of day and month."""
+        copy = {column: defuse_formula(cell) for column, cell in row.fields.items()}
+        for field in DATE_COLUMNS:
+            if not _is_original_date(row.fields, field):
+                with suppress(InvalidField):
+                    copy[field] = str(self._dates.read(field, row.fields.get(field, "")) or "")
+
+        copy[SOURCE_COLUMN] = format_text(f"{row.file}, row {row.row}")
+        if row.error:  # the new table is aligned, so reading it would not find this fault
+            copy[REFUSED_COLUMN] = format_causes([fault], copy)
+        elif not find_uncorrected_fault(row.fields):
+            copy[REFUSED_COLUMN] = join_names([describe_fault(fault)])
+        return copy
 
     def _read_kind(self, text: str) -> Kind:
         if not text and not self._hints.kind:
@@ -320,18 +373,21 @@ class _RowReader:
         reason = "unknown status" if status else "the record has no status"
         raise InvalidField("status", status, reason, f"write one of {', '.join(choices)}")
 
-    def _read_dates(self, fields: Fields) -> dict[str, date | None]:
-        dates = {field: self._dates.read(field, fields.get(field, "")) for field in DATE_COLUMNS}
+    def _read_dates(self, fields: Fields, priority_dates: Sequence[date | None]) -> dict[str, date | None]:
+        dates = {}
+        for field in DATE_COLUMNS:
+            reader = self._text_dates if _is_original_date(fields, field) else self._dates
+            dates[field] = reader.read(field, fields.get(field, ""))
         for field in ("filed", "registered"):
             check_not_in_future(field, fields.get(field, ""), dates[field], self._today)
 
         filed = dates["filed"]
         registered = dates["registered"]
         expires = dates["expires"]
-        if filed and expires and expires < filed:
+        if filed and expires and expires < filed and expires not in priority_dates:
             raise InvalidField("expires", fields["expires"], "this is before the filing", "correct one of the dates")
-        # Some offices register a right as of its priority, which the table leaves out.
-        if filed and registered and registered < filed:
+        # Some offices register a right as of its priority, which a table need not state.
+        if filed and registered and registered < filed and registered not in priority_dates:
             self.notes["a registration date before the filing date is kept, as it may be the priority date"] = None
         if not filed:
             self.notes["without a filing date, the registration date is used, or else the date of the import"] = None
@@ -356,6 +412,11 @@ class _RowReader:
         if any(";" in owner for owner in owners):
             self.notes["a name with ';' is read as one owner; write ' | ' between co-owners"] = None
         return owners or (self._hints.owner,)
+
+
+def _is_original_date(fields: Fields, field: str) -> bool:
+    """Return whether a date of a refused record is still written as in the register's own file."""
+    return REFUSED_COLUMN in fields and fields.get(field, "").startswith(TEXT_MARK)
 
 
 def _read_number(cell: str) -> str:

@@ -7,6 +7,7 @@ each right. A record is imported whole or not at all: an ambiguous value refuses
 in `notes`.
 """
 
+import dataclasses
 import gc
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -23,6 +24,7 @@ from ipchain.register_files.archives import ArchiveUnpacker
 from ipchain.register_files.columns import DATE_FIELDS, POSSIBLE_DATE_FIELDS, normalise_words
 from ipchain.register_files.contradictions import describe_contradictions
 from ipchain.register_files.dates import DateReader, check_not_in_future, infer_date_order
+from ipchain.register_files.garbled_names import describe_garbled_names, find_garbled_names
 from ipchain.register_files.guessing import infer_sheet_kind, normalise_column_name
 from ipchain.register_files.headings import apply_headings
 from ipchain.register_files.joining import JoinedRecord, SheetJoiner, read_registration_number
@@ -49,7 +51,6 @@ from ipchain.register_files.records import (
     Licence,
     Names,
     ParsedRight,
-    Refusal,
     RegisterRow,
     RegisterSheet,
     UnreadableRegister,
@@ -58,6 +59,7 @@ from ipchain.register_files.records import (
     check_record_size,
     count_assumptions,
 )
+from ipchain.register_files.refused_rows import RefusedRowBuilder
 from ipchain.register_files.safe_xml import is_xml
 from ipchain.register_files.statuses import (
     GRANTED_STATES,
@@ -72,6 +74,7 @@ from ipchain.register_files.statuses import (
     translate_state,
 )
 from ipchain.register_files.tables import (
+    NOT_UNICODE,
     MissingHeader,
     TableSizeLimit,
     has_records,
@@ -139,22 +142,29 @@ def read_register(
     gc.disable()
     try:
         if is_plain:
-            return read_plain_table(files, hints, law, today, office)
+            return _note_garbled_names(read_plain_table(files, hints, law, today, office), hints)
 
         notes: list[str] = []
         survey = _survey_files(files, hints, office, today, notes, is_before_0_4=is_before_0_4)
         may_be_plain = not (hints.columns or hints.old_reading or is_before_0_4)
         if may_be_plain and all(map(has_plain_header, survey.sheets)):
-            return read_plain_table(files, hints, law, today, office)
+            return _note_garbled_names(read_plain_table(files, hints, law, today, office), hints)
         if survey.blocking_issues:
             survey.add_minor_issues()
             if sum(len(sheet.rows) for sheet in survey.sheets) <= _MAX_TRIAL_ROWS:
                 _add_trial_issues(survey, files, law, today, office)
             raise UnresolvedImportIssues(survey)
-        return _read_records(survey, law, today, office, shared_with, notes)
+        return _note_garbled_names(_read_records(survey, law, today, office, shared_with, notes), hints)
     finally:
         if was_collecting:
             gc.enable()
+
+
+def _note_garbled_names(reading: ImportResult, hints: Hints) -> ImportResult:
+    is_stated_legacy = bool(hints.encoding) and not hints.encoding.startswith("utf")
+    is_legacy_encoding = is_stated_legacy or any(NOT_UNICODE in note for note in reading.notes)
+    names = find_garbled_names(reading.imported, reading.refused, is_legacy_encoding=is_legacy_encoding)
+    return dataclasses.replace(reading, garbled=names, notes=(*reading.notes, *describe_garbled_names(names)))
 
 
 def survey_register(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> ImportSurvey:
@@ -189,16 +199,18 @@ def _read_records(
     sheets = (*joiner.main_sheets, *joiner.secondary_sheets)
     reader = _RecordReader(sheets, hints, law, today, office)
 
-    results: list[ParsedRight | Refusal] = []
+    records = []
+    results: list[ParsedRight | InvalidField] = []
     assumptions_by_result: list[tuple[str, ...]] = []
     for record in joiner.join_records(None if hints.old_reading else reader.read_publication_date):
         if shared_with and cells.parse_country(record.first_row.fields.get("office", "")) in shared_with:
             _read_owners_only(reader.owners, record, is_foreign=True)
             continue
+        records.append(record)
         try:
             results.append(reader.read(record))
         except InvalidField as fault:
-            results.append(build_refusal(record.first_row, record.number, fault))
+            results.append(fault.with_traceback(None))
             _read_owners_only(reader.owners, record, is_foreign=fault.field == "office")
         assumptions_by_result.append(tuple(reader.notes))
         check_record_count(len(results))
@@ -211,16 +223,20 @@ def _read_records(
     )
     survey.likely_owners = reader.owners.likely_owners
     rights = []
-    refusals = []
+    refused_records = []
     assumptions_by_right = []
-    for result, assumptions in zip(results, assumptions_by_result, strict=True):
-        if isinstance(result, Refusal):
-            refusals.append(result)
+    for record, result, assumptions in zip(records, results, assumptions_by_result, strict=True):
+        if isinstance(result, InvalidField):
+            refused_records.append((record, result))
         elif result.owners in faults_by_owners:
-            refusals.append(build_refusal(result, result.number, faults_by_owners[result.owners]))
+            refused_records.append((record, faults_by_owners[result.owners]))
         else:
             rights.append(result)
             assumptions_by_right.append(assumptions)
+
+    def build_refused_rows() -> Iterator[Fields]:
+        builder = RefusedRowBuilder(reader.read, reader.read_date, reader.owners, faults_by_owners, law, today)
+        return (builder.build_row(record, fault) for record, fault in refused_records)
 
     assumption_counts = count_assumptions(assumptions_by_right)
     for sheet in sheets:
@@ -238,11 +254,12 @@ def _read_records(
     return ImportResult(
         files,
         tuple(dict.fromkeys(notes)),
-        tuple(refusals),
+        tuple(build_refusal(record.first_row, record.number, fault) for record, fault in refused_records),
         tuple(joiner.duplicates),
         tuple(rights),
         assumption_counts,
         frozenset(filter(reader.is_stateless, {right.status for right in rights})),
+        build_refused_rows=build_refused_rows,
     )
 
 
@@ -443,6 +460,10 @@ class _RecordReader:
 
     def _note(self, assumption: str) -> None:
         self.notes[assumption] = None
+
+    def read_date(self, file: str, field: str, text: str) -> date | None:
+        """Parse a date with the order of day and month that its file has. Raises InvalidField."""
+        return self._date_readers[file].read(field, text)
 
     def read_publication_date(self, row: RegisterRow) -> date | None:
         """Return the date of a row's publication, or None if it is missing or unreadable."""
@@ -928,7 +949,10 @@ class _RecordReader:
 
             exclusive = cells.parse_exclusivity(part.get("exclusive", "no"))
             territory = cells.parse_offices("licence_territory", part.get("licence_territory", ""))
-            classes = cells.parse_nice_classes(part.get("licence_classes", ""))
+            try:
+                classes = cells.parse_nice_classes(part.get("licence_classes", ""))
+            except InvalidField as fault:
+                raise fault.with_field("licence_classes") from None
             for name in filter(str.strip, licensees.split(VALUE_SEPARATOR)):
                 yield Licence(cells.parse_text("licensee", name.strip()), exclusive, start, end, territory, classes)
 

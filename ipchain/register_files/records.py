@@ -6,8 +6,8 @@ Files are read into `RegisterSheet`s of `RegisterRow`s of text, guided by the us
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Final, NamedTuple
 
@@ -146,6 +146,10 @@ class InvalidField(Exception):
     def with_location(self, location: str) -> "InvalidField":
         """Return a copy whose reason names the row with the invalid value."""
         return InvalidField(self.field, self.value, f"{location}: {self.reason}", self.remedy)
+
+    def with_field(self, name: str) -> "InvalidField":
+        """Return a copy that names another field."""
+        return InvalidField(name, self.value, self.reason, self.remedy)
 
 
 @reads_old_pickles
@@ -332,6 +336,15 @@ class Refusal(Struct, frozen=True):
         return f"{self.file}, row {self.row}: {self.field} '{truncate(self.value)}': {self.why}; {self.remedy}"
 
 
+class GarbledName(Struct, frozen=True):
+    """A name or mark that an encoding seems to have damaged."""
+
+    file: str
+    row: int
+    field: str
+    text: str
+
+
 class DuplicateRecord(Struct, frozen=True):
     """A record that is skipped because it duplicates, or is superseded by, the one in `repeats_row`."""
 
@@ -366,6 +379,9 @@ class ImportResult:
     stateless_statuses: frozenset[str] = frozenset()
     """The status words that, according to the user, say nothing about the state."""
     is_plain: bool = False
+    garbled: tuple[GarbledName, ...] = ()
+    build_refused_rows: Callable[[], Iterable[Fields]] = field(default=tuple, compare=False, repr=False)
+    """Builds the cells of each refused record for a plain table. That reads them again, so it is done on demand."""
 
     def is_state_assumed(self, right: ParsedRight) -> bool:
         """Return whether the right's state comes from its dates or from a default, and not from a status word."""

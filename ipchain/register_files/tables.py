@@ -75,6 +75,7 @@ _DESIGN_NUMBER_HEADING: Final = re.compile(r"design (?:number|no|nr|id|identifie
 _BOTH_NUMBERS: Final = re.compile(r"(登録\d+)\s*[(\uff08](\w願[\w-]+)[)\uff09]")
 """The JPO's search writes the registration and the application into one cell."""
 _SAMPLE_ROWS: Final = 500
+NOT_UNICODE: Final = "is not Unicode, and is read as"
 _MAX_COLUMNS: Final = 1_000
 _TOP_BYTES: Final = 64 << 10
 
@@ -155,7 +156,7 @@ def build_syntax_error(name: str, problem: Problem) -> UnreadableRegister:
 
 def describe_guessed_encoding(name: str, encoding: str) -> str:
     """Return the note for a file whose encoding was guessed."""
-    return f"{name} is not Unicode, and is read as {encoding}; 'encoding' names another"
+    return f"{name} {NOT_UNICODE} {encoding}; 'encoding' names another"
 
 
 def _check_top_has_record(name: str, raw: bytes, hints: Hints) -> None:

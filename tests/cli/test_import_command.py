@@ -218,7 +218,7 @@ def test_a_refusal_fits_the_screen_and_lists_five_columns():
     assert "not read: lst/bool" in preview("6-wall-of-text.xml --office US -v", 2)
 
 
-def test_an_st66_licensee_is_read_and_the_table_says_that_it_lacks_the_licence():
+def test_an_st66_licensee_is_read_and_the_table_keeps_the_licence():
     (right,) = read_rights("7-st66-licensee.xml --office GB")
     (licence,) = right["licences"]
 
@@ -228,7 +228,51 @@ def test_an_st66_licensee_is_read_and_the_table_says_that_it_lacks_the_licence()
         "2015-05-28",
         "2020-05-28",
     ]
-    assert "left out: 0 refused records, 1 licence," in preview("7-st66-licensee.xml --office GB --write-table t.csv")
+    preview("7-st66-licensee.xml --office GB --write-table t.csv")
+    assert read_rights("t.csv --office GB")[0]["licences"] == [licence]
+
+
+def test_correcting_one_owner_keeps_the_licence_of_another_mark():
+    Path("register.csv").write_text(
+        "Application number,Mark,Status,Filing date,Expiry date,Owner,Licensee,Exclusive\n"
+        "4011,SOL,Registered,2018-03-04,2028-03-04,Fenbre; Sons KG,,\n"
+        "4012,PLUS,Registered,2021-02-07,2031-02-07,Aurora Foods,Cirrus Bakeries,yes\n"
+    )
+    preview("register.csv --office MT --write-table table.csv")
+    correct("SOL", owner="Fenbre and Sons KG")
+
+    corrected, licensed = read_rights("table.csv --office MT --mapping plain")
+
+    assert corrected["owners"] == ["Fenbre and Sons KG"]
+    assert [(licence["licensee"], licence["exclusive"]) for licence in licensed["licences"]] == [
+        ("Cirrus Bakeries", True)
+    ]
+
+
+def test_a_register_of_only_refused_records_can_be_corrected_in_its_table():
+    Path("a.csv").write_text("Number,Mark,Status,Filed,Owner\n7,SOL,Filed,2020-02-31,Aurora AG\n")
+
+    text = preview("a.csv --office MT --write-table table.csv", 1)
+
+    assert "Wrote 0 rights and 1 refused record to table.csv" in text
+    assert "unreadable: skip" in text
+    assert "row 2: filed '2020-02-31': this is not a valid date" in preview("table.csv --office MT", 1)
+    correct("SOL", filed="2020-02-28")
+    assert read_rights("table.csv --office MT")[0]["filed"] == "2020-02-28"
+
+
+def test_names_that_windows_1252_has_garbled_are_listed_by_row():
+    rows = "".join(f"{number},GOT MILK?,filed,Łódź {number} SA\n" for number in range(1, 13))
+    Path("t.csv").write_bytes(f"number,words,status,owner\n{rows}".encode("cp1252", "replace"))
+
+    text = preview("t.csv --office PL --mapping plain")
+    document = json.loads(run("import t.csv --office PL --mapping plain --json"))
+
+    assert "t.csv, row 2: owner '?ód? 1 SA' seems garbled" in text
+    assert "'CSV UTF-8'" in unwrap(text)
+    assert text.count("seems garbled") == 10
+    assert preview("t.csv --office PL --mapping plain -v").count("seems garbled") == document["garbled_count"] == 12
+    assert document["garbled"][0] == {"file": "t.csv", "row": 2, "field": "owner", "text": "?ód? 1 SA"}
 
 
 def test_the_preview_groups_refusals_and_counts_only_imported_rights():
