@@ -65,6 +65,7 @@ class ImportReport:
             }
             for right, state in self._rights_and_states
         ]
+        garbled_names = reading.garbled if self._list_all else reading.garbled[:_MAX_GARBLED_IN_JSON]
         lists = {"refused": reading.refused, "repeated": reading.duplicates, "taken": rights}
         document = {
             "office": self._office or None,
@@ -77,7 +78,7 @@ class ImportReport:
             "assumptions": reading.assumption_counts,
             "table": {"file": escape_controls(table), "left_out": _NOTHING_LEFT_OUT} if table else None,
             "garbled_count": len(reading.garbled),
-            "garbled": reading.garbled if self._list_all else reading.garbled[:_MAX_GARBLED_IN_JSON],
+            "garbled": garbled_names,
         }
         return msgspec.json.encode(document | lists)
 

@@ -223,6 +223,7 @@ def test_a_table_comes_back_equal_from_a_workbook():
     rights = [make_right(rng, index, ("Aurora AG",)) for index in range(25)]
 
     def format_cell(text):
+        text = text.replace("_x", "_x005F_x")  # as spreadsheets save it
         return f"<c><v>{text}</v></c>" if text.isdecimal() else f'<c t="inlineStr"><is><t>{escape(text)}</t></is></c>'
 
     rights = [

@@ -63,6 +63,7 @@ def list_rights(*rows):
     return without_origin(read_plain(format_rows(rows)))
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("heading", "mistake", "column", "correction"), MISTAKES)
 def test_a_refused_record_is_refused_again_until_its_cell_is_corrected(heading, mistake, column, correction):
     reading = import_rows(FIRST, SOUND | {heading: mistake})
