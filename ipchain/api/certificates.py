@@ -20,6 +20,7 @@ def certify(
     goods: str = "",
     out: str | Path = ".",
     force: bool = False,
+    require_current: bool = False,
 ) -> "list[WrittenCertificate]":
     """Issue certificates of ledger entries, and write them to files with the public keys that verify them.
 
@@ -36,6 +37,7 @@ def certify(
         goods: The name of a batch of goods under `right`, to certify the newest entry on that batch instead.
         out: The folder for the files. It is created if necessary.
         force: Replace files of the same name that have other contents.
+        require_current: Refuse unless a quorum has recently confirmed the running office's copy of the ledger.
 
     Returns:
         The paths and the verification of each certificate.
@@ -44,7 +46,8 @@ def certify(
         UsageError: `office` or `goods` is given without `right`, the source is a comparison, there is nothing to
             certify, or a different file is in the way.
         ScenarioError: The scenario is invalid.
-        ComputerError: A file cannot be written, or the office is not running.
+        ComputerError: A file cannot be written, or the office is not running, or is not current although that is
+            required.
 
     Example:
         >>> (written,) = ipchain.certify("cable-cut", right="aurora-mark", office="EM", out="certificates")
@@ -62,7 +65,15 @@ def certify(
         source = resolve_run_name(str(source))
     is_folder = isinstance(source, str | Path) and os.path.isdir(source)  # noqa: PTH112 - a text may be too long for a path
     folder_or_scenario = Path(str(source)) if is_folder else asked_of(source).value
-    return write_certificates(folder_or_scenario, Path(out), right=right, office=office, goods=goods, force=force)
+    return write_certificates(
+        folder_or_scenario,
+        Path(out),
+        right=right,
+        office=office,
+        goods=goods,
+        force=force,
+        require_current=require_current,
+    )
 
 
 def verify(certificate: bytes | str | Path, keys: bytes | str | Path) -> Verification:

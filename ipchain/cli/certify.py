@@ -5,10 +5,11 @@ from pathlib import Path
 from typing import Annotated, Final
 
 from cyclopts import Parameter
+from msgspec import to_builtins
 
 from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import Force, Json, RunsFolder, flag
+from ipchain.cli.options import Force, Json, RequireCurrent, RunsFolder, flag
 from ipchain.cli.verify import EXITS, Lang
 from ipchain.report.certificate_files import write_certificates
 from ipchain.report.run_lookup import DEFAULT_RUNS, resolve_run_name
@@ -31,17 +32,21 @@ def certify(
     runs: RunsFolder = DEFAULT_RUNS,
     lang: Lang = ENGLISH,
     json: Json = False,
+    require_current: RequireCurrent = False,
 ) -> Exit:
     """Write certificates with Ed25519 signatures. A run is repeated for that."""
     language = parse_language(lang)
     source = resolve_run_name(source, runs)
-    certificates = write_certificates(source, out, right=right, office=office, goods=goods, force=force)
+    certificates = write_certificates(
+        source, out, right=right, office=office, goods=goods, force=force, require_current=require_current
+    )
 
     if json:
         rows = []
         for certificate in certificates:
             paths = {"path": str(certificate.path), "keys_path": str(certificate.keys_path)}
-            rows.append(paths | certificate.verification.as_json(language))
+            freshness = {"freshness": to_builtins(certificate.freshness)}
+            rows.append(paths | certificate.verification.as_json(language) | freshness)
         print_json(encode_json_file(rows))
     else:
         for certificate in certificates:
@@ -49,6 +54,8 @@ def certify(
             keys_path = str(certificate.keys_path)
             print(say("wrote", path=escape_controls(path)).text(language))
             print(f"  {certificate.verification.headline.text(language)}")
+            if certificate.freshness is not None:
+                print(f"  {certificate.freshness.describe(certificate.issuer).text(language)}")
             if certificate.verification.is_proof:
                 print(f"  {say('own-keys', path=escape_controls(keys_path)).text(language)}")
             verify_command = shlex.join(["ipchain", "verify", path, "--keys", keys_path])

@@ -20,6 +20,7 @@ from ipchain.cli.running_office import (
     connect_when_ready,
     resolve_data_folder,
     run_exchange,
+    warn_unless_current,
 )
 from ipchain.errors import ComputerError, UsageError
 from ipchain.governance.motions import Ballot, Motion, Upgrade
@@ -62,7 +63,9 @@ def law(
 
     async def exchange() -> Exit:
         async with connect_when_ready(data_folder) as client:
-            offices = (await check_office(client, office, data_folder)).registers
+            office_status = await check_office(client, office, data_folder)
+            warn_unless_current(office_status)
+            offices = office_status.registers
             async with asyncio.timeout(TIMEOUT_S):
                 status = await client.law()
                 installed = format_installed_law(offices)

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.export import ExportFormatOption, write_export
-from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, RequireCurrent, flag
 from ipchain.cli.running_office import (
     TIMEOUT_S,
     Data,
@@ -17,6 +17,7 @@ from ipchain.cli.running_office import (
     connect_when_ready,
     resolve_data_folder,
     run_exchange,
+    warn_unless_current,
 )
 from ipchain.errors import ComputerError
 from ipchain.node.local_network.state import format_status_advice
@@ -34,6 +35,7 @@ def export(
     force: Force = False,
     folder: Folder = None,
     data: Data = None,
+    require_current: RequireCurrent = False,
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Write a running office's register as WIPO ST.96, or as tables of rights, licences and other interests."""
@@ -43,7 +45,7 @@ def export(
     async def export_register() -> Exit:
         extracts: list[RegisterExtract] = []
         async with connect_when_ready(data_folder) as client:
-            await check_office(client, office, data_folder)
+            status = await check_office(client, office, data_folder, require_current=require_current)
             page = None
             while page is None or page.extracts:
                 async with asyncio.timeout(TIMEOUT_S):
@@ -55,6 +57,7 @@ def export(
         else:
             files = build_table_export((build_table(extracts, {}) for build_table in REGISTER_TABLE_BUILDERS), to)
         write_export(files, out, output, force=force)
+        warn_unless_current(status)
         return Exit.SUCCESS
 
     try:

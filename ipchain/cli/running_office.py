@@ -1,6 +1,7 @@
 """Options and error handling of the commands that use a running office's control socket."""
 
 import asyncio
+import sys
 import time
 from collections.abc import AsyncIterator, Coroutine
 from contextlib import AsyncExitStack, asynccontextmanager
@@ -14,11 +15,13 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
 from ipchain.node.control_client import ControlClient, Listener, OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import NodeStatus
+from ipchain.node.freshness import NotCurrent
 from ipchain.node.presence import is_present
 from ipchain.node.storage.disk import check_access
 from ipchain.problems import InvalidValue, Position, Problem, Source
 from ipchain.scenario.data.offices import is_office_code, report_unknown_office
 from ipchain.scenario.reading.parsed import ProblemReport
+from ipchain.sentences.visible_text import escape_controls
 
 TIMEOUT_S: Final = 30
 """How long to wait for an office's reply."""
@@ -92,10 +95,23 @@ def run_exchange(office: str, exchange: Coroutine[Any, Any, Result]) -> Result:
         raise error_type(f"{office} refused: {error}") from error
 
 
-async def check_office(client: ControlClient, office: str, data_folder: Path) -> NodeStatus:
-    """Return the office's status. Raises UsageError if another office runs here, TimeoutError without a reply."""
+async def check_office(
+    client: ControlClient, office: str, data_folder: Path, *, require_current: bool = False
+) -> NodeStatus:
+    """Return the office's status. Raises UsageError if another office runs here, TimeoutError without a reply.
+
+    With `require_current`, raises NotCurrent unless its copy of the ledger is current.
+    """
     async with asyncio.timeout(TIMEOUT_S):
         status = await client.standing()
     if status.office != OfficeId(office):
         raise UsageError(f"the office in {data_folder} is {status.office}, not {office}")
+    if require_current and not status.freshness.is_current:
+        raise NotCurrent(office, status.freshness)
     return status
+
+
+def warn_unless_current(status: NodeStatus) -> None:
+    """Warn on standard error if the office's copy of the ledger is not current."""
+    if not status.freshness.is_current:
+        print(escape_controls(f"warning: {status.freshness.describe(status.office)}"), file=sys.stderr)

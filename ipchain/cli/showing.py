@@ -13,7 +13,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import Json, flag
+from ipchain.cli.options import Json, RequireCurrent, flag
 from ipchain.cli.running_office import (
     TIMEOUT_S,
     Data,
@@ -27,6 +27,7 @@ from ipchain.cli.running_office import (
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import RightId
 from ipchain.node.control_messages import RegisterEntryInfo, RightTold
+from ipchain.node.freshness import NOT_REPORTED, Freshness
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.problems import truncate
 from ipchain.rights.calendar import day_after
@@ -48,6 +49,7 @@ def show(
     folder: Folder = None,
     data: Data = None,
     json: Json = False,
+    require_current: RequireCurrent = False,
 ) -> Exit:
     """Show what a running office's registers say of a right: its state at each office, owners, licences, deposits.
 
@@ -62,19 +64,15 @@ def show(
 
     async def ask() -> Exit:
         async with connect_when_ready(data_folder) as client:
-            await check_office(client, office, data_folder)
+            status = await check_office(client, office, data_folder, require_current=require_current)
             async with asyncio.timeout(TIMEOUT_S):
                 response = await client.read(RightId(right), day)
         if on is not None and on < response.on:
             raise UsageError(f"--on {on} is over: the registers stand at {response.on}, and cannot show earlier dates")
         if json:
-            print_json(format_right_as_json(response))
-        elif response.view is None:
-            print(escape_controls(f"{office} knows no right '{right}'; its ledger has {_format_block_count(response)}"))
+            print_json(format_right_as_json(response, status.freshness))
         else:
-            print("\n".join(escape_controls(line) for line in _describe_right(response.view, response)))
-            source = f"by the copy of {office}, which has {_format_block_count(response)}"
-            print(escape_controls(f"  {source}; simulated law, no legal effect"))
+            print("\n".join(map(escape_controls, _describe_response(office, right, response, status.freshness))))
         return Exit.SUCCESS if response.view is not None else Exit.FAILURE
 
     try:
@@ -85,14 +83,23 @@ def show(
         ) from None
 
 
-def format_right_as_json(response: RightTold) -> bytes:
+def _describe_response(office: str, right: str, response: RightTold, freshness: Freshness) -> Iterator[str]:
+    if response.view is None:
+        yield f"{office} knows no right '{right}'; its ledger has {_format_block_count(response)}"
+    else:
+        yield from _describe_right(response.view, response)
+        yield f"  by the copy of {office}, which has {_format_block_count(response)}; simulated law, no legal effect"
+    yield str(freshness.describe(office))
+
+
+def format_right_as_json(response: RightTold, freshness: Freshness = NOT_REPORTED) -> bytes:
     """Encode the reply. A ground has its path under the released key `leaf` too."""
     view = msgspec.to_builtins(response.view)
     for deal in view["rival_deals"] if view else ():
         for ground in deal["grounds"]:
             ground["leaf"] = ground["path"]
     document = {"on": response.on, "height": response.height, "right": view, "entries": response.entries}
-    return msgspec.json.encode(document)
+    return msgspec.json.encode({**document, "freshness": freshness})
 
 
 def _format_block_count(response: RightTold) -> str:

@@ -12,7 +12,7 @@ from typing import Annotated
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import Force, flag
+from ipchain.cli.options import Force, RequireCurrent, flag
 from ipchain.cli.running_office import (
     TIMEOUT_S,
     Data,
@@ -22,6 +22,7 @@ from ipchain.cli.running_office import (
     connect_when_ready,
     resolve_data_folder,
     run_exchange,
+    warn_unless_current,
 )
 from ipchain.cli.scenarios import write_files
 from ipchain.cli.verify import EXITS
@@ -68,13 +69,15 @@ def keys(
     *,
     out: Annotated[Path | None, flag("--out", "-o", help="The file to write; NETWORK.keys.json if left out.")] = None,
     force: Force = False,
+    require_current: RequireCurrent = False,
     folder: Folder = None,
     data: Data = None,
 ) -> Exit:
     """Write the members and public keys that a running office knows, for 'ipchain verify'."""
 
     async def exchange() -> Exit:
-        async with _connect_to_office(office, resolve_data_folder(office, folder, data)) as client:
+        data_folder = resolve_data_folder(office, folder, data)
+        async with _connect_to_office(office, data_folder, require_current=require_current) as client:
             text = await client.keys_file()
         consortium_keys = parse_keys_file(text)
         path = out or Path(consortium_keys.network + SUFFIX)
@@ -87,10 +90,12 @@ def keys(
 
 
 @asynccontextmanager
-async def _connect_to_office(office: str, data_folder: Path) -> AsyncIterator[ControlClient]:
+async def _connect_to_office(
+    office: str, data_folder: Path, *, require_current: bool = False
+) -> AsyncIterator[ControlClient]:
     try:
         async with connect_when_ready(data_folder) as client, asyncio.timeout(TIMEOUT_S):
-            await check_office(client, office, data_folder)
+            warn_unless_current(await check_office(client, office, data_folder, require_current=require_current))
             yield client
     except TimeoutError as error:
         raise ComputerError(f"{office} did not answer within {TIMEOUT_S} s") from error

@@ -4,12 +4,13 @@ from collections.abc import Iterator
 from datetime import UTC, date, datetime
 from typing import Annotated, Final, Literal, Self
 
-from msgspec import Meta, Struct
+from msgspec import UNSET, Meta, Struct, UnsetType
 from msgspec.structs import replace
 
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND
 from ipchain.node.control_messages import BlockInfo, MemberInfo, RegisterEntryInfo, RightTold
+from ipchain.node.freshness import Freshness
 from ipchain.office.used_references import ListedEntry
 from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -27,6 +28,7 @@ class Entry(Struct, frozen=True):
     `final` means committed and accepted. `reason` and `message` explain a refusal, or the failed priority claim of an
     accepted filing. `block` and the digest `entry` are null while it is pending. `on` is the legal date applied to an
     act on a right, which can be later than the requested one; it is null while pending, and for other entries.
+    Only the response to reading a filing has `freshness`.
     """
 
     office: str
@@ -39,6 +41,7 @@ class Entry(Struct, frozen=True):
     block: int | None
     entry: str | None
     on: date | None = None
+    freshness: Freshness | UnsetType = UNSET
 
     @classmethod
     def from_listing(cls, listed: ListedEntry) -> Self:
@@ -84,6 +87,7 @@ class Blocks(Struct, frozen=True):
 
     items: list[Block]
     next: str
+    freshness: Freshness | UnsetType = UNSET
 
 
 class Owner(Struct, frozen=True, omit_defaults=True):
@@ -135,7 +139,7 @@ class Right(Struct, frozen=True):
     can differ, for example where an assignment takes effect only on recordal. `awaiting` lists the designated offices
     that have not decided yet, and `frozen_at` the registers in which a freezing order applies. At the offices
     in `outside_scope` the owners in law are not known. If the state is not known either, `registers` has `unknown` with
-    the dates that the ledger last learned.
+    the dates that the ledger last learned. In a list, the page has `freshness` instead of each right.
     """
 
     right: str
@@ -156,6 +160,7 @@ class Right(Struct, frozen=True):
     number: str = ""
     owners_in_law: tuple[OwnersInLaw, ...] = ()
     outside_scope: tuple[OutsideScope, ...] = ()
+    freshness: Freshness | UnsetType = UNSET
 
     @classmethod
     def from_reply(cls, reply: RightTold) -> Self:
@@ -213,6 +218,7 @@ class Rights(Struct, frozen=True):
 
     items: list[Right]
     next: str | None
+    freshness: Freshness | UnsetType = UNSET
 
 
 class Status(Struct, frozen=True):
@@ -229,3 +235,4 @@ class Status(Struct, frozen=True):
     waiting: int
     leader: str | None
     members: tuple[MemberInfo, ...]
+    freshness: Freshness | UnsetType = UNSET

@@ -8,6 +8,7 @@ from typing import Any, Final
 from msgspec import json
 
 from ipchain.gateway.acts import Registers, build_dependency_schema, build_request_type
+from ipchain.gateway.freshness import FRESHNESS_HEADERS
 from ipchain.gateway.refusals import PROBLEM_MEDIA_TYPE, Problem
 from ipchain.gateway.routes import PARAMETERS, REQUIRED_PARAMETERS, ROUTES, TEXT, Route
 from ipchain.rights.actions import VERBS
@@ -34,10 +35,11 @@ def openapi(registers: Registers, *, reads_need_token: bool) -> dict[str, Any]:
         content = {media: {"schema": schema_by_type[body_type]} for media, body_type in route.response_types.items()}
         problem = {"description": "An error.", "content": {PROBLEM_MEDIA_TYPE: {"schema": schema_by_type[Problem]}}}
         success: dict[str, Any] = {"description": "Success.", "content": content}
-        if route.response_headers:
+        headers = {**route.response_headers, **({} if route.request_media_type else FRESHNESS_HEADERS)}
+        if headers:
             success["headers"] = {
                 name: {"description": description, "schema": {"type": "string"}}
-                for name, description in route.response_headers.items()
+                for name, description in headers.items()
             }
         operation: dict[str, Any] = {
             "operationId": operation_id,

@@ -15,6 +15,7 @@ from ipchain.gateway.routes import Call, fetch_status, search_rights
 from ipchain.names import RightId
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import BlockInfo, MemberInfo
+from ipchain.node.freshness import Freshness
 from ipchain.office.used_references import ListedEntry
 from ipchain.report.data.entry import decode_entry_details
 from ipchain.report.document.blocks import AuthorText, Content, Paragraph, StyledText, Table, add_notes, build_badge
@@ -37,7 +38,7 @@ _EntryInBlock = tuple[BlockInfo, ListedEntry]
 async def serve_page(call: Call) -> Response:
     """Serve the page. Its script refreshes it by fetching it again without the search."""
     say = _choose_localizer(call.request)
-    status = await fetch_status(call.office)
+    status = await fetch_status(call)
     query = call.parameters.get("q", "").strip()
     search_results = await _build_search_results(call, query, say) if query else None
     newest = await _fetch_newest_entries(call.office)
@@ -50,10 +51,12 @@ async def serve_page(call: Call) -> Response:
         title=say("title", network=status.network, office=status.office),
         answer=(leader_text, say("answering", count=responding, members=len(status.members), waiting=status.waiting)),
         ailment=status.ailment,
+        freshness=call.freshness.describe(status.office).text(say.language),
+        is_current=call.freshness.is_current,
         text=query,
         parts={
             "found": search_results,
-            "members": _build_members_table(status, say),
+            "members": _build_members_table(status, call.freshness, say),
             "entries": _build_entries_table(newest, say) if newest else Paragraph(say("no-entries")),
         },
     )
@@ -65,9 +68,14 @@ async def _build_search_results(call: Call, query: str, say: SectionLocalizer) -
     exact_match = await call.office.read(RightId(query), call.legal_date)
     rights = {match.view.right: Right.from_reply(match) for match in (exact_match, *matches) if match.view}
     note = say("first-found", count=len(rights)) if next_offset else ""
+
+    # The page's script refreshes the notice at the top but not these results, so they need their own.
+    warning = None
+    if not call.freshness.is_current:
+        warning = Paragraph(build_badge("stop", say("stale")))
     if not rights:
-        return Paragraph(say("none-found"))
-    return _build_rights_table(list(rights.values()), say), Paragraph(note, "note")
+        return warning, Paragraph(say("none-found"))
+    return warning, _build_rights_table(list(rights.values()), say), Paragraph(note, "note")
 
 
 def render_problem_page(request: Request, office: str, problem: Problem) -> Response:
@@ -79,6 +87,8 @@ def render_problem_page(request: Request, office: str, problem: Problem) -> Resp
         title=office,
         answer=(say("down", office=office),),
         ailment=problem.detail,
+        freshness="",
+        is_current=False,
         text="",
         parts={},
     )
@@ -112,7 +122,7 @@ async def _fetch_newest_entries(office: ControlClient) -> list[_EntryInBlock]:
     return entries[:NEWEST_ENTRIES]
 
 
-def _build_members_table(status: Status, say: SectionLocalizer) -> Table:
+def _build_members_table(status: Status, freshness: Freshness, say: SectionLocalizer) -> Table:
     def describe_role(member: MemberInfo) -> str:
         roles = {"leader": member.office == status.leader, "this-office": member.office == status.office}
         return say.join_list(say(key) for key, has_role in roles.items() if has_role)
@@ -122,6 +132,8 @@ def _build_members_table(status: Status, say: SectionLocalizer) -> Table:
             return build_badge("stop", say("silent"))
         if member.height is None:
             return build_badge("wait", say("unreported"))
+        if member.office == status.office and not freshness.is_current:
+            return build_badge("wait", say("stale"))
         behind = status.height - member.height
         return build_badge("wait", say("behind", count=behind)) if behind > 0 else build_badge("good", say("level"))
 

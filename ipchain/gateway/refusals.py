@@ -3,12 +3,13 @@
 from http import HTTPStatus
 from typing import Final
 
-from msgspec import Struct, json
+from msgspec import UNSET, Struct, UnsetType, json
 from msgspec.structs import replace
 from starlette.responses import Response
 
 from ipchain.errors import IpchainError
 from ipchain.gateway.paths import API
+from ipchain.node.freshness import Freshness
 
 PROBLEM_MEDIA_TYPE: Final = "application/problem+json"
 
@@ -20,13 +21,14 @@ _HEADERS: Final = {
 
 
 class Problem(Struct, frozen=True):
-    """An error. Programs compare `code`; `detail` and `remedy` are for people."""
+    """An error. Programs compare `code`; `detail` and `remedy` are for people. A failed read has `freshness`."""
 
     title: str
     status: int
     code: str
     detail: str
     remedy: str
+    freshness: Freshness | UnsetType = UNSET
 
 
 class Refusal(IpchainError):
@@ -37,7 +39,7 @@ class Refusal(IpchainError):
         detail = detail.encode(errors="backslashreplace").decode()
         self.problem = Problem(HTTPStatus(status).phrase, status, code, detail, remedy)
 
-    def build_response(self, api_path: str = API) -> Response:
+    def build_response(self, api_path: str = API, freshness: Freshness | UnsetType = UNSET) -> Response:
         """Build the HTTP response. Links in the remedy start with `api_path`, the base path that the client sees."""
-        problem = replace(self.problem, remedy=self.problem.remedy.replace(API, api_path))
+        problem = replace(self.problem, remedy=self.problem.remedy.replace(API, api_path), freshness=freshness)
         return Response(json.encode(problem), problem.status, _HEADERS.get(problem.status), PROBLEM_MEDIA_TYPE)

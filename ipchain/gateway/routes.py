@@ -7,11 +7,13 @@ handler's name and docstring appear in the OpenAPI document. Tokens and rate lim
 import asyncio
 import re
 from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from typing import Annotated, Any, Final, NamedTuple
 from urllib.parse import quote, urlencode
 
 from msgspec import Meta, json
+from msgspec.structs import replace
 from starlette.requests import Request
 from starlette.responses import Response
 
@@ -20,16 +22,18 @@ from ipchain.gateway.acts import Day, build_pattern_type, parse_act
 from ipchain.gateway.answers import Block, Blocks, Entry, Right, Rights, Status
 from ipchain.gateway.certificates import CERTIFICATE_HEADERS, describe_certificate
 from ipchain.gateway.events import EVENTS
+from ipchain.gateway.freshness import REQUIRE_CURRENT, refuse_unless_current
 from ipchain.gateway.link import OfficeConnection, wait_for_blocks, wait_for_filing
 from ipchain.gateway.paths import API, build_api_path
 from ipchain.gateway.refusals import Refusal
 from ipchain.interop import certificate_file
-from ipchain.interop.consortium_keys import ConsortiumKeys, parse_keys_file
+from ipchain.interop.consortium_keys import parse_keys_file
 from ipchain.names import RightId
 from ipchain.node.certifying import add_member_voucher, request_certificate
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import RightTold
 from ipchain.node.control_readings import MAX_ITEMS
+from ipchain.node.freshness import MAX_AGE_S, NOT_REPORTED, Freshness
 from ipchain.node.status_page import describe_health_problem
 from ipchain.office.mempool import MAX_BODY_BYTES
 from ipchain.office.state import is_entry_for_request
@@ -67,19 +71,28 @@ PARAMETERS: Final[Mapping[str, Any]] = {
     "kind": Annotated[Kind, Meta(description=f"one of {', '.join(kind.value for kind in Kind)}")],
     "goods": Annotated[str, Meta(description="a batch of goods under the right")],
     "lang": Annotated[str, Meta(description="a language code")],
+    REQUIRE_CURRENT: Annotated[
+        bool,
+        Meta(description=f"true to get 503 unless a quorum has confirmed the office's copy in the last {MAX_AGE_S} s"),
+    ],
 }
 """The type of every parameter. Names that begin with a capital letter are headers; the others are in the query."""
 
 REQUIRED_PARAMETERS: Final = frozenset({"Idempotency-Key"})
 
 
-class Call(NamedTuple):
-    """A request with its validated parameters, and the connection to the office."""
+@dataclass(slots=True)
+class Call:
+    """A request with its validated parameters, and the connection to the office.
+
+    A read gets `freshness` before its data, because a copy that catches up meanwhile must not vouch for older data.
+    """
 
     request: Request
     parameters: Mapping[str, Any]
     connection: OfficeConnection
     office: ControlClient
+    freshness: Freshness = NOT_REPORTED
 
     @property
     def api_path(self) -> str:
@@ -96,6 +109,23 @@ class Call(NamedTuple):
         """How many seconds the client prefers to wait (RFC 7240), up to the gateway's limit."""
         match = re.search(r'\bwait *= *"?([0-9]{1,9})', self.parameters.get("Prefer", ""), re.IGNORECASE)
         return min(int(match[1]), MAX_WAIT_S) if match else 0
+
+    async def check_freshness(self) -> None:
+        """Fetch `freshness`. Raises Refusal if the client requires a current copy, and this is none."""
+        self.freshness = (await self.office.members()).freshness
+        if self.parameters.get(REQUIRE_CURRENT):
+            refuse_unless_current(self.freshness, self.connection.office_code)
+
+    async def recheck_freshness(self) -> None:
+        """Check again after a long poll, during which the office may have been cut off."""
+        if self.wait_s and self.freshness.is_current:
+            await self.check_freshness()
+
+    def build_read_response(
+        self, body: Entry | Right | Rights | Blocks, headers: Mapping[str, str] | None = None
+    ) -> Response:
+        """Build the JSON response to a read, with its `freshness`."""
+        return build_json_response(replace(body, freshness=self.freshness), 200, headers)
 
     async def read_body(self, max_bytes: int) -> bytes:
         """Read the body. Raises Refusal as soon as it is too long or too slow."""
@@ -182,7 +212,8 @@ async def filing(call: Call) -> Response:
     key = call.request.path_params["key"]
     for reference in dict.fromkeys((_to_reference(key), key)):  # the office's own entries can be read too
         if listed := await wait_for_filing(call.office, reference, call.wait_s):
-            return build_json_response(Entry.from_listing(listed))
+            await call.recheck_freshness()
+            return call.build_read_response(Entry.from_listing(listed))
     raise Refusal(404, "unknown", f"the office has no filing '{truncate(key)}'", "send it again with the same key")
 
 
@@ -193,7 +224,7 @@ async def right(call: Call) -> Response:
     if lookup.view is None:
         raise Refusal(404, "unknown-right", f"there is no right '{truncate(name)}'", f"search: {API}/rights?q=TEXT")
     if not prefers_media_type(call.request, XML):
-        return build_json_response(Right.from_reply(lookup))
+        return call.build_read_response(Right.from_reply(lookup))
     if document := await _export_st96(call, [Right.from_reply(lookup)]):
         return Response(document, media_type=XML)
     raise Refusal(406, "no-st96", "this office's register lacks the right, or ST.96 its kind", f"accept {JSON}")
@@ -217,7 +248,7 @@ async def rights(call: Call) -> Response:
         headers["Link"] = f'<{next_url}>; rel="next"'
 
     if not prefers_media_type(call.request, XML):
-        return build_json_response(Rights(items, next_url), 200, headers)
+        return call.build_read_response(Rights(items, next_url), headers)
     document = await _export_st96(call, items)
     return Response(document, 200, headers, XML) if document else Response(None, 204, headers)
 
@@ -257,7 +288,11 @@ async def certificate(call: Call) -> Response:
     except UsageError:
         detail = "the office has no such right or goods, or no key to sign with"
         raise Refusal(404, "no-certificate", detail, f"see {API}/rights and {API}/status") from None
-    return _build_certificate_response(issued, known_keys)
+
+    body, headers = describe_certificate(issued, known_keys)
+    if not call.freshness.is_current:  # after the END line, so that a saved file has it and still verifies
+        body += f"{call.freshness.describe(call.connection.office_code)}\n".encode()
+    return Response(body, headers=headers, media_type=TEXT)
 
 
 async def vouch(call: Call) -> Response:
@@ -269,11 +304,7 @@ async def vouch(call: Call) -> Response:
     except (UsageError, certificate_file.UnreadableCertificate) as error:
         remedy = "send the certificate as it was issued; 'ipchain verify' says what is wrong with it"
         raise Refusal(409, "not-vouched", str(error), remedy) from None
-    return _build_certificate_response(vouched, known_keys)
-
-
-def _build_certificate_response(issued: certificate_file.CertificateFile, known_keys: ConsortiumKeys) -> Response:
-    body, headers = describe_certificate(issued, known_keys)
+    body, headers = describe_certificate(vouched, known_keys)
     return Response(body, headers=headers, media_type=TEXT)
 
 
@@ -286,6 +317,7 @@ async def blocks(call: Call) -> Response:
     """Get the blocks from height `from`; by default, from the next block to be committed.
 
     As server-sent events the stream is endless. Event ids are heights, so `Last-Event-ID` resumes without a gap.
+    With `require_current`, it ends with an event `freshness` when the copy stops being current.
     """
     first_height = find_requested_height(call.parameters)
     if first_height is None:
@@ -293,8 +325,9 @@ async def blocks(call: Call) -> Response:
 
     limit = call.parameters.get("limit", 100)
     page = await wait_for_blocks(call.office, first_height, limit, call.wait_s)
+    await call.recheck_freshness()
     next_url = f"{call.api_path}/blocks?from={first_height + len(page.blocks)}&limit={limit}"
-    return build_json_response(Blocks([Block.from_reply(block) for block in page.blocks], next_url))
+    return call.build_read_response(Blocks([Block.from_reply(block) for block in page.blocks], next_url))
 
 
 def find_requested_height(parameters: Mapping[str, Any]) -> int | None:
@@ -309,13 +342,22 @@ def find_requested_height(parameters: Mapping[str, Any]) -> int | None:
 
 async def status(call: Call) -> Response:
     """Get the office's health, the leader, and the block height that each member last reported."""
-    return build_json_response(await fetch_status(call.office))
+    return build_json_response(await fetch_status(call))
 
 
-async def fetch_status(office: ControlClient) -> Status:
+async def health(call: Call) -> Response:
+    """Get the status if the office is healthy. 503: it is down, cut off, lagging or otherwise unhealthy."""
+    office_status = await fetch_status(call)
+    if office_status.ailment:
+        raise Refusal(503, "unhealthy", office_status.ailment, f"see {API}/status and the office's log")
+    return build_json_response(office_status)
+
+
+async def fetch_status(call: Call) -> Status:
     """Fetch the office's own status and its view of the network."""
-    standing = await office.standing()
-    membership = await office.members()
+    standing = await call.office.standing()
+    membership = await call.office.members()
+    call.freshness = standing.freshness  # so that the headers agree with `ailment`
     return Status(
         network=membership.network,
         model=membership.model,
@@ -325,6 +367,7 @@ async def fetch_status(office: ControlClient) -> Status:
         waiting=standing.waiting,
         leader=standing.leader,
         members=membership.members,
+        freshness=standing.freshness,
     )
 
 
@@ -345,12 +388,25 @@ class Route(NamedTuple):
 
 ROUTES: Final = (
     Route(API + "/acts/{verb}", file, ("Idempotency-Key", "Prefer", "on"), {JSON: Entry}, JSON),
-    Route(API + "/filings/{key:path}", filing, ("Prefer",), {JSON: Entry}),
-    Route(API + "/rights", rights, ("limit", "offset", "q", "kind", "on"), {JSON: Rights, XML: None}),
-    Route(API + "/rights/{right:path}", right, ("on",), {JSON: Right, XML: None}),
-    Route(API + "/certificates/{right:path}", certificate, ("goods",), {TEXT: None}, "", CERTIFICATE_HEADERS),
+    Route(API + "/filings/{key:path}", filing, ("Prefer", REQUIRE_CURRENT), {JSON: Entry}),
+    Route(API + "/rights", rights, ("limit", "offset", "q", "kind", "on", REQUIRE_CURRENT), {JSON: Rights, XML: None}),
+    Route(API + "/rights/{right:path}", right, ("on", REQUIRE_CURRENT), {JSON: Right, XML: None}),
+    Route(
+        API + "/certificates/{right:path}",
+        certificate,
+        ("goods", REQUIRE_CURRENT),
+        {TEXT: None},
+        "",
+        CERTIFICATE_HEADERS,
+    ),
     Route(API + "/vouchers", vouch, (), {TEXT: None}, TEXT, CERTIFICATE_HEADERS),
-    Route(API + "/keys", keys, (), {JSON: dict}),
-    Route(API + "/blocks", blocks, ("from", "limit", "Prefer", "Last-Event-ID"), {JSON: Blocks, EVENTS: None}),
+    Route(API + "/keys", keys, (REQUIRE_CURRENT,), {JSON: dict}),
+    Route(
+        API + "/blocks",
+        blocks,
+        ("from", "limit", "Prefer", "Last-Event-ID", REQUIRE_CURRENT),
+        {JSON: Blocks, EVENTS: None},
+    ),
     Route(API + "/status", status, (), {JSON: Status}),
+    Route(API + "/health", health, (), {JSON: Status}),
 )

@@ -24,6 +24,7 @@ from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
 
 from ipchain.errors import ComputerError
 from ipchain.gateway.events import EVENTS, open_block_stream
+from ipchain.gateway.freshness import REQUIRE_CURRENT, add_freshness_headers
 from ipchain.gateway.link import OfficeConnection
 from ipchain.gateway.openapi import openapi
 from ipchain.gateway.page import render_problem_page, serve_page
@@ -41,6 +42,7 @@ from ipchain.gateway.routes import (
     prefers_media_type,
 )
 from ipchain.node.control_client import OfficeGone, RequestRefused
+from ipchain.node.freshness import OFFICE_GONE
 from ipchain.node.listening import ConnectionLimiter
 from ipchain.node.wire.rate_limit import Rate, TokenBucket
 from ipchain.problems import truncate
@@ -166,14 +168,23 @@ class Gateway:
         """Wrap a route's handler with parameter parsing, a timeout and the translation of errors."""
 
         async def answer(request: Request) -> Response:
+            call = None
+            freshness = None if route.request_media_type else OFFICE_GONE
             try:
                 parameters = _parse_parameters(request, route.parameters)
                 if _is_stream(request):
-                    return await open_block_stream(self._link, find_requested_height(parameters))
+                    first_height = find_requested_height(parameters)
+                    require_current = parameters.get(REQUIRE_CURRENT, False)
+                    return await open_block_stream(request, self._link, first_height, require_current=require_current)
                 async with asyncio.timeout(OFFICE_TIMEOUT_S):
-                    return await route.handler(Call(request, parameters, self._link, await self._link.get_client()))
+                    call = Call(request, parameters, self._link, await self._link.get_client())
+                    if route.request_media_type:
+                        return await route.handler(call)
+                    await call.check_freshness()
+                    return add_freshness_headers(await route.handler(call), call.freshness)
             except Refusal as error:
                 refusal = error
+                freshness = call.freshness if call and not route.request_media_type else None
             except RequestRefused as error:
                 if error.reason == "date":
                     refusal = Refusal(409, error.reason, str(error), "omit 'on'")
@@ -186,8 +197,10 @@ class Gateway:
                 refusal = Refusal(503, "office-silent", detail, _RETRY_REMEDY)
 
             if route.handler is serve_page and refusal.problem.status == 503:
-                return render_problem_page(request, self._link.office_code, refusal.problem)
-            return refusal.build_response(build_api_path(request))
+                response = render_problem_page(request, self._link.office_code, refusal.problem)
+            else:
+                response = refusal.build_response(build_api_path(request), freshness or msgspec.UNSET)
+            return add_freshness_headers(response, freshness) if freshness else response
 
         app_route = routing.Route(route.path, answer, methods=["POST" if route.request_media_type else "GET"])
         app_route.path_regex = re.compile(app_route.path_regex.pattern, re.DOTALL)  # a name may have a line break

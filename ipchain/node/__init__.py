@@ -7,6 +7,7 @@ Read `node` first.
 | node | the running office |
 | host, record_writer, clock | inputs, effects, group commit and timers in real time |
 | control_server, control_client, control_messages | the local control socket |
+| freshness | how current its copy of the ledger is |
 | status_page, log | metrics, health and log |
 | peer_recovery, last_heard_file | drive `ipchain.recovery.restart` over the wire |
 | quarantine | the guards of an office that may not vote |

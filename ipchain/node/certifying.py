@@ -27,6 +27,7 @@ from ipchain.interop.consortium_keys import (
 )
 from ipchain.names import OfficeId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
+from ipchain.node.freshness import Freshness, NotCurrent
 from ipchain.office.queries import VoucherQuery
 from ipchain.problems import truncate
 
@@ -43,6 +44,15 @@ _ATTEMPTS: Final = 3
 
 class NothingToCertify(UsageError):
     """The office has no such right or goods, or no key to sign with."""
+
+
+async def fetch_freshness(data: Path, *, require_current: bool) -> Freshness:
+    """Ask the office with this data folder how current its copy is. Raises ComputerError, such as NotCurrent."""
+    async with _connect_with_timeout(data) as office:
+        status = await office.standing()
+    if require_current and not status.freshness.is_current:
+        raise NotCurrent(status.office, status.freshness)
+    return status.freshness
 
 
 async def request_certificate(data: Path, right: str, goods: str = "") -> tuple[CertificateFile, ConsortiumKeys]:

@@ -25,6 +25,7 @@ from ipchain.interop.link import LinkView
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.block import Header
 from ipchain.names import Height, Micros, OfficeId, RightId
+from ipchain.node.freshness import NOT_REPORTED, Freshness
 from ipchain.node.reported_transfers import TransferState
 from ipchain.node.storage.record_codec import build_decodable_type, convert_decoded
 from ipchain.office.queries import OutsiderQuery
@@ -406,6 +407,8 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     """How its clock or state differs from that of most peers; empty if they agree."""
     deposits: str = ""
     """Which of its deposits are missing or damaged, and the remedy; empty if none is known to be."""
+    freshness: Freshness = NOT_REPORTED
+    """How current its copy of the ledger is."""
 
 
 class EndStateReply(Struct, frozen=True, array_like=True, tag=216):
@@ -564,12 +567,13 @@ class MemberInfo(Struct, frozen=True):
 
 
 class MembersReply(Struct, frozen=True, array_like=True, tag=478):
-    """The network's name, its consensus model and its members."""
+    """The network's name, its consensus model and its members, and how current the office's copy of the ledger is."""
 
     call: int
     network: str
     model: str
     members: tuple[MemberInfo, ...]
+    freshness: Freshness = NOT_REPORTED
 
 
 Answer = (

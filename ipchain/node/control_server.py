@@ -566,7 +566,7 @@ class ControlServer:
             )
         if reply.disclosed and reply.deposit:
             status = self._node.build_status(call)
-            if self._node.is_catching_up or not (status.may_vote and status.is_heard):
+            if self._node.is_catching_up or not status.may_vote or status.freshness.state == "stale":
                 reply = Answer(BEHIND, deposit=reply.deposit)
         certificate, disclosed = (
             b"" if value is None else encode(value) for value in (reply.certificate, reply.disclosed)

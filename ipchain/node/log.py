@@ -45,6 +45,7 @@ REASONS: Final[Mapping[str, tuple[Level, str]]] = MappingProxyType(
         "connected": ("info", "connected to the broker"),
         "no-connection": ("warning", "the broker cannot be reached; tried again within 5 s"),
         "connection-lost": ("warning", "the connection to the broker is gone; connecting again"),
+        "connection-silent": ("error", "nothing comes back from the broker any more: the link is dead or congested"),
         "connection-contested": ("error", "lost again and again: another process may use this office's certificate"),
         "not-authorised": ("error", "the broker passes on nothing that this office says under a topic"),
         "slow-broker": ("warning", "two small messages take over 20 ms: the broker holds them back"),

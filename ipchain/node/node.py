@@ -21,6 +21,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import CoreStatus, Message
+from ipchain.consensus.tolerance import build_tolerance
 from ipchain.encoding import encode
 from ipchain.errors import ComputerError
 from ipchain.governance.motions import Upgrade
@@ -49,6 +50,7 @@ from ipchain.node.control_server import ControlServer
 from ipchain.node.deposit_checks import DepositChecks, format_repair_advice
 from ipchain.node.endorsing import PeerEndorsementCollector
 from ipchain.node.failpoints import FailpointPort, FailpointWriter
+from ipchain.node.freshness import NOT_REPORTED, STARTING, Freshness
 from ipchain.node.host import AsyncOfficeHost, Port, Submitted
 from ipchain.node.instances import InstanceNumbers
 from ipchain.node.keys.confidential import SealingCipher
@@ -347,15 +349,33 @@ class Node:
     def build_members_reply(self, call: int) -> MembersReply:
         """Return the members, each with the height that it last reported."""
         heights = {**self._peer_checks.reported_heights, self.me: self.office.height}
-        answering = (
-            self._peer_checks.edition_counts.keys() - self._restart.unheard_by if self.port.is_connected else {self.me}
-        )
+        answering = self._find_answering_offices()
         members = (
             MemberInfo(member, member in answering, heights.get(member))
             for member in self.office.state.council.constitution.members
         )
-        return MembersReply(
-            call, self._config.consortium.network, self._config.scenario.consensus.model, tuple(members)
+        model = self._config.scenario.consensus.model
+        return MembersReply(call, self._config.consortium.network, model, tuple(members), self._assess_freshness())
+
+    def _find_answering_offices(self) -> set[OfficeId]:
+        """Return this office, and the running peers that accept its messages."""
+        if not self.port.is_connected:
+            return {self.me}
+        return self._peer_checks.edition_counts.keys() - self._restart.unheard_by
+
+    def _assess_freshness(self) -> Freshness:
+        """Assess how current the office's copy of the ledger is."""
+        if self._config.waits_for_begin:
+            return NOT_REPORTED
+        if self.host is None or self._is_asking:
+            return STARTING
+
+        validators = self.office.roster.newest
+        powers = dict(zip(validators.offices, validators.weights, strict=True))
+        tolerance = build_tolerance(self._config.scenario.consensus.settings, powers)
+        reachable_peers = set(filter(self._peer_checks.accepts, self._find_answering_offices() - {self.me}))
+        return self._peer_checks.freshness_tracker.assess(
+            self.now(), self.office.height, tolerance, reachable_peers, self._restart.needed_height
         )
 
     def now(self) -> Micros:
@@ -439,6 +459,7 @@ class Node:
             keyless=next(
                 (role.value for role in _SIGNING_ROLES if office.keys.has_revoked_key(self._config.me, role)), ""
             ),
+            freshness=self._assess_freshness(),
         )
 
     def build_certificate_file(self, right: RightId, on: date, goods: str) -> bytes:

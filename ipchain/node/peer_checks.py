@@ -26,6 +26,7 @@ from ipchain.consensus.core import Message
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.ledger.block import GENESIS
 from ipchain.names import MINUTE, SECOND, Digest, Height, Micros, OfficeId
+from ipchain.node.freshness import FreshnessTracker
 from ipchain.node.host import Port
 from ipchain.node.log import Log
 from ipchain.node.renewals import CORRECT_HEIGHT_ADVICE
@@ -79,6 +80,7 @@ class PeerChecks:
         self._max_heights: dict[OfficeId, Height] = {me: office.height}
         self.reported_heights: dict[OfficeId, Height] = {}
         """The height in each peer's last report. Read-only."""
+        self.freshness_tracker = FreshnessTracker(me)
         self._waited_s = 0
         self._has_hub = has_hub
         self.shared_height = office.height
@@ -125,6 +127,7 @@ class PeerChecks:
             # It may have another store or version now.
             self._instances[peer], self.edition_counts[peer] = envelope.instance, 0
             self._divergence_heights.pop(peer, None)
+            self.freshness_tracker.forget_reports(peer)
         if isinstance(envelope.message, Gone):
             self.edition_counts.pop(peer, None)
         elif is_new or peer not in self.edition_counts or isinstance(envelope.message, Recall):
@@ -137,6 +140,7 @@ class PeerChecks:
         self._max_heights[peer] = max(report.height, self._max_heights.get(peer, 0))
         self._clock_offsets_us[peer] = report.time_us - self._now()
         self._compare_clocks()
+        self.freshness_tracker.record_report(self._now(), peer, report.time_us, report.height, self._office.height)
         if report.height > self.durable_height:
             return
         if report.block == self._block_at(report.height):

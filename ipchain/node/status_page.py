@@ -64,6 +64,9 @@ def collect_node_metrics(
         PrometheusMetric("connected", "gauge", "1 while connected to the broker.", single(port.is_connected)),
         PrometheusMetric("heard", "gauge", "1 while enough peers accept its messages.", single(status.is_heard)),
         PrometheusMetric(
+            "current", "gauge", "1 while a quorum confirms its copy.", single(status.freshness.is_current)
+        ),
+        PrometheusMetric(
             "certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", single(status.certificate_expires_s)
         ),
         PrometheusMetric("has_room", "gauge", "0 when the disk has little room left.", single(has_room)),
@@ -117,6 +120,8 @@ def describe_health_problem(status: NodeStatus) -> str:
         return "it knows of no leader"
     if status.keyless:
         return _KEYLESS[status.keyless]
+    if status.freshness.state == "stale":
+        return str(status.freshness.explain())
     return status.deposits
 
 

@@ -18,6 +18,7 @@ from ipchain.experiment.certificates import export_certificates
 from ipchain.interop import certificate_file, consortium_keys
 from ipchain.interop.certificate_file import CertificateFile, format_certificate
 from ipchain.interop.consortium_keys import ConsortiumKeys, format_keys_file
+from ipchain.node.freshness import Freshness
 from ipchain.report.comparison.folder import is_comparison
 from ipchain.report.run_folder import read_scenario, read_summary
 from ipchain.report.verification import ASSUMED_LAW_WARNING, Verification, read_limited_bytes, verify_certificate
@@ -34,15 +35,26 @@ class WrittenCertificate(Struct, frozen=True):
         path: The certificate file.
         keys_path: The keys file that verifies it.
         verification: The result of verifying the one against the other.
+        issuer: The code of the office that issued it.
+        freshness: How current the copy of a running office was when it issued the certificate; `None` for a run.
     """
 
     path: Path
     keys_path: Path
     verification: Verification
+    issuer: str = ""
+    freshness: Freshness | None = None
 
 
 def write_certificates(
-    source: Scenario | str | Path, out: Path, *, right: str = "", office: str = "", goods: str = "", force: bool = False
+    source: Scenario | str | Path,
+    out: Path,
+    *,
+    right: str = "",
+    office: str = "",
+    goods: str = "",
+    force: bool = False,
+    require_current: bool = False,
 ) -> list[WrittenCertificate]:
     """Write certificates and their keys into the folder `out`. Raises UsageError, ScenarioError and ComputerError."""
     if not right and (office or goods):
@@ -50,12 +62,14 @@ def write_certificates(
 
     data_folder = None if isinstance(source, Scenario) else _find_running_office(Path(source))
     if data_folder:
-        file, keys = _request_certificate(data_folder, right, office, goods)
+        file, keys, freshness = _request_certificate(data_folder, right, office, goods, require_current=require_current)
         issuer = file.certificate.issuer
         path = out / _build_file_name(issuer, right, goods, suffix=certificate_file.SUFFIX)
         # Each certificate has its own keys file, because the keys name the newest block.
         keys_path = out / _build_file_name(issuer, right, goods, suffix=consortium_keys.SUFFIX)
-        return _write([(path, file, keys_path, keys)], force=force)
+        return _write([(path, file, keys_path, keys)], freshness, force=force)
+    if require_current:
+        raise UsageError("only a running office can be required to be current; name its folder")
 
     scenario = source if isinstance(source, Scenario) else _load_scenario(source)
     certificates = []
@@ -66,7 +80,7 @@ def write_certificates(
         if scenario.is_law_assumed:  # the format of the certificate itself is signed, and has no room for this
             keys = structs.replace(keys, warning=f"{keys.warning} {ASSUMED_LAW_WARNING}".strip())
         certificates.append((path, issued.file, keys_path, keys))
-    return _write(certificates, force=force)
+    return _write(certificates, None, force=force)
 
 
 def _find_running_office(folder: Path) -> Path | None:
@@ -86,20 +100,21 @@ def _load_scenario(source: str | Path) -> Scenario:
 
 
 def _request_certificate(
-    data_folder: Path, right: str, office: str, goods: str
-) -> tuple[CertificateFile, ConsortiumKeys]:
+    data_folder: Path, right: str, office: str, goods: str, *, require_current: bool
+) -> tuple[CertificateFile, ConsortiumKeys, Freshness]:
     require_linux("a certificate from a running office")
     import asyncio  # noqa: PLC0415 - only real offices need these
 
-    from ipchain.node.certifying import request_certificate  # noqa: PLC0415
+    from ipchain.node.certifying import fetch_freshness, request_certificate  # noqa: PLC0415
 
     if not right:
         raise UsageError("name the right that the office shall certify")
     with ThreadPoolExecutor(1) as thread:  # a notebook has an event loop of its own
+        freshness = thread.submit(asyncio.run, fetch_freshness(data_folder, require_current=require_current)).result()
         file, keys = thread.submit(asyncio.run, request_certificate(data_folder, right, goods)).result()
     if office and office != file.certificate.issuer:
         raise UsageError(f"the office in {data_folder} is {file.certificate.issuer}, not {office}")
-    return file, keys
+    return file, keys, freshness
 
 
 def _build_file_name(*parts: str, suffix: str) -> str:
@@ -121,7 +136,7 @@ def _disambiguate_paths(paths: Iterable[Path]) -> dict[Path, Path]:
 
 
 def _write(
-    certificates: list[tuple[Path, CertificateFile, Path, ConsortiumKeys]], *, force: bool
+    certificates: list[tuple[Path, CertificateFile, Path, ConsortiumKeys]], freshness: Freshness | None, *, force: bool
 ) -> list[WrittenCertificate]:
     """Write each (path, certificate, keys path, keys). Check for conflicts before writing any file."""
     distinct_paths = _disambiguate_paths(
@@ -137,7 +152,8 @@ def _write(
             raise UsageError(f"two certificates would be called {path.name}; give the steps shorter ids")
         files[path] = format_certificate(file)
         files[keys_path] = format_keys_file(keys)
-        written.append(WrittenCertificate(path, keys_path, verify_certificate(files[path], files[keys_path])))
+        verification = verify_certificate(files[path], files[keys_path])
+        written.append(WrittenCertificate(path, keys_path, verification, file.certificate.issuer, freshness))
 
     for path, content in files.items():
         if not force and os.path.lexists(path) and read_limited_bytes(path) != content:

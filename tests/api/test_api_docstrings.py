@@ -40,6 +40,7 @@ FURTHER_NAMES = {
         "OfficeGone OfficeOutdated RequestRefused connect ControlClient.ask ControlClient.follow "
         "ControlClient.hand_in ControlClient.read ControlClient.read_filing"
     ),
+    "node.freshness": "Freshness",
     "office.confidential_request": "confidential_request",
     "office.queries": "RightQuery",
     "report.certificate_files": "WrittenCertificate",

@@ -2,8 +2,8 @@
 
 Offices of the folder answer on their control sockets; the others report through the broker.
 
-An election or a block in transit is normal. An office that looks unhealthy is therefore polled for a while, and must
-reach the greatest height seen at the beginning.
+An election or a block in transit is normal. An office that looks unhealthy is therefore polled for a while. Each office
+judges its own lag, as for `/health`. One of an older release must reach the greatest height seen at the beginning.
 """
 
 import time
@@ -107,4 +107,7 @@ def check_health(ask: Callable[[], Statuses], timeout_s: float = TIMEOUT_S) -> t
 
 
 def _describe_lag(status: NodeStatus, target_height: int) -> str:
-    return f"it lags behind the others, which are at height {target_height}" if status.height < target_height else ""
+    """Describe the lag of an office that cannot tell how current it is; empty if it has none, or can tell."""
+    if status.freshness.state != "unknown" or status.height >= target_height:
+        return ""
+    return f"it lags behind the others, which are at height {target_height}"

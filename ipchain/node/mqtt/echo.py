@@ -180,7 +180,9 @@ class EchoMonitor:
         while not await self._is_echoed(client, topic):
             unanswered += 1
             if unanswered == WARN_AFTER_ECHOES:
-                self._owner.note("not-authorised", topic=topic)
+                # Permissions are to blame only if the topic has never worked.
+                reason = "connection-silent" if topic in self._working_topics else "not-authorised"
+                self._owner.note(reason, topic=topic)
             if unanswered >= FAIL_AFTER_ECHOES and topic not in self._working_topics:
                 raise NotAuthorised(topic)
 
