@@ -28,7 +28,6 @@ class Entry(Struct, frozen=True):
     `final` means committed and accepted. `reason` and `message` explain a refusal, or the failed priority claim of an
     accepted filing. `block` and the digest `entry` are null while it is pending. `on` is the legal date applied to an
     act on a right, which can be later than the requested one; it is null while pending, and for other entries.
-    Only the response to reading a filing has `freshness`.
     """
 
     office: str
@@ -41,7 +40,6 @@ class Entry(Struct, frozen=True):
     block: int | None
     entry: str | None
     on: date | None = None
-    freshness: Freshness | UnsetType = UNSET
 
     @classmethod
     def from_listing(cls, listed: ListedEntry) -> Self:
@@ -139,7 +137,7 @@ class Right(Struct, frozen=True):
     can differ, for example where an assignment takes effect only on recordal. `awaiting` lists the designated offices
     that have not decided yet, and `frozen_at` the registers in which a freezing order applies. At the offices
     in `outside_scope` the owners in law are not known. If the state is not known either, `registers` has `unknown` with
-    the dates that the ledger last learned. In a list, the page has `freshness` instead of each right.
+    the dates that the ledger last learned.
     """
 
     right: str
@@ -163,7 +161,7 @@ class Right(Struct, frozen=True):
     freshness: Freshness | UnsetType = UNSET
 
     @classmethod
-    def from_reply(cls, reply: RightTold) -> Self:
+    def from_reply(cls, reply: RightTold, freshness: Freshness | UnsetType = UNSET) -> Self:
         """Convert the office's reply about a right, which must exist."""
         view = reply.view
         assert view is not None
@@ -190,6 +188,7 @@ class Right(Struct, frozen=True):
             outside_scope=tuple(
                 OutsideScope(office, reason, str(_EFFECT_REASONS(reason))) for office, reason in view.outside_scope
             ),
+            freshness=freshness,
         )
 
 

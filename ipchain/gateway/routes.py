@@ -13,7 +13,6 @@ from typing import Annotated, Any, Final, NamedTuple
 from urllib.parse import quote, urlencode
 
 from msgspec import Meta, json
-from msgspec.structs import replace
 from starlette.requests import Request
 from starlette.responses import Response
 
@@ -121,12 +120,6 @@ class Call:
         if self.wait_s and self.freshness.is_current:
             await self.check_freshness()
 
-    def build_read_response(
-        self, body: Entry | Right | Rights | Blocks, headers: Mapping[str, str] | None = None
-    ) -> Response:
-        """Build the JSON response to a read, with its `freshness`."""
-        return build_json_response(replace(body, freshness=self.freshness), 200, headers)
-
     async def read_body(self, max_bytes: int) -> bytes:
         """Read the body. Raises Refusal as soon as it is too long or too slow."""
         try:
@@ -213,7 +206,7 @@ async def filing(call: Call) -> Response:
     for reference in dict.fromkeys((_to_reference(key), key)):  # the office's own entries can be read too
         if listed := await wait_for_filing(call.office, reference, call.wait_s):
             await call.recheck_freshness()
-            return call.build_read_response(Entry.from_listing(listed))
+            return build_json_response(Entry.from_listing(listed))
     raise Refusal(404, "unknown", f"the office has no filing '{truncate(key)}'", "send it again with the same key")
 
 
@@ -224,7 +217,7 @@ async def right(call: Call) -> Response:
     if lookup.view is None:
         raise Refusal(404, "unknown-right", f"there is no right '{truncate(name)}'", f"search: {API}/rights?q=TEXT")
     if not prefers_media_type(call.request, XML):
-        return call.build_read_response(Right.from_reply(lookup))
+        return build_json_response(Right.from_reply(lookup, call.freshness))
     if document := await _export_st96(call, [Right.from_reply(lookup)]):
         return Response(document, media_type=XML)
     raise Refusal(406, "no-st96", "this office's register lacks the right, or ST.96 its kind", f"accept {JSON}")
@@ -239,7 +232,11 @@ async def rights(call: Call) -> Response:
         call, call.parameters.get("offset", 0), call.parameters.get("limit", 100)
     )
     kind = call.parameters.get("kind")
-    items = [Right.from_reply(match) for match in matches if match.view and (kind is None or kind is match.view.kind)]
+    items = [
+        Right.from_reply(match, call.freshness)
+        for match in matches
+        if match.view and (kind is None or kind is match.view.kind)
+    ]
 
     next_url = None
     headers: dict[str, str] = {}
@@ -248,7 +245,7 @@ async def rights(call: Call) -> Response:
         headers["Link"] = f'<{next_url}>; rel="next"'
 
     if not prefers_media_type(call.request, XML):
-        return call.build_read_response(Rights(items, next_url), headers)
+        return build_json_response(Rights(items, next_url, call.freshness), 200, headers)
     document = await _export_st96(call, items)
     return Response(document, 200, headers, XML) if document else Response(None, 204, headers)
 
@@ -327,7 +324,7 @@ async def blocks(call: Call) -> Response:
     page = await wait_for_blocks(call.office, first_height, limit, call.wait_s)
     await call.recheck_freshness()
     next_url = f"{call.api_path}/blocks?from={first_height + len(page.blocks)}&limit={limit}"
-    return call.build_read_response(Blocks([Block.from_reply(block) for block in page.blocks], next_url))
+    return build_json_response(Blocks([Block.from_reply(block) for block in page.blocks], next_url, call.freshness))
 
 
 def find_requested_height(parameters: Mapping[str, Any]) -> int | None:

@@ -83,7 +83,7 @@ def test_the_response_says_which_vouchers_are_missing_until_a_member_adds_one(ne
         keys = member.get("/keys").text.encode()
         operation = issuer.get("/openapi.json").json["paths"][f"{API}/certificates/{{right}}"]["get"]
 
-    documented = operation["responses"]["2XX"]["headers"]
+    documented = [name for name in operation["responses"]["2XX"]["headers"] if "Freshness" not in name]
     assert (incomplete.status, complete.status) == (200, 200)
     assert [incomplete.headers[name] for name in documented] == ["not-proven", "outcome-not-proven", "1", "AU, JP, RU"]
     assert [complete.headers[name] for name in documented] == ["genuine", None, None, None]

@@ -69,13 +69,13 @@ class NodeNetwork:
     def data(self, office):
         return self.folder / "data" / office
 
-    def start(self, office, *words, environment=None):
+    def start(self, office, *words, environment=None, broker=None):
         """The process of one office, its log in a file of its own."""
         new = () if self.data(office).exists() else ("--new",)
         command = [
             "node", office,
             "--consortium", self.folder / "consortium.yaml",
-            "--broker", str(self.broker.address),
+            "--broker", broker or str(self.broker.address),
             "--data", self.data(office),
             "--keys", self.folder / "keys" / office,
             "--test-keys", *new, *words,
