@@ -45,8 +45,10 @@ def certify(
         rows = []
         for certificate in certificates:
             paths = {"path": str(certificate.path), "keys_path": str(certificate.keys_path)}
-            freshness = {"freshness": to_builtins(certificate.freshness)}
-            rows.append(paths | certificate.verification.as_json(language) | freshness)
+            row = paths | certificate.verification.as_json(language)
+            if certificate.freshness is not None:
+                row["freshness"] = to_builtins(certificate.freshness)
+            rows.append(row)
         print_json(encode_json_file(rows))
     else:
         for certificate in certificates:

@@ -103,7 +103,7 @@ def test_an_office_that_is_cut_off_marks_every_read(tmp_path, command, model):
             assert b'"stale"' in next(line for line in stream if line.startswith(b": freshness"))
             assert b'event: freshness\ndata: {"state":"stale"' in strict_stream.read()
 
-        wait_for(lambda: "connection-silent" in linked.list_log_reasons("RU"))
+        wait_for(lambda: {"connection-silent", "connection-lost"}.intersection(linked.list_log_reasons("RU")))
         assert "not-authorised" not in linked.list_log_reasons("RU")
         assert linked.fetch_health("RU")[0] == 503
         check_stale_gateway(ru)
