@@ -35,8 +35,8 @@ class Freshness(Struct, frozen=True):
             may lack some, and `unknown` if the office cannot tell.
         reason: Why it is not current; empty if it is.
         missing_blocks: With the reason `behind`, how many blocks it lacks at least; otherwise 0.
-        age_s: The seconds since a quorum last confirmed a stale copy. Absent (null) if it is not stale, or if none has
-            since the office started.
+        age_s: The seconds since a quorum last confirmed a stale copy. It has no value if the copy is not stale, or
+            if none has since the office started.
     """
 
     state: Literal["current", "stale", "unknown"]
@@ -50,7 +50,11 @@ class Freshness(Struct, frozen=True):
         return self.state == "current"
 
     def describe(self, office: str) -> Sentence:
-        """Say how current the copy of this office is."""
+        """Say how current the copy is.
+
+        Args:
+            office: The code of the office whose copy it is.
+        """
         if self.is_current:
             return _SAY("current", office=office, seconds=MAX_AGE_S)
         if self.state == "unknown":
