@@ -40,7 +40,8 @@ def file_marks(linked, office, deadline):
         name = f"{office}-{number}"
         response = linked.gateways[office].file(name, "register", mark_named(name))
         counts["filings"] += 1
-        counts["503s"] += response.status == 503
+        if response.status == 503:
+            counts.update(("503s", f"503s of filings ({response.json['detail']})"))
         time.sleep(PAUSE_S)
     return counts
 
@@ -51,9 +52,11 @@ def poll_office(linked, office, deadline):
     while time.monotonic() < deadline:
         counts["reads"] += 1
         counts["stale reads"] += read_state(gateway) != "current"
-        for status in (linked.fetch_health(office)[0], gateway.get("/health").status):
+        response = gateway.get("/health")
+        for status, reason in (linked.fetch_health(office), (response.status, response.json.get("detail"))):
             counts["health checks"] += 1
-            counts["503s"] += status != 200
+            if status != 200:
+                counts.update(("503s", f"503s of /health ({reason})"))
         time.sleep(PAUSE_S)
     return counts
 
@@ -64,7 +67,7 @@ def run_healthy_load(linked, seconds):
         clients = [
             pool.submit(work, linked, office, deadline) for work in (file_marks, poll_office) for office in OFFICES
         ]
-    totals = Counter()
+    totals = Counter({"503s": 0})
     for client in clients:
         totals.update(client.result())
     return totals
