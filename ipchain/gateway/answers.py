@@ -4,12 +4,13 @@ from collections.abc import Iterator
 from datetime import UTC, date, datetime
 from typing import Annotated, Final, Literal, Self
 
-from msgspec import Meta, Struct
+from msgspec import UNSET, Meta, Struct, UnsetType
 from msgspec.structs import replace
 
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND
 from ipchain.node.control_messages import BlockInfo, MemberInfo, RegisterEntryInfo, RightTold
+from ipchain.node.freshness import Freshness
 from ipchain.office.used_references import ListedEntry
 from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -84,6 +85,7 @@ class Blocks(Struct, frozen=True):
 
     items: list[Block]
     next: str
+    freshness: Freshness | UnsetType = UNSET
 
 
 class Owner(Struct, frozen=True, omit_defaults=True):
@@ -156,9 +158,10 @@ class Right(Struct, frozen=True):
     number: str = ""
     owners_in_law: tuple[OwnersInLaw, ...] = ()
     outside_scope: tuple[OutsideScope, ...] = ()
+    freshness: Freshness | UnsetType = UNSET
 
     @classmethod
-    def from_reply(cls, reply: RightTold) -> Self:
+    def from_reply(cls, reply: RightTold, freshness: Freshness | UnsetType = UNSET) -> Self:
         """Convert the office's reply about a right, which must exist."""
         view = reply.view
         assert view is not None
@@ -185,6 +188,7 @@ class Right(Struct, frozen=True):
             outside_scope=tuple(
                 OutsideScope(office, reason, str(_EFFECT_REASONS(reason))) for office, reason in view.outside_scope
             ),
+            freshness=freshness,
         )
 
 
@@ -213,6 +217,7 @@ class Rights(Struct, frozen=True):
 
     items: list[Right]
     next: str | None
+    freshness: Freshness | UnsetType = UNSET
 
 
 class Status(Struct, frozen=True):
@@ -229,3 +234,4 @@ class Status(Struct, frozen=True):
     waiting: int
     leader: str | None
     members: tuple[MemberInfo, ...]
+    freshness: Freshness | UnsetType = UNSET
