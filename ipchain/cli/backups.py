@@ -23,7 +23,7 @@ from ipchain.names import OfficeId
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.first_store import format_new_key_command
 from ipchain.node.keys import read_consortium
-from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.node.storage.disk import FolderOnDisk, find_other_owner
 from ipchain.node.storage.opening import copy_store, restore_store
 from ipchain.node.storage.vault import count_damaged_deposits
 from ipchain.recovery.record_chain import StoreIdentity
@@ -57,6 +57,12 @@ def backup(office: Office, to: BackupFile, /, *, folder: Folder = None, data: Da
             with suppress(RequestRefused):
                 await client.copy(to)
             if not to.exists():
+                if owner := find_other_owner(data_folder):
+                    # The office could not write into this user's staging folder, and root must not trust the office's.
+                    raise ComputerError(
+                        f"{office} runs as user {owner} and cannot write {to}; "
+                        f"repeat this after 'sudo -u {owner}', with a file that {owner} may create"
+                    )
                 # Under systemd, the office can write only inside its folder and has its own /tmp.
                 with tempfile.TemporaryDirectory(prefix="backup-", dir=data_folder) as staging_folder:
                     await client.copy(Path(staging_folder, to.name))

@@ -204,6 +204,12 @@ def check_access(*folders: Path) -> None:
                     raise ComputerError(_describe_wrong_owner(path, owner))
 
 
+def find_other_owner(path: Path) -> str | None:
+    """Return the name of the path's owner; None if that is this process's user."""
+    owner = path.stat().st_uid
+    return None if owner == os.geteuid() else _find_user_name(owner)
+
+
 def format_chown_advice(path: Path) -> str:
     """Suggest the command that gives a path to this process's user."""
     return f"run: sudo chown -R {_find_user_name(os.geteuid())} {shlex.quote(str(path.absolute()))}"
