@@ -1,11 +1,14 @@
 """`ipchain gateway`: serve the HTTP and JSON API of one running office."""
 
 import socket
+import sys
+from contextlib import suppress
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Annotated, Final
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.hangup import survive_hangup
 from ipchain.cli.options import flag
 from ipchain.cli.running_office import Data, Folder, Running, parse_office_code, resolve_data_folder
 from ipchain.errors import ComputerError, UsageError, require_linux
@@ -56,7 +59,7 @@ def gateway(
     token_file = token_file or office_folder / TOKEN_FILE
     token = load_or_create_token(token_file)
 
-    with _open_listener(listen, port) as listener:
+    with survive_hangup(_log_ignored_hangup), _open_listener(listen, port) as listener:
         address = publish_address(office_folder, listener)
         print(escape_controls(f"The gateway of {office} is at {address}; its token is in {token_file}"), flush=True)
         reads_need_token = require_token or not is_loopback(listener.getsockname()[0])
@@ -70,6 +73,13 @@ def require_gateway_extra() -> None:
     """Raise ComputerError unless the libraries of a gateway are installed."""
     if not all(map(find_spec, ("starlette", "uvicorn"))):
         raise ComputerError("a gateway needs the extra 'gateway': pip install starlette uvicorn")
+
+
+def _log_ignored_hangup() -> None:
+    with suppress(OSError):  # the log's reader may be gone
+        print(
+            "SIGHUP ignored: a gateway has nothing to reload, and reads its token only when it starts.", file=sys.stderr
+        )
 
 
 def _open_listener(address: str, port: int) -> socket.socket:

@@ -17,6 +17,7 @@ from typing import Annotated, Final
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.hangup import survive_hangup
 from ipchain.cli.options import flag
 from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, PassphraseSource
 from ipchain.errors import UsageError
@@ -36,6 +37,7 @@ from ipchain.node.storage.disk import check_access
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.version import VERSION
 
 EXIT_CODES_HELP: Final = (
     "Exit codes: 0 done, or stopped as requested; 1 refused, not found or incomplete; 2 wrong usage; "
@@ -97,57 +99,58 @@ def run(
     secret = None if test_keys else passphrase.read()
     drain_log = _unblock_standard_error()
     log = Log(office_id, sys.stderr.write)
-    # Log this before the keys are opened: that takes a second for each, and much longer on a busy computer.
-    log.note("starting", folder=str(data))
-    with mark_present(data):
-        signer = open_signer(keys, consortium_file, office_id, secret, test_keys=test_keys)
-        cipher = open_cipher(keys, consortium_file, office_id, secret, test_keys=test_keys)
-        if not cipher.reads:
-            log.note("no-reading-key")
+    with survive_hangup(lambda: log.note("sighup-ignored")):
+        # Log this before the keys are opened: that takes a second for each, and much longer on a busy computer.
+        log.note("starting", folder=str(data), version=VERSION)
+        with mark_present(data):
+            signer = open_signer(keys, consortium_file, office_id, secret, test_keys=test_keys)
+            cipher = open_cipher(keys, consortium_file, office_id, secret, test_keys=test_keys)
+            if not cipher.reads:
+                log.note("no-reading-key")
 
-        tls_credentials = Credentials(credentials or office_folder / "credentials") if address.secured else None
-        failpoint_name = os.environ.get(FAILPOINT_VARIABLE) if test_keys else None
-        config = NodeConfig(
-            consortium=consortium_file.build_wire_consortium(),
-            scenario=consortium_file.scenario,
-            signer=signer,
-            verifier=consortium_file.build_verifier(),
-            folder=data,
-            broker=BrokerLogin(address, tls_credentials),
-            cipher=cipher,
-            waits_for_begin=wait,
-            status_port=status_port,
-            recordings_folder=record,
-            store_replaced_at_height=consortium_file.find_store_height(office_id),
-            keys=load_event_keys(keys, consortium_file, office_id, signer, secret, test_keys=test_keys),
-            failpoint=Failpoint(failpoint_name) if failpoint_name else None,
-            notes_day=not test_keys,
-        )
-
-        identity = StoreIdentity(consortium_file.network, office_id, consortium_file.find_store_key(office_id))
-        if new:
-            create_first_store(keys, config.folder, identity)
-        else:
-            remember_store(keys, config.folder, identity)
-
-    stop_on_signal = _StopOnSignal()
-
-    def on_ready(node: Node) -> None:
-        if config.keys is not None and config.keys.recovered_key and node.build_status(0).may_vote:
-            remember_store(
-                keys, config.folder, StoreIdentity(consortium_file.network, office_id, config.keys.recovered_key)
+            tls_credentials = Credentials(credentials or office_folder / "credentials") if address.secured else None
+            failpoint_name = os.environ.get(FAILPOINT_VARIABLE) if test_keys else None
+            config = NodeConfig(
+                consortium=consortium_file.build_wire_consortium(),
+                scenario=consortium_file.scenario,
+                signer=signer,
+                verifier=consortium_file.build_verifier(),
+                folder=data,
+                broker=BrokerLogin(address, tls_credentials),
+                cipher=cipher,
+                waits_for_begin=wait,
+                status_port=status_port,
+                recordings_folder=record,
+                store_replaced_at_height=consortium_file.find_store_height(office_id),
+                keys=load_event_keys(keys, consortium_file, office_id, signer, secret, test_keys=test_keys),
+                failpoint=Failpoint(failpoint_name) if failpoint_name else None,
+                notes_day=not test_keys,
             )
-        stop_on_signal(node)
 
-    try:
-        with mark_present(data), configure_process():
-            asyncio.run(run_node(config, identity, log, on_ready))
-    except StorageStopped as error:
-        print(escape_controls(f"ipchain: the store of {office_id} failed: {error}"), file=sys.stderr)
-        print(f"(exit {error.exit_code})", file=sys.stderr)
-        drain_log()
-        # Exit at once: closing a store that failed would write to its disk again.
-        os._exit(error.exit_code)
+            identity = StoreIdentity(consortium_file.network, office_id, consortium_file.find_store_key(office_id))
+            if new:
+                create_first_store(keys, config.folder, identity)
+            else:
+                remember_store(keys, config.folder, identity)
+
+        stop_on_signal = _StopOnSignal()
+
+        def on_ready(node: Node) -> None:
+            if config.keys is not None and config.keys.recovered_key and node.build_status(0).may_vote:
+                remember_store(
+                    keys, config.folder, StoreIdentity(consortium_file.network, office_id, config.keys.recovered_key)
+                )
+            stop_on_signal(node)
+
+        try:
+            with mark_present(data), configure_process():
+                asyncio.run(run_node(config, identity, log, on_ready))
+        except StorageStopped as error:
+            print(escape_controls(f"ipchain: the store of {office_id} failed: {error}"), file=sys.stderr)
+            print(f"(exit {error.exit_code})", file=sys.stderr)
+            drain_log()
+            # Exit at once: closing a store that failed would write to its disk again.
+            os._exit(error.exit_code)
     return Exit.SUCCESS
 
 

@@ -62,6 +62,7 @@ REASONS: Final[Mapping[str, tuple[Level, str]]] = MappingProxyType(
         "client-dropped": ("warning", "a connection to the control socket was closed at a limit"),
         "request-failed": ("error", "a bug while it answered a client, whose connection is closed; the office goes on"),
         "stands-for-leader": ("info", "the broker has lost the office that led, and this one is next"),
+        "sighup-ignored": ("info", "the office received SIGHUP, and has nothing to reload"),
         "stopping": ("info", "the office ends, as it was asked to"),
         "stopped": ("info", "the office has stopped cleanly"),
         "failed": ("error", "the office has ended, and why"),
