@@ -15,11 +15,12 @@ import pytest
 from act_examples import build_full_body
 from gateway_harness import API, BEARER, TOKEN, blocks_in, gateway_of, mark_named
 from node_network import open_network
-from proxy_harness import PREFIX, GeneratedClient, proxy_of
+from proxy_harness import PREFIX, SHIPPED_CONFIGURATION, GeneratedClient, proxy_of
 from tools import require
 
 from ipchain.gateway.acts import build_request_type
 from ipchain.gateway.openapi import openapi
+from ipchain.gateway.server import MAX_HEAD_BYTES
 from ipchain.rights.actions import VERBS
 
 pytestmark = pytest.mark.slow
@@ -88,6 +89,15 @@ def test_links_lead_through_the_proxy(proxy):
 
     assert [right["right"] for right in second_page["items"]] == ["mark-2"]
     assert proxy.get("/openapi.json", BEARER).json["servers"] == [{"url": PREFIX}]
+
+
+def test_the_link_of_a_long_search_passes_the_proxy(proxy):
+    """The search ignores trailing white space. At worst, `Link` encodes each byte of a query in three."""
+    response = proxy.get("/rights?limit=1&q=mark" + "+" * 5000, BEARER)
+    assert response.headers["Link"] == f'<{response.json["next"]}>; rel="next"'
+
+    configuration = SHIPPED_CONFIGURATION.read_text(encoding="utf-8")
+    assert int(re.search(r"proxy_buffer_size (\d+)k;", configuration)[1]) * 1024 > 3 * MAX_HEAD_BYTES + 4096
 
 
 @pytest.mark.parametrize(("key", "name"), [("/a//b+8=", "a//b"), ("percent", "100% ?#商标"), ("dots", "a/../b\nc")])
