@@ -418,7 +418,8 @@ def _describe_process(state: NetworkState, running: Mapping[str, bool], name: st
 def _describe_health(status: NodeStatus | None, problem: str | None) -> str:
     if status is None:
         return f", {problem}" if problem else ""
-    return f", {status.role or 'waiting'}, height {status.height}, {problem or 'healthy'}"
+    version = f"version {status.version}" if status.version else "version not reported (0.4.0 or earlier)"
+    return f", {version}, {status.role or 'waiting'}, height {status.height}, {problem or 'healthy'}"
 
 
 def _format_milliseconds(duration_us: int) -> str:

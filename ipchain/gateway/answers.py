@@ -218,7 +218,8 @@ class Rights(Struct, frozen=True):
 class Status(Struct, frozen=True):
     """The office's view of the network. `model` is the consensus protocol, and `waiting` counts pending entries.
 
-    `ailment` says why the office is unhealthy; it is empty if the office is healthy.
+    `ailment` says why the office is unhealthy; it is empty if the office is healthy. `version` is the office's version
+    of ipchain, or null for 0.4.0 and earlier, which report none.
     """
 
     network: str
@@ -229,3 +230,5 @@ class Status(Struct, frozen=True):
     waiting: int
     leader: str | None
     members: tuple[MemberInfo, ...]
+    version: str | None = None
+    gateway_version: str = ""

@@ -26,6 +26,7 @@ from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.actions import ALL_VERBS
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, get_language_tag
 from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
+from ipchain.version import VERSION
 
 NEWEST_ENTRIES: Final = 30
 NEWEST_BLOCKS: Final = 100
@@ -86,12 +87,20 @@ def render_problem_page(request: Request, office: str, problem: Problem) -> Resp
     return response
 
 
+def preload_page() -> None:
+    """Read the page's template, assets and languages, so that it still works after the package is replaced on disk."""
+    for language in LANGUAGES:
+        _render_page(SectionLocalizer(language, "network"), "", title="", answer=(), ailment="", text="", parts={})
+
+
 def _render_page(say: SectionLocalizer, office: str, **facts: object) -> Response:
     draw = HtmlRenderer(say.language, ENGLISH).render
     styles = ("page/assets/page.css", "page/assets/network.css")
     scripts = ("page/assets/network.js",)
     context = {"say": say, "draw": draw, "office": office, "language": get_language_tag(say.language), **facts}
-    return HTMLResponse(render_bare_page("network.html.j2", styles, scripts, is_served=True, **context))
+    return HTMLResponse(
+        render_bare_page("network.html.j2", styles, scripts, is_served=True, version=VERSION, **context)
+    )
 
 
 def _choose_localizer(request: Request) -> SectionLocalizer:
@@ -133,6 +142,7 @@ def _build_members_table(status: Status, say: SectionLocalizer) -> Table:
         role=describe_role,
         height=lambda member: "" if member.height is None else say.number(member.height),
         progress=describe_progress,
+        version=lambda member: member.version or say("no-version"),
     )
 
 

@@ -37,6 +37,7 @@ from ipchain.problems import truncate
 from ipchain.register_files.st96 import export_st96
 from ipchain.rights.actions import VERBS
 from ipchain.rights.legal_profile import Kind
+from ipchain.version import VERSION
 
 JSON: Final = "application/json"
 XML: Final = "application/xml"
@@ -308,7 +309,7 @@ def find_requested_height(parameters: Mapping[str, Any]) -> int | None:
 
 
 async def status(call: Call) -> Response:
-    """Get the office's health, the leader, and the block height that each member last reported."""
+    """Get the office's health, the leader, and the block height and version that each member last reported."""
     return build_json_response(await fetch_status(call.office))
 
 
@@ -325,6 +326,8 @@ async def fetch_status(office: ControlClient) -> Status:
         waiting=standing.waiting,
         leader=standing.leader,
         members=membership.members,
+        version=standing.version,
+        gateway_version=VERSION,
     )
 
 

@@ -26,7 +26,7 @@ from ipchain.errors import ComputerError
 from ipchain.gateway.events import EVENTS, open_block_stream
 from ipchain.gateway.link import OfficeConnection
 from ipchain.gateway.openapi import openapi
-from ipchain.gateway.page import render_problem_page, serve_page
+from ipchain.gateway.page import preload_page, render_problem_page, serve_page
 from ipchain.gateway.paths import API, PREFIX_HEADER, build_api_path, parse_prefix
 from ipchain.gateway.refusals import Refusal
 from ipchain.gateway.routes import (
@@ -63,6 +63,7 @@ _RETRY_REMEDY: Final = f"retry when {API}/status has an empty 'ailment'; a filin
 
 def serve(link: OfficeConnection, listener: socket.socket, token: str, rate: int, *, reads_need_token: bool) -> None:
     """Serve requests on this socket until SIGTERM or SIGINT."""
+    preload_page()
     config = uvicorn.Config(
         Gateway(link, token, rate, reads_need_token=reads_need_token),
         http=_Connection,

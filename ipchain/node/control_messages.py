@@ -406,6 +406,8 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     """How its clock or state differs from that of most peers; empty if they agree."""
     deposits: str = ""
     """Which of its deposits are missing or damaged, and the remedy; empty if none is known to be."""
+    version: str | None = None
+    """Its version of ipchain; None from 0.4.0 and earlier, which report none."""
 
 
 class EndStateReply(Struct, frozen=True, array_like=True, tag=216):
@@ -556,11 +558,15 @@ class RightsReply(Struct, frozen=True, array_like=True, tag=477):
 
 
 class MemberInfo(Struct, frozen=True):
-    """A member as the office sees it: whether it answers, and the height that it last reported, if any."""
+    """A member as the office sees it: whether it answers, and the height that it last reported, if any.
+
+    `version` is null until the member has reported it, and always if the member or the office runs 0.4.0 or earlier.
+    """
 
     office: OfficeId
     answers: bool
     height: Height | None
+    version: str | None = None
 
 
 class MembersReply(Struct, frozen=True, array_like=True, tag=478):

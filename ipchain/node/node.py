@@ -73,7 +73,14 @@ from ipchain.node.wire.frame import Header
 from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.last_heard import encode_record_count
-from ipchain.node.wire.node_messages import EndorsementGiven, EndorsementWanted, Gone, NodeMessage, PeerReport
+from ipchain.node.wire.node_messages import (
+    EndorsementGiven,
+    EndorsementWanted,
+    Gone,
+    NodeMessage,
+    PeerReport,
+    VersionReport,
+)
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.disclosure import erase_due, erase_unentered
 from ipchain.office.new_day import NewDay
@@ -88,6 +95,7 @@ from ipchain.scenario_driver.known_keys import export_known_keys
 from ipchain.scenario_driver.office_keys import format_simulated_network
 from ipchain.scenario_driver.office_setup import build_start_config
 from ipchain.trace import BlockCommitted, Event, OfficeStarted
+from ipchain.version import VERSION
 
 
 def build_leadership_transfer(
@@ -345,13 +353,13 @@ class Node:
         return LawStatus(call, law, since, motion, free_name, members, self._peer_checks.edition_counts, keyless)
 
     def build_members_reply(self, call: int) -> MembersReply:
-        """Return the members, each with the height that it last reported."""
+        """Return the members, each with the height and the version that it last reported."""
         heights = {**self._peer_checks.reported_heights, self.me: self.office.height}
         answering = (
             self._peer_checks.edition_counts.keys() - self._restart.unheard_by if self.port.is_connected else {self.me}
         )
         members = (
-            MemberInfo(member, member in answering, heights.get(member))
+            MemberInfo(member, member in answering, heights.get(member), self._peer_checks.versions.get(member))
             for member in self.office.state.council.constitution.members
         )
         return MembersReply(
@@ -419,6 +427,7 @@ class Node:
             call=call,
             at=self.now(),
             office=self._config.me,
+            version=VERSION,
             role=reported_role,
             round=status.round,
             leader=status.leader,
@@ -556,6 +565,8 @@ class Node:
                 self._peer_checks.receive(peer, message)
                 self._begin_if_block_exists()
                 self._announce_day()
+        elif isinstance(message, VersionReport):
+            self._peer_checks.receive_version(peer, message)
         elif isinstance(message, EndorsementWanted | EndorsementGiven):
             if self.find_refusal() is None:
                 self.endorsement_collector.receive(peer, message)

@@ -16,6 +16,7 @@ The last report of a peer stays valid while it is unreachable: losing the connec
 Not here: the bound that the registers put on dates (`ipchain.rights.calendar.compute_latest_legal_date`).
 """
 
+import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Sequence
 from datetime import timedelta
@@ -31,14 +32,18 @@ from ipchain.node.log import Log
 from ipchain.node.renewals import CORRECT_HEIGHT_ADVICE
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.last_heard import Recall
-from ipchain.node.wire.node_messages import Gone, PeerReport
+from ipchain.node.wire.node_messages import Gone, PeerReport, VersionReport
 from ipchain.office.office import Office
-from ipchain.rights.clauses import EDITIONS
+from ipchain.rights.clauses import EDITION_2027_04, EDITIONS
+from ipchain.version import VERSION
 
 CLOCK_BOUND_US: Final[Micros] = MINUTE
 CHECK_EVERY_S: Final = 1
 RENEWAL_PATIENCE_S: Final = 30
 """How long an office waits for a peer that has the block of the last renewal."""
+
+_MIN_EDITIONS_FOR_VERSION_REPORT: Final = EDITIONS.index(EDITION_2027_04) + 1
+"""That edition and `VersionReport` came in one release. An earlier peer would count the report as a rejected frame."""
 
 _FORKED_HUB: Final = (
     "If they are equal, a copy or an old snapshot of the hub has decided too. Keep this data folder, replace the store "
@@ -92,6 +97,8 @@ class PeerChecks:
         """Set by the owner. Later blocks are not compared, because a crash may still replace them."""
         self.edition_counts: dict[OfficeId, int] = {me: len(EDITIONS)}
         """How many law editions each running office knows; 0 until it reports."""
+        self.versions: dict[OfficeId, str] = {me: VERSION}
+        """The version that each office has reported since its last start. Read-only."""
         self._clock_offsets_us: dict[OfficeId, Micros] = {me: 0}
         self._wrong_clocks: set[OfficeId] = set()
         self._divergence_heights: dict[OfficeId, Height] = {}
@@ -125,6 +132,7 @@ class PeerChecks:
             # It may have another store or version now.
             self._instances[peer], self.edition_counts[peer] = envelope.instance, 0
             self._divergence_heights.pop(peer, None)
+            self.versions.pop(peer, None)
         if isinstance(envelope.message, Gone):
             self.edition_counts.pop(peer, None)
         elif is_new or peer not in self.edition_counts or isinstance(envelope.message, Recall):
@@ -137,6 +145,8 @@ class PeerChecks:
         self._max_heights[peer] = max(report.height, self._max_heights.get(peer, 0))
         self._clock_offsets_us[peer] = report.time_us - self._now()
         self._compare_clocks()
+        if report.editions >= _MIN_EDITIONS_FOR_VERSION_REPORT:
+            self._port.send(peer, VersionReport(VERSION.encode()))
         if report.height > self.durable_height:
             return
         if report.block == self._block_at(report.height):
@@ -146,6 +156,11 @@ class PeerChecks:
         elif peer not in self._divergence_heights:
             self._divergence_heights[peer] = report.height
             self._log.note("state-differs", peer=peer, height=report.height)
+
+    def receive_version(self, peer: OfficeId, report: VersionReport) -> None:
+        """Remember a peer's version, unless it has characters that no version number has."""
+        if re.fullmatch(rb"[0-9][0-9A-Za-z.+!_-]*", report.version):
+            self.versions[peer] = report.version.decode()
 
     def accepts(self, peer: OfficeId) -> bool:
         """True if protocol messages may pass between this office and the peer."""

@@ -17,6 +17,7 @@ from ipchain.node.control_messages import NodeStatus
 from ipchain.node.listening import ACCEPTS_PER_TURN, ConnectionLimiter, extend_backlog, stop_listening
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.recovery.restart import RestartState
+from ipchain.version import VERSION
 
 Labels = Mapping[str, str]
 
@@ -81,6 +82,7 @@ def collect_node_metrics(
             "unsaid_frames_total", "counter", "Frames dropped from a full outbox.", single(port.outbox_drop_count)
         ),
         PrometheusMetric("unsendable_messages_total", "counter", "Messages beyond the limits of the wire.", unsendable),
+        PrometheusMetric("build_info", "gauge", "1, with the version of ipchain.", [({"version": VERSION}, 1)]),
     )
 
 

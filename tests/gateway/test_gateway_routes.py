@@ -20,6 +20,7 @@ from ipchain.gateway.link import OfficeConnection, wait_for_blocks
 from ipchain.gateway.server import MAX_CONNECTIONS, MAX_HEAD_BYTES, MAX_OPEN, Gateway
 from ipchain.office.confidential_request import confidential_request, deposit_request
 from ipchain.office.obligations import format_answer_reference
+from ipchain.version import VERSION
 
 XML = {"Accept": "application/xml"}
 
@@ -54,6 +55,15 @@ def test_a_restart_of_office_and_gateway_changes_no_answer(gateway):
     gateway.start()
     gateway.until_healthy()
     assert [one.text for one in answers()] == [one.text for one in before]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_the_page_shows_the_versions_of_members_and_gateway(gateway, language):
+    members, _, footer = gateway.ask("GET", f"/?lang={language}").text.partition("<footer>")
+
+    assert f">{VERSION}<" in members.partition('id="members-live"')[2]
+    assert f"ipchain {VERSION}" in footer
 
 
 def test_rights_are_shown_listed_and_searched_also_as_st96(gateway):

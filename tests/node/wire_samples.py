@@ -29,6 +29,7 @@ from ipchain.node.wire.node_messages import (
     RecordGiven,
     RecordWanted,
     StartHints,
+    VersionReport,
 )
 from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.messages import Relay
@@ -159,6 +160,7 @@ SAMPLES = {
     "endorsement-wanted": EndorsementWanted(b"a statement"),
     "endorsement-given": EndorsementGiven(digest("statement"), signature("EM")),
     "peer-report": PeerReport(1_798_000_000_000_000, 7, _bytes("block", 32), 2),
+    "version-report": VersionReport(b"0.5.0"),
     "start-hints": StartHints(1200, 1_700_000_000_000_000),
 }
 TO_ONE = {"request-vote-reply": ME, "catch-up": ME, "held": ME, "standing": ME, "missed": ME}

@@ -32,6 +32,7 @@ from ipchain.node.wire.node_messages import (
     RecordGiven,
     RecordWanted,
     StartHints,
+    VersionReport,
 )
 from ipchain.office.messages import Relay
 
@@ -280,6 +281,7 @@ _MESSAGES: Final = (
         PeerReport, time_us=IntegerRange(0, 2**62), height=_PBFT, block=_DIGEST, editions=IntegerRange(1, 2**16)
     ),
     _define_fields(StartHints, height=_RAFT, voter=_RAFT),
+    _define_fields(VersionReport, version=BytesRange(1, 32)),
     # Raft: terms and indices.
     _define_fields(raft.PreVote, term=_TERM, last_index=_RAFT, last_term=_RAFT),
     _define_fields(raft.PreVoteReply, term=_RAFT, granted=_FLAG),

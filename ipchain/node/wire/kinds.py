@@ -32,6 +32,7 @@ from ipchain.node.wire.node_messages import (
     RecordGiven,
     RecordWanted,
     StartHints,
+    VersionReport,
 )
 from ipchain.office.messages import Relay
 from ipchain.office.send_queue import Traffic
@@ -123,6 +124,7 @@ KINDS: Final[tuple[Kind, ...]] = (
     Kind(192, 1, "held", hub.Held, "hub", CONSENSUS),
     Kind(193, 1, "standing", hub.Standing, "hub", CONSENSUS),
     Kind(194, 1, "missed", hub.Missed, "hub", SYNC),
+    Kind(240, 1, "version-report", VersionReport, None, CONSENSUS),
     Kind(241, 1, "recall", Recall, None, CONSENSUS),
     Kind(242, 1, "recalled", Recalled, None, CONSENSUS),
     Kind(243, 1, "record-wanted", RecordWanted, None, CLIENT),

@@ -67,9 +67,18 @@ class PeerReport(Struct, frozen=True, array_like=True, tag=249):
     editions: int
 
 
+class VersionReport(Struct, frozen=True, array_like=True, tag=240):
+    """The sender's version of ipchain, in ASCII. It is only displayed.
+
+    It is no field of `PeerReport`, because earlier releases reject a message with a field that they do not know.
+    """
+
+    version: bytes
+
+
 NodeMessage = (
     PeerReport | StartHints | Recall | Recalled | RecordWanted | RecordGiven | Gone | EndorsementWanted
-    | EndorsementGiven
+    | EndorsementGiven | VersionReport
 )  # fmt: skip
 NODE_MESSAGES: Final[tuple[type[NodeMessage], ...]] = get_args(NodeMessage)
 """All of them."""

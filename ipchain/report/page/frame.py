@@ -198,6 +198,7 @@ def _get_environment() -> Environment:
         lstrip_blocks=True,
         keep_trailing_newline=True,
         bytecode_cache=bytecode_cache,
+        auto_reload=False,  # a template of another version would not fit the running code
     )
 
 

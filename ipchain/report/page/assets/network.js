@@ -16,7 +16,7 @@
     document.getElementById("lost").hidden = !isLost;
     for (const part of isLost ? [] : document.querySelectorAll("[data-live]")) {
       const next = fresh.getElementById(part.id);
-      if (!next.isEqualNode(part)) part.replaceWith(next);
+      if (!part.isEqualNode(next)) part.replaceWith(next ?? ""); // a gateway of another version may lack the part
     }
   }
 })();
