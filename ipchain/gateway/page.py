@@ -88,7 +88,7 @@ def render_problem_page(request: Request, office: str, problem: Problem) -> Resp
 
 
 def preload_page() -> None:
-    """Read the page's template, assets and languages, so that it still works after the package is replaced on disk."""
+    """Read the page's template, assets and languages into their caches."""
     for language in LANGUAGES:
         _render_page(SectionLocalizer(language, "network"), "", title="", answer=(), ailment="", text="", parts={})
 

@@ -44,6 +44,7 @@ from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.listening import ConnectionLimiter
 from ipchain.node.wire.rate_limit import Rate, TokenBucket
 from ipchain.problems import truncate
+from ipchain.scenario.data.offices import list_real_offices
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
 MAX_OPEN: Final = {"requests": 200, "streams": 32}
@@ -63,7 +64,7 @@ _RETRY_REMEDY: Final = f"retry when {API}/status has an empty 'ailment'; a filin
 
 def serve(link: OfficeConnection, listener: socket.socket, token: str, rate: int, *, reads_need_token: bool) -> None:
     """Serve requests on this socket until SIGTERM or SIGINT."""
-    preload_page()
+    _preload_files()
     config = uvicorn.Config(
         Gateway(link, token, rate, reads_need_token=reads_need_token),
         http=_Connection,
@@ -80,6 +81,12 @@ def serve(link: OfficeConnection, listener: socket.socket, token: str, rate: int
     )
     with gc_reduced():
         uvicorn.Server(config).run([listener])
+
+
+def _preload_files() -> None:
+    """Read now what the routes would read on first use, because the package may be replaced while the gateway runs."""
+    list_real_offices()
+    preload_page()
 
 
 class Gateway:

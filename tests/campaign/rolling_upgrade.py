@@ -13,6 +13,7 @@ import argparse
 import io
 import json
 import os
+import signal
 import subprocess
 import sys
 import tarfile
@@ -249,6 +250,7 @@ def main():
     parser.add_argument("--back", action="store_true")
     arguments = parser.parse_args()
 
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the network is stopped too
     has_faults = False
     with tempfile.TemporaryDirectory() as scratch:
         old = Path(arguments.old).resolve()
