@@ -57,7 +57,7 @@ def extract_commit(commit, folder):
 
 
 def wait_for(condition, what):
-    deadline = time.monotonic() + PATIENCE_S
+    deadline = time.monotonic() + 4 * PATIENCE_S  # up to eight processes start at once
     while not condition():
         assert time.monotonic() < deadline, f"timed out waiting for {what}"
         time.sleep(0.1)
