@@ -10,7 +10,7 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, Response
 
 from ipchain.gateway.answers import Block, Entry, Owner, Right, Status
-from ipchain.gateway.refusals import Problem
+from ipchain.gateway.refusals import Problem, Refusal
 from ipchain.gateway.routes import Call, fetch_status, search_rights
 from ipchain.names import RightId
 from ipchain.node.control_client import ControlClient
@@ -89,8 +89,9 @@ def render_problem_page(request: Request, office: str, problem: Problem) -> Resp
 
 def preload_page() -> None:
     """Read the page's template, assets and languages into their caches."""
+    problem = Refusal(503, "office-gone", "", "").problem
     for language in LANGUAGES:
-        _render_page(SectionLocalizer(language, "network"), "", title="", answer=(), ailment="", text="", parts={})
+        render_problem_page(Request({"type": "http", "query_string": f"lang={language}".encode()}), "", problem)
 
 
 def _render_page(say: SectionLocalizer, office: str, **facts: object) -> Response:
