@@ -10,7 +10,7 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, Response
 
 from ipchain.gateway.answers import Block, Entry, Owner, Right, Status
-from ipchain.gateway.refusals import Problem
+from ipchain.gateway.refusals import Problem, Refusal
 from ipchain.gateway.routes import Call, fetch_status, search_rights
 from ipchain.names import RightId
 from ipchain.node.control_client import ControlClient
@@ -27,6 +27,7 @@ from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.actions import ALL_VERBS
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, get_language_tag
 from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
+from ipchain.version import VERSION
 
 NEWEST_ENTRIES: Final = 30
 NEWEST_BLOCKS: Final = 100
@@ -96,12 +97,21 @@ def render_problem_page(request: Request, office: str, problem: Problem) -> Resp
     return response
 
 
+def preload_page() -> None:
+    """Read the page's template, assets and languages into their caches."""
+    problem = Refusal(503, "office-gone", "", "").problem
+    for language in LANGUAGES:
+        render_problem_page(Request({"type": "http", "query_string": f"lang={language}".encode()}), "", problem)
+
+
 def _render_page(say: SectionLocalizer, office: str, **facts: object) -> Response:
     draw = HtmlRenderer(say.language, ENGLISH).render
     styles = ("page/assets/page.css", "page/assets/network.css")
     scripts = ("page/assets/network.js",)
     context = {"say": say, "draw": draw, "office": office, "language": get_language_tag(say.language), **facts}
-    return HTMLResponse(render_bare_page("network.html.j2", styles, scripts, is_served=True, **context))
+    return HTMLResponse(
+        render_bare_page("network.html.j2", styles, scripts, is_served=True, version=VERSION, **context)
+    )
 
 
 def _choose_localizer(request: Request) -> SectionLocalizer:
@@ -145,6 +155,7 @@ def _build_members_table(status: Status, freshness: Freshness, say: SectionLocal
         role=describe_role,
         height=lambda member: "" if member.height is None else say.number(member.height),
         progress=describe_progress,
+        version=lambda member: member.version or say("no-version"),
     )
 
 

@@ -40,6 +40,7 @@ from ipchain.problems import truncate
 from ipchain.register_files.st96 import export_st96
 from ipchain.rights.actions import VERBS
 from ipchain.rights.legal_profile import Kind
+from ipchain.version import VERSION
 
 JSON: Final = "application/json"
 XML: Final = "application/xml"
@@ -338,7 +339,7 @@ def find_requested_height(parameters: Mapping[str, Any]) -> int | None:
 
 
 async def status(call: Call) -> Response:
-    """Get the office's health, the leader, and the block height that each member last reported."""
+    """Get the office's health, the leader, and the block height and version that each member last reported."""
     return build_json_response(await fetch_status(call))
 
 
@@ -365,6 +366,8 @@ async def fetch_status(call: Call) -> Status:
         leader=standing.leader,
         members=membership.members,
         freshness=standing.freshness,
+        version=standing.version,
+        gateway_version=VERSION,
     )
 
 

@@ -27,7 +27,7 @@ from ipchain.gateway.events import EVENTS, open_block_stream
 from ipchain.gateway.freshness import REQUIRE_CURRENT, add_freshness_headers
 from ipchain.gateway.link import OfficeConnection
 from ipchain.gateway.openapi import openapi
-from ipchain.gateway.page import render_problem_page, serve_page
+from ipchain.gateway.page import preload_page, render_problem_page, serve_page
 from ipchain.gateway.paths import API, PREFIX_HEADER, build_api_path, parse_prefix
 from ipchain.gateway.refusals import Refusal
 from ipchain.gateway.routes import (
@@ -46,6 +46,7 @@ from ipchain.node.freshness import OFFICE_GONE
 from ipchain.node.listening import ConnectionLimiter
 from ipchain.node.wire.rate_limit import Rate, TokenBucket
 from ipchain.problems import truncate
+from ipchain.scenario.data.offices import list_real_offices
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
 MAX_OPEN: Final = {"requests": 200, "streams": 32}
@@ -65,6 +66,7 @@ _RETRY_REMEDY: Final = f"retry when {API}/status has an empty 'ailment'; a filin
 
 def serve(link: OfficeConnection, listener: socket.socket, token: str, rate: int, *, reads_need_token: bool) -> None:
     """Serve requests on this socket until SIGTERM or SIGINT."""
+    _preload_files()
     config = uvicorn.Config(
         Gateway(link, token, rate, reads_need_token=reads_need_token),
         http=_Connection,
@@ -81,6 +83,12 @@ def serve(link: OfficeConnection, listener: socket.socket, token: str, rate: int
     )
     with gc_reduced():
         uvicorn.Server(config).run([listener])
+
+
+def _preload_files() -> None:
+    """Read now what the routes would read on first use, because the package may be replaced while the gateway runs."""
+    list_real_offices()
+    preload_page()
 
 
 class Gateway:

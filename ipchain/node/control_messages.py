@@ -409,6 +409,8 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     """Which of its deposits are missing or damaged, and the remedy; empty if none is known to be."""
     freshness: Freshness = NOT_REPORTED
     """How current its copy of the ledger is."""
+    version: str | None = None
+    """Its version of ipchain; None from 0.4.0 and earlier, which report none."""
 
 
 class EndStateReply(Struct, frozen=True, array_like=True, tag=216):
@@ -559,11 +561,15 @@ class RightsReply(Struct, frozen=True, array_like=True, tag=477):
 
 
 class MemberInfo(Struct, frozen=True):
-    """A member as the office sees it: whether it answers, and the height that it last reported, if any."""
+    """A member as the office sees it: whether it answers, and the height that it last reported, if any.
+
+    `version` is null until the member has reported it, and always if the member or the office runs 0.4.0 or earlier.
+    """
 
     office: OfficeId
     answers: bool
     height: Height | None
+    version: str | None = None
 
 
 class MembersReply(Struct, frozen=True, array_like=True, tag=478):
