@@ -85,7 +85,7 @@ findings:
       priority claim.
     evidence: >-
       {renewals} renewals arrived in the last seconds of the grace period, and the leader crashed in those seconds.
-      Dated by confirmation, {by_entry} rights lapsed; dated by receipt, none did. A partition cost a priority claim in
+      Dated by entry, {by_entry} rights lapsed; dated by receipt, none did. A partition cost a priority claim in
       the same way. But dating by receipt let an office backdate a late claim by {backdated} days.
     limit: >-
       The outages are placed on the deadline. The number of lapsed rights is not a rate: with other protocols and
@@ -481,7 +481,7 @@ findings:
       once, and one later. A single shared ledger refused both assignments.
     evidence: >-
       A court froze {sales} marks. A single ledger refused both assignments. Between two Raft ledgers the order took up
-      to {news} to arrive, and the assignment that followed it at once was confirmed, in each of {runs} runs. A link
+      to {news} to arrive, and the assignment that followed it at once was committed, in each of {runs} runs. A link
       that shared only titles stopped neither assignment.
     limit: The first assignment is timed to follow the order at once.
     decide: "What must linked ledgers share?"
@@ -537,7 +537,7 @@ findings:
     claim: "After a leader crash, the timeout decided how long the other offices' filings waited."
     gist: >-
       When the office that orders the entries crashes, the others wait for a set time, the timeout, before they replace
-      it. No filing is confirmed meanwhile.
+      it. No filing is committed meanwhile.
     evidence: >-
       The leader crashed. Under Tendermint, another office's filings waited up to {short_wait} with a timeout of
       {short_timeout}, and {long_wait} with a timeout of {long_timeout} (means of {runs} runs). With all the timers of
@@ -626,7 +626,7 @@ findings:
       rows:
         - label: First assignment
           spans:
-            - {since: entered, tone: good, label: Confirmed}
+            - {since: entered, tone: good, label: Committed}
         - label: "Second, at a cut-off office"
           spans:
             - {since: handed_in, tone: doubt, label: Waits}
@@ -738,7 +738,7 @@ findings:
       the protocol: [consensus.model]
     figure:
       kind: table
-      title: "Filings confirmed during the fault, with {fewest} to {most} offices"
+      title: "Filings committed during the fault, with {fewest} to {most} offices"
       columns: [Central database, Raft ledger, PBFT ledger]
       rows:
         - label: No fault

@@ -5,7 +5,7 @@ The outcome of each step and the general remarks follow. An `AnswerDraft` holds 
 inspected; an `Answer` holds them as finished sentences in every language.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
 from msgspec.structs import replace
@@ -21,6 +21,7 @@ from ipchain.answers.bottlenecks import (
 from ipchain.answers.causes import Causes, find_all_causes
 from ipchain.answers.diagnosis import diagnose_register
 from ipchain.answers.expected import summarise_expectations
+from ipchain.answers.expected_subjects import state_expected_subjects
 from ipchain.answers.first_screen import NoteSelector, is_minor_cause
 from ipchain.answers.following import describe_registry_steps
 from ipchain.answers.model import Answer, AnswerDraft, Asked, QuestionReply, StepLine, Tone, Topic, TopicStatement
@@ -92,7 +93,7 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
 
     selector = NoteSelector(run, questions, draft)
     omissions = [part for limit in model_limits for part in selector.split_simplification(limit)]
-    minor_causes = _list_minor_causes(run, answered_questions)
+    minor_causes = _list_minor_causes(run, questions, answered_questions)
     minor_omissions = [as_sentence(omission) for omission, is_relevant in omissions if not is_relevant]
     minor_remarks = [as_sentence(remark) for remark in remarks if not selector.is_relevant(remark)]
 
@@ -110,6 +111,7 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
         source=subject.source,
         left_out=tuple(as_sentence(omission) for omission, _ in omissions),
         minor_notes=(*minor_causes, *minor_omissions, *minor_remarks),
+        statements=state_expected_subjects(run, answered_questions[0], _join_failure(draft.failure)),
     )
 
 
@@ -117,7 +119,7 @@ def build_draft(run: RunFacts) -> AnswerDraft:
     """Build the clauses of the answer. Every legal claim states its date, or stands under a question that does."""
     register_state, failure = diagnose_register(run)
     failure, caveat, saturation_remarks = _place_bottlenecks(run, failure, _find_caveat(run, failure))
-    failure_text = " ".join(filter(None, (failure.main_clause, failure.extra_clause))) if failure else ""
+    failure_text = _join_failure(failure)
     replies = tuple(
         _drop_repeated_grounds(reply_to(run, question), failure_text) for question in list_questions(run.scenario)
     )
@@ -148,10 +150,16 @@ def build_draft(run: RunFacts) -> AnswerDraft:
     )
 
 
-def _list_minor_causes(run: RunFacts, answered_questions: Sequence[Asked]) -> list[LocalizedText]:
-    """List the results of the but-for test that a first screen leaves out."""
-    causes = (cause for answered in answered_questions for cause in answered.but_for)
-    return [cause.said for cause in causes if is_minor_cause(run, cause)]
+def _join_failure(failure: TopicStatement | None) -> str:
+    return " ".join(filter(None, (failure.main_clause, failure.extra_clause))) if failure else ""
+
+
+def _list_minor_causes(
+    run: RunFacts, questions: Sequence[Question], answered_questions: Sequence[Asked]
+) -> Iterator[LocalizedText]:
+    """Yield the results of the but-for test that a first screen leaves out."""
+    for question, answered in zip(questions, answered_questions, strict=True):
+        yield from (cause.said for cause in answered.but_for if is_minor_cause(run, question, cause))
 
 
 def _repeats_an_answer(remark: Sentence, questions: Sequence[Question], replies: Sequence[QuestionReply]) -> bool:

@@ -14,8 +14,9 @@ from ipchain.answers.suspects import find_cutoff_us, find_related_steps
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.scenario.completing.change_names import name_step
+from ipchain.scenario.completing.questions import has_written_question
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import Step
+from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.sentences.clauses import join_with_and
 from ipchain.sentences.sentence import Section, Sentence, iter_clauses
 
@@ -53,6 +54,9 @@ _WARNINGS: Final = frozenset(
 _ON_ONE_ACT: Final = frozenset({"crossed-entered", "crossed-refused", "link-gap"})
 """Notes on an act that two ledgers treated differently. They say nothing about any other act."""
 
+_REPEATED_GROUNDS: Final = {"effective-date-missing": "counts-from-unknown", "thief-entered": "signed-by-thief"}
+"""For a note on acts, the clause by which a ground says the same of one act."""
+
 _LEGAL_OWNERS: Final = frozenset({"in-law", "in-law-unknown"})
 _ON_OWNERSHIP: Final = _LEGAL_OWNERS | {"in-place-of-wipo"}
 
@@ -82,11 +86,16 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
     return tuple(sorted(set(positions)))
 
 
-def is_minor_cause(run: RunFacts, cause: Cause) -> bool:
-    """Return whether a result would mislead without an explanation.
+def is_minor_cause(run: RunFacts, question: Question, cause: Cause) -> bool:
+    """Return whether a result is obvious, or would mislead without an explanation.
 
-    If the ledger is re-established, a central database is replaced too, so an equal answer says nothing about it.
+    It is obvious that a motion fails without its ballots. If the ledger is re-established, a central database is
+    replaced too, so an equal answer says nothing about it.
     """
+    acts = [run.steps[name].act if name in run.steps else None for name in cause.change.split("+")]
+    removes_only_ballots = all(isinstance(act, Vote) and act.proposal == question.proposal for act in acts)
+    if question.kind == "decision" and removes_only_ballots and cause.value == "lapsed":
+        return True
     is_same_with_database = cause.finding == "same" and cause.change.startswith("central=")
     return is_same_with_database and not run.ledgers and bool(run.refounding_history.refoundings)
 
@@ -99,6 +108,11 @@ class NoteSelector:
         self._run = run
         self._questions = questions
         self._is_explained = draft.failure is not None or all(reply.grounds for reply in replies)
+        self._main_grounds = [
+            reply.grounds[position]
+            for question, reply in zip(questions, replies, strict=True)
+            for position in choose_main_grounds(question, reply)
+        ]
         self._asked_steps = [run.steps[step_id] for question in questions if (step_id := question.step or question.of)]
 
         steps = [step for pair in zip(questions, replies, strict=True) for step in _list_relevant_steps(run, *pair)]
@@ -111,6 +125,8 @@ class NoteSelector:
     def is_relevant(self, remark: Sentence) -> bool:
         """Return whether a first screen shows this remark."""
         keys = _collect_keys(remark)
+        if self._repeats_grounds(remark):
+            return False
         if keys & _WARNINGS or remark.section == assumed_clause.name:
             return True
         if keys & _WORKINGS:
@@ -142,6 +158,17 @@ class NoteSelector:
         for is_relevant in (True, False):
             if names := [name for name in all_names if (name in self._act_names) == is_relevant]:
                 yield Section(note.section)(note.key, **{**note.arguments, "steps": join_with_and(names)}), is_relevant
+
+    def _repeats_grounds(self, remark: Sentence) -> bool:
+        """Return whether the main grounds say the same as this remark, of as many acts.
+
+        The grounds of a guessed question are not shown, so they replace no remark.
+        """
+        ground_keys = {_REPEATED_GROUNDS[key] for key in _collect_keys(remark) & _REPEATED_GROUNDS.keys()}
+        grounds = [ground for ground in self._main_grounds if ground_keys & _collect_keys(ground)]
+        if not grounds or not has_written_question(self._run.scenario):
+            return False
+        return len(_list_names(remark, "step")) <= len(grounds)
 
     def _is_about_asked_act(self, acts: Sequence[Sentence]) -> bool:
         """Return False only if every question is about an act, and none of them is among these."""

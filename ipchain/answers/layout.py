@@ -7,7 +7,7 @@ from collections.abc import Container, Iterable
 
 from msgspec import Struct
 
-from ipchain.answers.model import Answer, Asked
+from ipchain.answers.model import Answer, Asked, list_reported_answers, split_sentences
 from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 
@@ -20,6 +20,7 @@ class QuestionLayout(Struct, frozen=True):
     `answer` ends with the run's caveat, if it has one and this is the last question. `main_grounds` has the main
     grounds and the events that the causes refer to; `further` has the other grounds, which are collapsed.
     `but_for_results` has the tested changes, except those that leave the answer as it is: the `immaterial_changes`.
+    `question` is empty for a statement. `parts`, if any, are shown as a list in place of the first text of `answer`.
     """
 
     question: LocalizedText
@@ -28,6 +29,12 @@ class QuestionLayout(Struct, frozen=True):
     further: Texts
     but_for_results: Texts
     immaterial_changes: Texts
+    parts: Texts = ()
+
+    @property
+    def running_text(self) -> Texts:
+        """The texts of `answer` that `parts` do not replace."""
+        return self.answer[1:] if self.parts else self.answer
 
     def lines(self) -> list[tuple[LocalizedText, Texts]]:
         """List the sections that are not empty, each with its label."""
@@ -64,16 +71,13 @@ def lay_out_answer(answer: Answer, *, with_minor_notes: bool = False) -> AnswerL
     if not answer.questions:
         return AnswerLayout(answer.sentences, (), answer.law, answer.remarks, answer.left_out)
 
-    # `sentences` has the opening, then two sentences for each question, then the caveat.
-    questions_start = answer.sentences.index(answer.questions[0].question)
-    questions_end = questions_start + 2 * len(answer.questions)
-    opening = answer.sentences[:questions_start]
-    caveat = answer.sentences[questions_end:]
-    last_question = answer.questions[-1]
+    opening, caveat = split_sentences(answer)
+    reported_answers = list_reported_answers(answer)
+    last_question = reported_answers[-1]
     minor_notes = () if with_minor_notes else answer.minor_notes
     questions = tuple(
         lay_out_question(question, caveat if question is last_question else (), minor_notes)
-        for question in answer.questions
+        for question in reported_answers
     )
 
     # Compare the endings, because a remark may begin with a date that the same ground lacks.
@@ -100,13 +104,15 @@ def _format_label(key: str) -> LocalizedText:
 def lay_out_question(answered: Asked, caveat: Texts = (), minor_notes: Texts = ()) -> QuestionLayout:
     """Arrange one answered question for display."""
     main_grounds = [ground for position, ground in enumerate(answered.because) if position in answered.main_grounds]
-    events = (cause.event for cause in answered.but_for if cause.event)
-    immaterial = [cause for cause in answered.but_for if cause.finding == "same" and not cause.changes_details]
+    causes = [cause for cause in answered.but_for if cause.said not in minor_notes]
+    events = (cause.event for cause in causes if cause.event)
+    immaterial = [cause for cause in causes if cause.finding == "same" and not cause.changes_details]
     return QuestionLayout(
         question=answered.question,
         answer=(answered.answer, *caveat),
         main_grounds=tuple(dict.fromkeys((*main_grounds, *events))),
         further=_exclude(answered.because, main_grounds),
-        but_for_results=tuple(cause.said for cause in answered.but_for if cause not in immaterial),
-        immaterial_changes=_exclude((cause.said for cause in immaterial), minor_notes),
+        but_for_results=tuple(cause.said for cause in causes if cause not in immaterial),
+        immaterial_changes=tuple(cause.said for cause in immaterial),
+        parts=answered.parts,
     )

@@ -195,6 +195,10 @@ class Asked(Struct, frozen=True, kw_only=True):
         dict[str, list[str]], Meta(description="of a licence or pledge, by office: the assignees who take free of it")
     ] = {}
     """By office, the ids of the assignees who take free of a licence or pledge, whatever its effect on others."""
+    parts: Annotated[
+        tuple[LocalizedText, ...], Meta(description="an answer that differs between jurisdictions, as a list")
+    ] = ()
+    """The answer as one sentence for each group of jurisdictions; empty if it is the same for all."""
 
     def __str__(self) -> str:
         return self.text()
@@ -281,6 +285,13 @@ class Answer(Struct, frozen=True, kw_only=True):
         Meta(description="those remarks, omissions and causes that a first screen leaves out"),
     ] = ()
     """The remarks, omissions and causes that the first screen of a report leaves out."""
+    statements: Annotated[
+        tuple[Asked, ...], Meta(description="without 'ask': what the run shows on the subjects of its expectations")
+    ] = ()
+    """What reports show in place of `questions` if the scenario has no `ask`: the subjects of its expectations.
+
+    The `answer` of each is a statement without Yes or No, and its `question` is then empty.
+    """
 
     def __str__(self) -> str:
         return self.text()
@@ -299,11 +310,31 @@ class Answer(Struct, frozen=True, kw_only=True):
         Args:
             language: `"en"` for English or `"zh"` for Chinese.
         """
-        text = self.text(language)
+        text = join_sentences(list_headline_sentences(self), language)
         return text if self.register == "whole" else f"\N{MULTIPLICATION X} {text}"
+
+
+def list_reported_answers(answer: Answer) -> tuple[Asked, ...]:
+    """List the answers that a report shows. A guessed question is not among them."""
+    return answer.statements or answer.questions
+
+
+def split_sentences(answer: Answer) -> tuple[tuple[LocalizedText, ...], tuple[LocalizedText, ...]]:
+    """Return the sentences before the questions, which state a failure, and the caveat after them."""
+    if not answer.questions:
+        return answer.sentences, ()
+    start = answer.sentences.index(answer.questions[0].question)
+    return answer.sentences[:start], answer.sentences[start + 2 * len(answer.questions) :]
+
+
+def list_headline_sentences(answer: Answer) -> tuple[LocalizedText, ...]:
+    """List the failure, the reported answers with their questions, and the caveat."""
+    failure, caveat = split_sentences(answer)
+    texts = (text for answered in list_reported_answers(answer) for text in (answered.question, answered.answer))
+    return (*failure, *texts, *caveat)
 
 
 def join_sentences(sentences: tuple[LocalizedText, ...], language: Language) -> str:
     """Join sentences with the separator that the language puts between them."""
     separator = get_template(language, "language", "space")
-    return separator.join(sentence.in_language(language) for sentence in sentences)
+    return separator.join(sentence.in_language(language) for sentence in sentences if sentence.en)

@@ -16,7 +16,7 @@ from ipchain.answers.missing_subjects import explain_missing_subject
 from ipchain.answers.model import Asked, Cause, QuestionReply
 from ipchain.answers.recordal_requests import explain_recordal_requests
 from ipchain.answers.scope import explain_scope
-from ipchain.answers.statements import state_answer, state_question
+from ipchain.answers.statements import split_by_place, state_answer, state_question
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
 from ipchain.sentences.clauses import as_sentence
@@ -73,12 +73,13 @@ def _add_dating_rules(run: RunFacts, question: Question, reply: QuestionReply) -
 
 def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Cause, ...] = ()) -> Asked:
     """Turn a reply into its stored form, with finished sentences in every language."""
+    statement = state_answer(reply)
     return Asked(
         kind=question.kind,
         slots=format_slots(question),
         question=as_sentence(state_question(reply), "question"),
         value=reply.value,
-        answer=as_sentence(state_answer(reply)),
+        answer=as_sentence(statement),
         because=tuple(map(as_sentence, reply.grounds)),
         steps=reply.step_ids,
         but_for=but_for,
@@ -89,4 +90,5 @@ def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Caus
         main_grounds=choose_main_grounds(question, reply),
         is_lower_bound=reply.is_lower_bound,
         not_bound=reply.not_bound,
+        parts=tuple(map(as_sentence, split_by_place(statement))),
     )

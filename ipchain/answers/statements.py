@@ -22,6 +22,8 @@ _SCOPES: Final = frozenset(
     {"at-what", "at-what-all", "at-offices", "for-classes", "for-scopes", "as-regional-right", "nowhere-for"}
 )
 """Clauses whose inner answer holds for only some offices or classes."""
+_ON_SOME_PLACES: Final = ("full-where-", "full-at-", "for-scopes", "legal-owner-in")
+"""The key prefixes of statements that hold in some jurisdictions only."""
 _INNER_FACTS: Final = ("what", "clause", "clauses")
 """The facts under which a qualifier or a scope holds its inner clauses."""
 _BARE_VALUES: Final = frozenset({"duration", "nothing", "no-reader", "no-reader-at-all"})
@@ -49,6 +51,43 @@ def state_answer(reply: QuestionReply) -> Sentence:
     if verdict is None or not restater.can_restate(first):
         return statement
     return question_clause("verdict", verdict=question_clause(_VERDICT_KEYS[verdict[0]]), what=statement)
+
+
+def state_without_question(reply: QuestionReply) -> Sentence | None:
+    """Word the answer without its Yes or No. Return None if it does not then name its subject."""
+    statement = state_answer(reply)
+    if statement.key == "verdict":
+        return cast("Sentence", statement.arguments["what"])
+    first = next(_list_parts(reply.answer, _QUALIFIERS))
+    if _VERDICT.match(get_template(ENGLISH, first.section, first.key)):
+        return None
+    is_restated = any(clause.key.startswith(("full-", "frame-")) for clause in iter_clauses(statement))
+    return statement if is_restated else None
+
+
+def split_by_place(statement: Sentence) -> tuple[Sentence, ...]:
+    """Split a statement that differs between jurisdictions into a clause for each group of them. Else return none."""
+    facts = statement.arguments
+    if statement.key in {"verdict", "marked", "nowhere-for"}:
+        parts = split_by_place(cast("Sentence", facts["what"]))
+        wrapped = tuple(Section(statement.section)(statement.key, **{**facts, "what": part}) for part in parts)
+        # Each part is under assumed law, but Yes or No is said once.
+        return wrapped if statement.key == "marked" else (*wrapped[:1], *parts[1:])
+
+    parts = _list_joined_clauses(statement)
+    return parts if sum(part.key.startswith(_ON_SOME_PLACES) for part in parts) > 1 else ()
+
+
+def _list_joined_clauses(statement: Sentence) -> tuple[Sentence, ...]:
+    """List the clauses that semicolons join, at any depth."""
+    facts = statement.arguments
+    if statement.key == "full-owner-apart":
+        on_ledger = question_clause("owner-on-ledger", **facts)
+        return on_ledger, *_list_joined_clauses(cast("Sentence", facts["in_law"]))
+    if statement.key not in {"clauses", "at-what-all"}:
+        return (statement,)
+    clauses = cast("tuple[Sentence, ...]", facts["clauses"])
+    return tuple(part for clause in clauses for part in _list_joined_clauses(clause))
 
 
 def state_counterfactual(reply: QuestionReply) -> Sentence | None:

@@ -1,4 +1,4 @@
-"""Format the terminal output of a run: answer, timeline, failed checks, metrics, and the command to reproduce it.
+"""Format the terminal output of a run: title, answer, timeline, failed checks, metrics, and how to reproduce it.
 
 The functions return blocks of text and print nothing. `terminal_answer` formats the questions and their answers.
 """
@@ -9,7 +9,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.answers.model import Answer
+from ipchain.answers.model import Answer, join_sentences, list_headline_sentences, list_reported_answers
 from ipchain.diagram.model import Diagram
 from ipchain.names import Micros
 from ipchain.report.alerts import find_run_alerts
@@ -33,15 +33,14 @@ from ipchain.report.measures import MeasureLine, get_topic_label
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Judged, RunVerdictName, Summary, shows_violation
 from ipchain.report.terminal_answer import (
     compute_id_width,
-    drop_repeated_rules,
     format_answers,
-    format_grounds,
     format_labelled_text,
     format_remarks,
     format_steps,
 )
 from ipchain.report.timeline.condense import condense_timeline
-from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal
+from ipchain.report.timeline.footnotes import drop_repeated_footnotes
+from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal, list_footnotes
 from ipchain.report.timeline.model import Timeline
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.translation import respell_override
@@ -52,6 +51,7 @@ from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import describe_run_length, format_run_time, format_wall_time
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.translation import translate_text
 from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
@@ -101,11 +101,12 @@ def format_run_header(
 
 
 def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None = None) -> Iterator[Block]:
-    """Format a single run: answer, timeline, grounds, the checks that need attention (all if `verbose`), and metrics.
+    """Format a single run: title, answer, timeline, the checks that need attention (all if `verbose`), and metrics.
 
     `head` is the run's header line, which is printed after the metrics.
     """
     summary = run.summary
+    yield HangingLine("", StyledText(" ".join(translate_text(summary.title, run.language).split()), "strong"))
     if failure := describe_failed_checks(summary, run.language):
         yield Paragraph(failure, "bad")
         yield from (
@@ -113,7 +114,7 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
         )
         yield BLANK
     yield from _end_section(list(format_answers(summary.answer, run.language, verbose=verbose)))
-    yield from _end_section(list(_format_timeline_and_grounds(summary, run.language, verbose=verbose)))
+    yield from _end_section(list(_format_timeline(summary, run.language, verbose=verbose)))
     if summary.answer and verbose:
         yield from _end_section(list(format_steps(summary.answer.steps, run.language)))
 
@@ -125,7 +126,7 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
         yield from format_diagram(run.diagram, run.language)
         yield BLANK
 
-    yield from _format_measures(summary.measures, run.language)
+    yield from _format_measures([line for line in summary.measures if verbose or line.is_relevant], run.language)
     if head:
         yield HangingLine("  ", StyledText(head.text, "faint"))
     yield _format_duration_and_cautions(run, verbose=verbose)
@@ -246,27 +247,31 @@ def _end_section(blocks: Sequence[Block]) -> Sequence[Block]:
     return (*blocks, BLANK) if blocks else ()
 
 
-def _format_timeline_and_grounds(summary: Summary, language: Language, *, verbose: int) -> Iterator[Block]:
+def _format_timeline(summary: Summary, language: Language, *, verbose: int) -> Iterator[Block]:
     timeline = summary.timeline
-    if timeline is not None and not verbose:
-        timeline = condense_timeline(timeline, _MAX_TIMELINE_ROWS)
-        if summary.answer is not None:
-            timeline = drop_repeated_rules(timeline, summary.answer)
-    if timeline:
-        yield from format_for_terminal(timeline, language, more="" if verbose else english("more-rows"))
-    yield from format_grounds(summary.answer, timeline, language, verbose=verbose)
+    if timeline is None:
+        return
+    if not verbose:
+        timeline = drop_repeated_footnotes(condense_timeline(timeline, _MAX_TIMELINE_ROWS), summary.answer)
+    yield from format_for_terminal(timeline, language, more="" if verbose else english("more-rows"))
+    for footnote_mark, text in list_footnotes(timeline.rows, language):
+        yield format_labelled_text(footnote_mark, text)
 
 
 def _format_headline(answer: Answer, language: Language) -> Paragraph:
     is_register_intact = answer.register == "whole"
-    return Paragraph(answer.text(language), "strong" if is_register_intact else "bad")
+    return Paragraph(
+        join_sentences(list_headline_sentences(answer), language), "strong" if is_register_intact else "bad"
+    )
 
 
 def _format_answer_details(run: PrintableRun, answer: Answer, *, verbose: int) -> Iterator[Block]:
     """Format the lines below the headline: the legal ground, the failed steps (all if `verbose`) and the omissions."""
     language = run.language
-    if not answer.questions or any(question.because for question in answer.questions):
-        yield format_labelled_text(question_clause("label-because").text(language), answer.law.in_language(language))
+    grounds = [ground for answered in list_reported_answers(answer) for ground in answered.because]
+    if grounds or not answer.questions:
+        first_ground = grounds[0] if grounds else answer.law
+        yield format_labelled_text(question_clause("label-because").text(language), first_ground.in_language(language))
     if verbose:
         yield from format_steps(answer.steps, language)
     else:
@@ -366,7 +371,7 @@ def _format_duration_and_cautions(run: PrintableRun, *, verbose: int) -> Hanging
 
 def _states_law(summary: Summary) -> bool:
     """Return whether an answer, or a footnote of the timeline, rests on the law in the office files."""
-    questions = summary.answer.questions if summary.answer else ()
+    questions = list_reported_answers(summary.answer) if summary.answer else ()
     rows = summary.timeline.rows if summary.timeline else ()
     return any(question.kind in LEGAL_QUESTION_KINDS for question in questions) or any(row.notes for row in rows)
 

@@ -1,18 +1,16 @@
 """Format the answer of a run for the terminal: each question with its answer, grounds and causes, and the steps."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import filterfalse
 from typing import Final
 
 from msgspec.structs import replace
 
 from ipchain.answers.layout import QuestionLayout, lay_out_answer, lay_out_question
-from ipchain.answers.model import Answer, Asked, LawQuestion, StepLine, join_sentences
+from ipchain.answers.model import Answer, Asked, LawQuestion, StepLine, join_sentences, list_reported_answers
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import count_columns
-from ipchain.report.timeline.layout import STEP_TONES, list_footnotes
-from ipchain.report.timeline.model import Timeline
-from ipchain.sentences.catalogue import ENGLISH, Language, get_template
+from ipchain.report.timeline.layout import STEP_TONES
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import answer_clause, as_sentence, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
@@ -30,44 +28,15 @@ def format_explained_question(question: Asked, language: Language = ENGLISH, *, 
 
 
 def format_answers(answer: Answer | None, language: Language, *, verbose: int = 0) -> Iterator[Block]:
-    """Format any failure of the register, then each question with its answer. Of several, each has its grounds too."""
+    """Format any failure of the register, then each answer with its question and grounds, then the notes."""
     if answer is None:
         return
     layout = lay_out_answer(answer, with_minor_notes=bool(verbose))
     for sentence in layout.failure_texts:
         yield HangingLine("", StyledText(sentence.in_language(language), "bad"))
-    for question, explanation in zip(answer.questions, layout.questions, strict=True):
+    for question, explanation in zip(list_reported_answers(answer), layout.questions, strict=True):
         yield from _format_question(explanation, language)
-        if len(layout.questions) > 1:
-            yield from _format_reasons(question, explanation, language, verbose=verbose)
-
-
-def drop_repeated_rules(timeline: Timeline, answer: Answer) -> Timeline:
-    """Remove each footnote whose rule the first screen gives as a ground of the answer."""
-    grounds = [ground.en.lower() for question in lay_out_answer(answer).questions for ground in question.main_grounds]
-    label, _, _ = get_template(ENGLISH, answer_clause.name, "rule").partition("{")
-
-    def is_repeated(footnote: LocalizedText) -> bool:
-        rule = footnote.en.lower().removeprefix(label)
-        return any(ground.endswith(rule) for ground in grounds)
-
-    rows = (replace(row, notes=tuple(filterfalse(is_repeated, row.notes))) for row in timeline.rows)
-    return replace(timeline, rows=tuple(rows))
-
-
-def format_grounds(
-    answer: Answer | None, timeline: Timeline | None, language: Language, *, verbose: int
-) -> Iterator[Block]:
-    """Format the footnotes of the timeline, the grounds and causes of a single answer, and the notes."""
-    rows = timeline.rows if timeline else ()
-    for footnote_mark, text in list_footnotes(rows, language):
-        yield format_labelled_text(footnote_mark, text)
-    if answer is None:
-        return
-
-    layout = lay_out_answer(answer, with_minor_notes=bool(verbose))
-    if len(layout.questions) == 1:
-        yield from _format_reasons(answer.questions[0], layout.questions[0], language, verbose=verbose)
+        yield from _format_reasons(question, explanation, language, verbose=verbose)
     yield from format_remarks(layout.omissions + layout.remarks, language)
 
 
@@ -140,8 +109,12 @@ def compute_id_width(ids: Iterable[str]) -> int:
 
 
 def _format_question(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
-    yield HangingLine("", explanation.question.in_language(language))
-    yield HangingLine("", StyledText(join_sentences(explanation.answer, language), "strong"))
+    if explanation.question.en:
+        yield HangingLine("", explanation.question.in_language(language))
+    for part in explanation.parts:
+        yield HangingLine("- ", StyledText(part.in_language(language), "strong"))
+    if sentences := explanation.running_text:
+        yield HangingLine("", StyledText(join_sentences(sentences, language), "strong"))
 
 
 def _format_explanation(explanation: QuestionLayout, language: Language) -> Iterator[Block]:

@@ -6,11 +6,11 @@ from typing import Final
 
 from msgspec import Struct, structs
 
-from ipchain.answers.layout import QuestionLayout, Texts, lay_out_answer
-from ipchain.answers.model import Asked, RegisterState, StepLine
+from ipchain.answers.layout import Texts, lay_out_answer
+from ipchain.answers.model import Asked, RegisterState, StepLine, split_sentences
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row, expand_reason_codes, list_rows_of_run, list_rows_without_run
-from ipchain.answers.short import format_heading, shorten_answer
+from ipchain.answers.short import format_heading
 from ipchain.api.result import Result, reading_of
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -21,7 +21,7 @@ from ipchain.report.comparison.summary import AnswerTable, ComparisonSummary
 from ipchain.report.measures import get_topic_label
 from ipchain.report.page.alone import render_standalone_picture
 from ipchain.report.summary import Summary
-from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.completing.questions import has_written_question, list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.sections.holdings import Holdings
@@ -38,6 +38,7 @@ from ipchain.workbench.hints import (
     list_written_changes,
     order_switches,
     serialise_value,
+    shorten_reply,
     shorten_without_mark,
 )
 from ipchain.workbench.law import LawView, build_law_view
@@ -87,6 +88,8 @@ class QuestionView(Struct, frozen=True, kw_only=True, rename="camel"):
     slots: Mapping[str, str]
     short: LocalizedText
     reason: LocalizedText | None = None
+    parts: Texts = ()
+    """An answer that differs between jurisdictions, as a list that takes the place of `reason`."""
     unmarked_short: LocalizedText | None = None
     """Under assumed law: `short` without that mark, which the page shows as a badge."""
     value: str
@@ -110,6 +113,10 @@ class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     """The sentences before the `questions`, such as a failure of the register."""
     register: RegisterState
     questions: tuple[QuestionView, ...] = ()
+    is_question_guessed: bool = False
+    """Whether the file has no `ask`. The page then shows no question, and its answer is a statement."""
+    statements: Texts = ()
+    """Without `ask`: what the run shows on the other subjects of the expectations."""
     table: AnswerTable | None = None
     """The options of a comparison, side by side."""
     table_notes: Texts = ()
@@ -144,15 +151,20 @@ def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> Answe
     layout = lay_out_answer(answer, with_minor_notes=True)
     rows = list_rows_of_run(run, story)
 
-    questions = zip(list_questions(run.scenario), answer.questions, layout.questions, strict=True)
-    first, *others = (_build_question_view(run, rows, *forms) for forms in questions)
-    unknown = (*layout.questions[-1].answer[1:], *answer.left_out)
+    questions = zip(list_questions(run.scenario), answer.questions, strict=True)
+    views = [_build_question_view(run, story, rows, *forms) for forms in questions]
+    _, caveat = split_sentences(answer)
+    views[-1] = structs.replace(views[-1], answer=(*views[-1].answer, *caveat))
+    first, *others = views
+    unknown = (*caveat, *answer.left_out)
     return AnswerView(
         title=_get_title(story),
         description=with_translations(story.description),
         sentences=layout.failure_texts,
         register=answer.register,
         questions=(structs.replace(first, unknown=unknown), *others),
+        is_question_guessed=not has_written_question(story),
+        statements=tuple(_list_statements(answer.statements, answer.questions[0])),
         facts=_list_recordal_facts(summary, story),
         remarks=(*loaded.remarks, *layout.remarks),
         minor_notes=answer.minor_notes,
@@ -170,6 +182,13 @@ def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> Answe
     )
 
 
+def _list_statements(statements: Sequence[Asked], guess: Asked) -> Iterator[LocalizedText]:
+    """Yield the sentences of the statements, except the one that the page shows as the answer to `guess`."""
+    for statement in statements:
+        if (statement.kind, statement.slots) != (guess.kind, guess.slots):
+            yield from (text for text in (statement.question, *(statement.parts or (statement.answer,))) if text.en)
+
+
 def _list_recordal_facts(summary: Summary, story: Scenario) -> tuple[tuple[LocalizedText, LocalizedText], ...]:
     """Give the report's line on the cross-office transactions, if the story sets how they are recorded."""
     if story.recordal == "one-office" and not any(office.recordal_time for office in story.offices):
@@ -179,10 +198,10 @@ def _list_recordal_facts(summary: Summary, story: Scenario) -> tuple[tuple[Local
 
 
 def _build_question_view(
-    run: RunFacts, rows: Sequence[Row], question: Question, answered: Asked, explained: QuestionLayout
+    run: RunFacts, story: Scenario, rows: Sequence[Row], question: Question, answered: Asked
 ) -> QuestionView:
     reply = reply_to(run, question)
-    short = shorten_answer(reply.answer)
+    short = shorten_reply(reply, story)
     step_rows = {row.switch: row for row in rows if row.kind == "step"}
 
     steps_by_ground = {}
@@ -191,13 +210,14 @@ def _build_question_view(
     deciding_rows = [step_rows[step] for step in answered.steps if step in step_rows]
 
     return QuestionView(
-        question=explained.question,
-        answer=explained.answer,
+        question=answered.question,
+        answer=(answered.answer,),
         kind=answered.kind,
         slots=answered.slots,
         short=short.headline,
         reason=short.reason,
-        unmarked_short=shorten_without_mark(reply.answer),
+        parts=answered.parts if short.reason else (),
+        unmarked_short=shorten_without_mark(reply.answer) if has_written_question(story) else None,
         value=serialise_value(reply.value),
         grounds=answered.because,
         main_grounds=answered.main_grounds,

@@ -22,12 +22,13 @@ from ipchain.answers.model import QuestionReply
 from ipchain.answers.replays import ButForTester, can_replay, values_differ
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row
-from ipchain.answers.short import format_heading, shorten_answer
+from ipchain.answers.short import ShortAnswer, format_heading, shorten_answer
+from ipchain.answers.statements import state_without_question
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import QuestionTold
 from ipchain.scenario.changes import CounterfactualChange, InvalidChange, find_changed_fields
 from ipchain.scenario.completing.change_names import describe_change, describe_event
-from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.completing.questions import has_written_question, list_questions
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.completing.setting_names import describe_changed_settings
 from ipchain.scenario.model import Scenario
@@ -86,6 +87,12 @@ def serialise_value(value: Any) -> str:
     return json.dumps(value, sort_keys=True)
 
 
+def shorten_reply(reply: QuestionReply, story: Scenario) -> ShortAnswer:
+    """Split an answer into its headline and the rest. The answer to a guessed question must stand without it."""
+    statement = None if has_written_question(story) else state_without_question(reply)
+    return shorten_answer(reply.answer) if statement is None else ShortAnswer(format_heading(statement), None)
+
+
 def shorten_without_mark(answer: Sentence) -> LocalizedText | None:
     """Return the headline of an answer without "under assumed law". None if it has no such mark."""
     unmarked = answer.arguments.get("what") if answer.section == "assumed" else None
@@ -128,7 +135,7 @@ class HintBuilder:
         assert self._run is not None, "a comparison has no run"
         question = list_questions(self._scenario)[0]
         before, after = reply_to(self._run, question), reply_to(toggled_run, question)
-        short = shorten_answer(after.answer).headline
+        short = shorten_reply(after, self._scenario).headline
         is_metric = isinstance(after.value, float)
 
         if before.answer == after.answer or not values_differ([before.value], [after.value]):
@@ -154,7 +161,7 @@ class HintBuilder:
         key = "no-subject" if after.value is None else "decides"
         if finding == "chance":
             key = "chance-figure" if is_metric else "chance"
-        if short == shorten_answer(before.answer).headline:
+        if short == shorten_reply(before, self._scenario).headline:
             short = format_heading(after.answer)
         if finding == "decides":
             clause = describe_counterfactual(self._name_toggle(row), after)
@@ -164,7 +171,7 @@ class HintBuilder:
         is_of_law = row.kind == "setting" and row.switch == ASSUME.name
         difference = _describe_difference(self._run, question, before, after) if is_of_law else None
         if difference is None:
-            has_new_headline = short == shorten_answer(after.answer).headline
+            has_new_headline = short == shorten_reply(after, self._scenario).headline
             return replace(hint, difference=shorten_without_mark(after.answer) if has_new_headline else None)
         sentence = as_sentence(_say("reform", change=self._name_toggle(row), answer=difference))
         return replace(
@@ -188,7 +195,7 @@ class HintBuilder:
             switch=reform,
             finding=finding if reformed_run else "unplayable",
             differs=differs,
-            short=shorten_answer(after.answer).headline,
+            short=shorten_reply(after, self._scenario).headline,
             value=serialise_value(after.value),
             said=sentence,
             name=heading,

@@ -1,10 +1,10 @@
 # To change this scenario: ipchain scenarios copy ledger-or-database
 ipchain: 1
-title: Which faults make a central database, Raft or PBFT fork, or stop confirming filings?
+title: Which faults make a central database, Raft or PBFT fork, or stop committing filings?
 description: >
   Five invented offices submit the same filings to a central database, a Raft ledger and a PBFT ledger.
   Meridia is the leader: it operates the database, or leads the ledger at first. Each fault affects it: it is down,
-  one of up to three offices that are cut off, or Byzantine. Availability is the share of filings confirmed within
+  one of up to three offices that are cut off, or Byzantine. Availability is the share of filings committed within
   ten seconds.
   'ipchain findings central-database' gives the results for four to seven offices, and with another leader.
   Everything here is simulated and has no legal effect.

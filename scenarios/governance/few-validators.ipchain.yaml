@@ -3,7 +3,7 @@ ipchain: 1
 title: How long does a filing wait if three of twenty offices crash, and they are among the seven validators?
 description: >
   Twenty offices file and vote, but only seven of them, the validators, order the
-  ledger. Morocco is not a validator, and its first filing is confirmed. Then three
+  ledger. Morocco is not a validator, and its first filing is committed. Then three
   validators crash. Seventeen offices are still up, but the other members cannot
   stand in for a validator. Everything here is simulated and has no legal effect.
 tags: [governance, consensus]

@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy members-change
 ipchain: 1
-title: Is a filing still confirmed after offices have joined and the leader has been expelled?
+title: Is a filing still committed after offices have joined and the leader has been expelled?
 description: >
   Six invented offices take part, and four of them are members: they vote on motions and validate blocks.
   The members admit Rivana, expel Norland, and then admit Norland again.

@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy more-signatures
 ipchain: 1
-title: Is a pending assignment confirmed if the offices raise the number of required signatures meanwhile?
+title: Is a pending assignment committed if the offices raise the number of required signatures meanwhile?
 description: >
   An assignment needs the signatures of two offices, as under an endorsement policy of Hyperledger
   Fabric. UKIPO collects them, but is cut off before the entry is ordered. Meanwhile the others

@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy new-voting-key
 ipchain: 1
-title: Is a filing still confirmed after an office rotates its consensus key, and does the ledger accept the new key?
+title: Is a filing still committed after an office rotates its consensus key, and does the ledger accept the new key?
 description: >
   Every office has a consensus key, which signs its votes on blocks, besides the
   key for its entries. Norland rotates its key as planned. Meridia learns that

@@ -26,7 +26,7 @@ steps:
 
   - id: filing-in-japan
     at: 2 min
-    label: Borealis files a mark in Japan, and the three offices there confirm it
+    label: Borealis files a mark in Japan, and the three offices there commit it
     register: {right: borealis-mark, kind: trade-mark, at_office: JP, owner: borealis, nice_classes: [25]}
 
   - id: refounding
@@ -35,7 +35,7 @@ steps:
     refound: {at_office: EM, members: [EM, GB]}
 
   - id: sale
-    label: Aurora assigns its mark to Borealis, and EUIPO and UKIPO confirm it
+    label: Aurora assigns its mark to Borealis, and EUIPO and UKIPO commit it
     assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}
 
 faults:

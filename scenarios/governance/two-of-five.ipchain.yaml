@@ -1,8 +1,8 @@
 # To change this scenario: ipchain scenarios copy two-of-five
 ipchain: 1
-title: Can two of five offices still confirm an assignment after the other three have failed for good?
+title: Can two of five offices still commit an assignment after the other three have failed for good?
 description: >
-  Three of five offices fail for good. The other two are not a quorum: they can neither confirm an entry
+  Three of five offices fail for good. The other two are not a quorum: they can neither commit an entry
   nor expel the three. An emergency clause, agreed beforehand, lets them continue after five minutes.
   The clause is a proposal of this project. Everything here is simulated and has no legal effect.
 tags: [governance]

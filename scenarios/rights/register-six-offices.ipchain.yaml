@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy register-six-offices
 ipchain: 1
-title: How long do filings wait at a small office that is cut off, and are they confirmed in the end?
+title: How long do filings wait at a small office that is cut off, and are they committed in the end?
 description: >
   EUIPO and five national offices share a ledger; each writes only to its own register.
   Malta is cut off while its applicants keep filing, and Estonia's server is down for a
@@ -111,7 +111,7 @@ expect:
     limit: {metric: committed_entries, at_office: MT, exactly: 0}
     during: malta-cut-off
     workstream: governance
-    why: An isolated office may receive requests, but may not confirm them
+    why: An isolated office may receive requests, but may not commit them
 
   - id: the-others-go-on
     limit: {metric: throughput, stat: mean, at_least: 60 / min}

@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy second-ledger
 ipchain: 1
-title: Is an assignment confirmed despite a freezing order, on one shared ledger and on two linked ones?
+title: Is an assignment committed despite a freezing order, on one shared ledger and on two linked ones?
 description: >
   The same steps run on one shared ledger, on two that share everything, and on two that
   share only the records of title. One assignment follows a freezing order at once, and a

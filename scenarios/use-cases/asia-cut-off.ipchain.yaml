@@ -2,9 +2,9 @@
 ipchain: 1
 title: Does a mark stay in force if it is renewed on the minority side of a network partition?
 description: >
-  Three European offices are a majority and carry on. JPO and KIPO can confirm nothing, but JPO still
+  Three European offices are a majority and carry on. JPO and KIPO can commit nothing, but JPO still
   issues receipts. It receives a renewal on the last day of the grace period, and the partition lasts
-  past midnight. Here an act counts from its date of confirmation; with '--set dated_by=receipt' the
+  past midnight. Here an act counts from its date of entry; with '--set dated_by=receipt' the
   receipt saves the mark. A central database saves it only if it stands on Japan's side of the partition.
   One minute stands for the hours of the outage. Everything here is simulated and has no legal effect.
 tags: [trade-mark, renewal, partition, deadline]
@@ -37,7 +37,7 @@ expect:
     limit: {metric: committed_entries, at_office: JP, exactly: 0}
     during: cut
     workstream: governance
-    why: Two of five offices may issue receipts, but may confirm nothing
+    why: Two of five offices may issue receipts, but may commit nothing
   - id: the-receipt-is-worth-nothing
     limit: {metric: lapsed_by_delay, exactly: 1}
     workstream: regulation

@@ -5,7 +5,7 @@ description: >
   An international registration designates the EU, Russia and the United States. Rospatent and
   USPTO each find an earlier mark and refuse at once, but their messages are lost for 13 months.
   The refusal period is 18 months at USPTO and 12 at Rospatent. Here a refusal counts from its date
-  of confirmation, not from its dispatch. Everything here is simulated and has no legal effect.
+  of entry, not from its dispatch. Everything here is simulated and has no legal effect.
 tags: [trade-mark, madrid, partition, deadline]
 calendar: 2026-01-13
 duration: 2 min

@@ -1,13 +1,13 @@
 # To change this scenario: ipchain scenarios copy priority-outage
 ipchain: 1
-title: What happens to a priority claim in a three-day outage, if the date of confirmation counts?
+title: What happens to a priority claim in a three-day outage, if the date of entry counts?
 description: >
   A mark is filed first in Australia, and at three other offices shortly before the six-month priority
   period ends. JPO receives its application in time, but is cut off from 13 to 16 July, so the application
-  reaches the ledger one day late. Here an act counts from its date of confirmation, so the priority
+  reaches the ledger one day late. Here an act counts from its date of entry, so the priority
   is lost; with '--set dated_by=receipt' it is kept. Everything here is simulated and has no legal effect.
 tags: [trade-mark, priority, partition, deadline]
-dated_by: order                    # an act counts from its confirmation; the default is 'receipt'
+dated_by: order                    # an act counts from its entry; the default is 'receipt'
 
 # ---- who takes part ---------------------------------------------------------
 offices: [AU, JP, CN, EM]
@@ -61,12 +61,12 @@ expect:
     limit: {metric: committed_entries, at_office: JP, exactly: 0}
     during: japan-cut-off
     workstream: governance
-    why: An isolated office may receive filings, but may not confirm them
+    why: An isolated office may receive filings, but may not commit them
 
   - id: jp-loses-the-priority
     outcome: {step: mark-at-jp, is: committed, because: priority-too-late}
     workstream: regulation
-    why: The date of confirmation counts; the application remains, and only the priority date is lost
+    why: The date of entry counts; the application remains, and only the priority date is lost
 
   - id: registers-agree-again
     eventually: {converged: all}

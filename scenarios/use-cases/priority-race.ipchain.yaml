@@ -1,17 +1,17 @@
 # To change this scenario: ipchain scenarios copy priority-race
 ipchain: 1
-title: What happens to a priority claim at an office that is cut off, if the date of confirmation counts?
+title: What happens to a priority claim at an office that is cut off, if the date of entry counts?
 description: >
   A mark and a patent application are filed first in Australia, and elsewhere shortly
   before the priority period ends: two days before for the mark (six months), three days
   before for the patent (twelve months). JPO receives the mark in time, but is cut off, and
   the application reaches the ledger only after the last day. Here an act counts from its
-  date of confirmation, so the priority claim is late; with '--set dated_by=receipt' it
+  date of entry, so the priority claim is late; with '--set dated_by=receipt' it
   is in time. Everything here is simulated and has no legal effect.
 tags: [trade-mark, patent, priority, partition, deadline]
 seed: 3
 calendar: 2026-01-15
-dated_by: order                    # an act counts from its confirmation; the default is 'receipt'
+dated_by: order                    # an act counts from its entry; the default is 'receipt'
 duration: 6 min
 
 # ---- who takes part ---------------------------------------------------------
@@ -110,12 +110,12 @@ expect:
     limit: {metric: committed_entries, at_office: JP, exactly: 0}
     during: japan-cut-off
     workstream: governance
-    why: An isolated office may receive filings, but may not confirm them
+    why: An isolated office may receive filings, but may not commit them
 
   - id: jp-loses-the-priority
     outcome: {step: mark-at-jp, is: committed, because: priority-too-late}
     workstream: regulation
-    why: The date of confirmation counts; the application remains, and only the priority date is lost
+    why: The date of entry counts; the application remains, and only the priority date is lost
 
   - id: patents-in-time
     outcome: {step: patent-at-jp, is: committed}

@@ -4,7 +4,7 @@ title: How many of 300 marks lapse if their renewals arrive in the last seconds 
 description: >
   All 300 renewals arrive in the last seconds of the last day of the grace period, so the result is no rate
   of loss for an ordinary day. Halfway through, the leader crashes until the next day. Here an act counts
-  from its date of confirmation. Compare it with 'ipchain run renewal-storm --set dated_by=receipt': no
+  from its date of entry. Compare it with 'ipchain run renewal-storm --set dated_by=receipt': no
   mark lapses. Everything here is simulated and has no legal effect.
 tags: [trade-mark, renewal, crash, deadline]
 law: 2027-01

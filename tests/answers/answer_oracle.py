@@ -96,7 +96,7 @@ def _counts(result, answer):
         yield f"'{found[0]}', but there are {len(copies)}"
     if (found := re.search(r"ledger, which has (\d+) entr", _said(answer))) and int(found[1]) > most:
         yield f"'{found[0]}', but the longest ledger has {most}"
-    if "entry was ever confirmed" in _said(answer) and most:
+    if "entry was ever committed" in _said(answer) and most:
         yield f"the longest ledger has {most} entries"
 
 

@@ -111,7 +111,7 @@ def test_a_note_that_repeats_the_answer_is_left_out():
 
 def test_a_quick_step_gets_neither_a_time_nor_a_block_number(assigned):
     answered = ask(assigned, outcome="filing")
-    assert (answered.answer.en, answered.because) == ("Yes: the application for NOVA was confirmed on the ledger.", ())
+    assert (answered.answer.en, answered.because) == ("Yes: the application for NOVA was committed to the ledger.", ())
 
 
 @pytest.mark.parametrize(
@@ -167,7 +167,7 @@ def test_a_wait_across_a_jump_of_the_calendar_is_given_in_days():
     facts = RunFacts(run("priority-race"))
     rows = [row.text.en for row in build_timeline(facts, build_draft(facts).step_outcomes).rows]
     assert any(row.endswith("(from 13 to 16 July 2026).") for row in rows)
-    assert any(row.endswith(": on 16 July 2026, confirmed.") for row in rows)
+    assert any(row.endswith(": on 16 July 2026, committed.") for row in rows)
     assert ask(facts, outcome="mark-at-jp").answer.en.endswith("but only on 16 July 2026.")
 
 
@@ -178,7 +178,7 @@ def test_a_wait_across_midnight_without_a_jump_is_given_as_a_duration():
     facts = run_steps(filing, faults=[cut_off], duration="86500 s")
     assert facts.step_results["filing"].decided_on.day == 3
     answer = ask(facts, outcome="filing").answer
-    assert answer.en.startswith("Yes: the application for NOVA was confirmed on the ledger, after a wait")
+    assert answer.en.startswith("Yes: the application for NOVA was committed to the ledger, after a wait")
 
 
 @pytest.mark.slow

@@ -140,7 +140,7 @@ class TestDeal:
 
     def test_it_tells_which_steps_are_final_and_why_others_are_not(self):
         found = of_deal("half-done", "final", "refused")
-        assert found.observed == "half-done: confirmed step-0; refused step-1 (frozen)"
+        assert found.observed == "half-done: committed step-0; refused step-1 (frozen)"
 
     def test_a_deal_with_an_open_step_has_not_ended(self):
         found = of_deal("completed", "final", "")

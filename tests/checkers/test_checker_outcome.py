@@ -19,7 +19,7 @@ def judged(records, outcome="final", because="", *, end=600, why="completed", **
 def test_a_step_that_ends_as_asked_and_in_time_holds():
     found = judged(step("sale", 10, 12), within_us=2 * SECOND)
     assert found.finding is HOLDS
-    assert found.observed == "confirmed after 2 s, required within 2 s"
+    assert found.observed == "committed after 2 s, required within 2 s"
     assert found.evidence
 
 

@@ -110,7 +110,7 @@ def check_load_rates(outputs):
 
 
 def check_latency_population(outputs):
-    """If requests were refused, no answer says that a share of all requests was confirmed."""
+    """If requests were refused, no answer says that a share of all requests was committed."""
     if outputs.summary["requests"]["refused"]:
         texts = list_texts(outputs.summary["answer"]["questions"])
         yield from (f"requests were refused, but: {text}" for text in texts if "% of the requests were" in text)

@@ -143,14 +143,14 @@ def test_every_output_marks_the_lower_bound(tmp_path):
 
     (asked,) = summary["answer"]["questions"]
     assert asked["is_lower_bound"]
-    assert "at least 40 s; 1 of 2 requests was not confirmed" in asked["answer"]["en"]
+    assert "at least 40 s; 1 of 2 requests was not committed" in asked["answer"]["en"]
     assert "commit latency at least 40 s" in summary["measures"][0]["text"]["en"]
     assert "p95 at least 40.000 s" in (folder / "summary.md").read_text("utf-8")
     assert "p95 at least 40.000 s" in repr(result.metrics["time_to_final"])
 
     page = result.report("en", reader="researcher").html.replace("\N{NO-BREAK SPACE}", " ")
     assert "the 95th percentile at least 40 s" in page
-    assert "confirmed within 40 s" not in page
+    assert "committed within 40 s" not in page
 
     rows = [row for row in result.metrics.to_frame() if row["metric"] == "time_to_final" and row["is_lower_bound"]]
     assert [row["stat"] for row in rows] == latency["lower_bounds"]

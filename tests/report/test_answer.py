@@ -128,7 +128,7 @@ def terminal(*runs):
     [
         ("healthy", "requests", ["stay consistent? Yes", "All 4", "same ledger"]),
         ("slow-link", "figure", ["95 %", "UKIPO", "1.1 s"]),
-        ("leader-crash", "fault", ["? Yes", "no confirmed entry", "5 of 5", "2.8 s"]),
+        ("leader-crash", "fault", ["? Yes", "no committed entry", "5 of 5", "2.8 s"]),
         ("forgetful-disk", "fault", ["? Yes", "INPI Brazil", "2 min"]),
         ("cable-cut", "right", ["shows Borealis", "Carpathia", "IP Australia was cut off", "refused"]),
         ("members-change", "right", ["Rivana joined", "Norland rejoined", "Pacifica was expelled"]),

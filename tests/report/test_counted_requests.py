@@ -69,7 +69,7 @@ def test_a_commit_latency_says_that_it_leaves_out_refused_requests():
     result = ipchain.run(ipchain.load(BASE | {"steps": steps}))
 
     percentile = result.ask("metric", "time_to_final").answer
-    assert percentile.en.startswith("Of the requests that were not refused, 95 % were confirmed within ")
+    assert percentile.en.startswith("Of the requests that were not refused, 95 % were committed within ")
     assert percentile.zh.startswith("未被拒绝的请求中")
     assert "that was not refused" in result.ask("metric", "time_to_final", stat="max").answer.en
     assert result.ask("metric", "time_to_final", at_office="GB").answer.en.startswith("95 % of the requests at UKIPO")
@@ -87,5 +87,5 @@ def test_a_comparison_asks_one_question_although_only_some_runs_have_refusals(tm
     main(["run", str(file), "--jobs", "1", "--runs", str(tmp_path / "runs")])
 
     terminal = " ".join(capsys.readouterr().out.split())
-    assert terminal.count("Of the requests that were not refused, within what time were 95 % confirmed?") == 1
-    assert "% of the requests confirmed" not in terminal
+    assert terminal.count("Of the requests that were not refused, within what time were 95 % committed?") == 1
+    assert "% of the requests committed" not in terminal

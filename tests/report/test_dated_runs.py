@@ -30,7 +30,7 @@ ask: {outcome: filing}
 """
 RUN_TIME = re.compile(r"(?<![\d:,] )(?<![\d:])\d:\d\d\b")
 """A time since the start of the run, such as `2:31`."""
-CONFIRMED_AFTER = 'Yes: the application for the trade mark "nova" was confirmed on the ledger, after a wait of {}.'
+CONFIRMED_AFTER = 'Yes: the application for the trade mark "nova" was committed to the ledger, after a wait of {}.'
 
 
 @cache
@@ -84,7 +84,7 @@ def test_the_report_shows_dates_and_neither_jumps_nor_times_of_the_run():
 
     assert "fault, for 3 days" in text
     assert "from 13 to 16 July 2026" in text
-    assert "confirmed after 2 days 12 h" in text
+    assert "committed after 2 days 12 h" in text
     assert RUN_TIME.findall(text) == []
     assert "calendar advanced" not in text
 
@@ -95,7 +95,7 @@ def test_a_check_gives_moments_as_dates_and_waits_in_days():
     late = run(ipchain.load_text(STORY, overrides=[expect]).value).verdicts[0]
     never = run(ipchain.load_text(STORY.replace(", until: 2026-07-16", ""), overrides=[expect]).value).verdicts[0]
 
-    assert late.observed == "confirmed after 2 days 12 h, required within 1 min"
+    assert late.observed == "committed after 2 days 12 h, required within 1 min"
     assert never.observed == "not decided by 13 July 2026, 12:01"
 
 

@@ -130,7 +130,7 @@ def test_the_law_stands_in_dated_footnotes():
     late_claim = next(row for row in rows if row.subject == "mark-at-jp" and row.kind == "step")
     effect, rule = (note.en for note in late_claim.notes)
 
-    assert late_claim.text.en.endswith(", confirmed.")
+    assert late_claim.text.en.endswith(", committed.")
     assert effect.startswith("As of 16 January 2027, priority lost, because the priority period")
     assert rule.endswith("(Paris Convention Art. 4); deadline: 15 July 2026.")
 
@@ -155,9 +155,9 @@ def test_wrapping_fits_the_terminal_and_loses_nothing(width, language):
 
 def test_a_wrapped_row_continues_below_its_text_and_keeps_a_unit_with_its_number():
     stream = io.StringIO()
-    row = HangingLine("0:01  * o  ", "The request is confirmed in 4.4 s, at last.")
+    row = HangingLine("0:01  * o  ", "The request is committed in 4.4 s, at last.")
     TerminalRenderer(stream, colour=False, width=42).print_blocks([row])
-    assert stream.getvalue() == "0:01  * o  The request is confirmed in\n           4.4 s, at last.\n"
+    assert stream.getvalue() == "0:01  * o  The request is committed in\n           4.4 s, at last.\n"
 
 
 def test_a_caption_stays_text():

@@ -206,7 +206,7 @@ def test_a_timeline_row_is_marked_once_and_has_the_law_in_a_footnote(tmp_path):
 
     timeline = json.loads((tmp_path / "runs/assumed-1/summary.json").read_bytes())["timeline"]
     texts = re.findall(r'"en": "(.*?)"', json.dumps(timeline))
-    assert any(text.endswith(f"confirmed ({MARK}).") for text in texts)
+    assert any(text.endswith(f"committed ({MARK}).") for text in texts)
     assert any(text.startswith("As of") and MARK in text for text in texts)
     assert [text for text in texts if text.count("(as of") > 1 or text.count(MARK) > 1] == []
 

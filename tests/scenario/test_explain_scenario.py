@@ -41,11 +41,11 @@ That is 60 filings per minute in all.
 
 Nine things are checked. Eight must hold, one should:
  1 At all times and at every office, a right has exactly one owner of record.
- 2 "first-sale" is confirmed within 10 s of submission.
+ 2 "first-sale" is committed within 10 s of submission.
  3 During "cable-cut", IP Australia commits exactly 0 entries.
  4 "second-sale" is refused, with the reason "not-owner".
  5 Within 30 s of the end of "cable-cut", all offices hold the same ledger.
- 6 "licence-au" is confirmed within 10 s of submission.
+ 6 "licence-au" is committed within 10 s of submission.
  7 "check-certificate" ends as valid.
  8 While there is no fault, the 95th percentile of the commit latency, for "register", is below 3 s.
  9 At the end, AURORA is owned by Borealis Trading and is licensed to Daintree Stores at all offices.

@@ -56,6 +56,7 @@ function Headline({ story, answer, isBrief }: { story: Story; answer: Answer; is
     register,
   } = answer;
   const short = question ? localise(question.unmarkedShort ?? question.short) : "";
+  const places = isBrief ? [] : (question?.parts ?? []);
   const [opening, ...rest] = sentences;
   const isRegisterIntact = register === "whole";
   const outdated = !story.isAnswered && <span class="outdated-mark">{say("outdated")}</span>;
@@ -71,20 +72,35 @@ function Headline({ story, answer, isBrief }: { story: Story; answer: Answer; is
         </p>
       )}
       {!isBrief && rest.map((sentence, i) => <p key={i}>{localise(sentence)}</p>)}
+      {!isBrief &&
+        answer.statements.map((statement, i) => (
+          <p key={i} class="headline long">
+            <b>{localise(statement)}</b>
+          </p>
+        ))}
       {question && (
         <p class={chooseHeadlineClass(short)}>
           {!opening && outdated}
           <b>{short + say("full-stop")}</b>{" "}
           {question.unmarkedShort && <span class="assumed">{say("under-assumed-law")}</span>}{" "}
           <span>
-            {question.reason && localise(question.reason)}{" "}
+            {question.reason && places.length === 0 && localise(question.reason)}{" "}
             {!isBrief && screen.tab === "story" && <MissingFacts story={story} />}
           </span>
         </p>
       )}
+      {places.length > 0 && <Places parts={places} />}
     </>
   );
 }
+
+const Places = ({ parts }: { parts: Localized[] }) => (
+  <ul class="places">
+    {parts.map((part, i) => (
+      <li key={i}>{localise(part)}</li>
+    ))}
+  </ul>
+);
 
 function chooseHeadlineClass({ length }: string): string {
   if (length <= MAX_HEADLINE_LENGTH) return "headline";
@@ -270,7 +286,7 @@ export function StickyAnswer({ story }: { story: Story }) {
   return (
     <div class="head" aria-hidden="true" onClick={() => scrollTo(0, 0)}>
       <small>
-        {question && localise(question.question)}{" "}
+        {question && !now.answer.isQuestionGuessed && localise(question.question)}{" "}
         {story.isAnswered ? (
           before && <EarlierAnswer now={now.answer} before={before.answer} />
         ) : (

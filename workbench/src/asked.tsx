@@ -33,6 +33,14 @@ export function QuestionHeading({ story }: { story: Story }) {
         </div>
       )
     );
+  const menu = <MoreButton on={say("the-question")} Body={() => <QuestionKindMenu story={story} />} />;
+  if (story.latest?.answer.isQuestionGuessed && !story.data?.ask)
+    return (
+      <div class="ask">
+        <h2>{say("run-shows")}</h2>
+        {menu}
+      </div>
+    );
   const sentence = answered ? localise(answered.question) : localise(question.kind.meaning);
   const template = findTemplate(story, question);
   const subject = listSlots(question.kind).find(({ key }) => question.slots[key]);
@@ -48,7 +56,7 @@ export function QuestionHeading({ story }: { story: Story }) {
           sentence
         )}
       </h2>
-      <MoreButton on={say("the-question")} Body={() => <QuestionKindMenu story={story} />} />
+      {menu}
     </div>
   );
 }

@@ -74,6 +74,8 @@ export interface AnsweredQuestion {
   /** The answer in a word, a name or a day, and the rest of it. */
   short: Localized;
   reason: Localized | null;
+  /** An answer that differs between jurisdictions, as a list that takes the place of `reason`. */
+  parts: Localized[];
   /** Under assumed law: `short` without that mark. */
   unmarkedShort: Localized | null;
   /** Equal for equal answers. */
@@ -197,6 +199,9 @@ export interface Answer {
   sentences: Localized[];
   register: "whole" | "split" | "broken" | "stalled";
   questions: AnsweredQuestion[];
+  /** The file has no `ask`: no question is shown, and `statements` on its expectations come first. */
+  isQuestionGuessed: boolean;
+  statements: Localized[];
   table: AnswerTable | null;
   tableNotes: Localized[];
   facts: [label: Localized, said: Localized][];

@@ -13,7 +13,7 @@ CABLE_CUT = "Who owns a mark that is sold twice while one office is cut off?"
 STOLEN_KEY = (
     "Who owns a mark that a thief assigned with an office's key, and does the key, once revoked, work on a second mark?"
 )
-PRIORITY_OUTAGE = "What happens to a priority claim in a three-day outage, if the date of confirmation counts?"
+PRIORITY_OUTAGE = "What happens to a priority claim in a three-day outage, if the date of entry counts?"
 NEW_STEP, NEW_FAULT = "#steps-7", "#faults-1"
 """The rows that are first added to `cable-cut`."""
 

@@ -154,7 +154,7 @@ def test_the_slots_of_the_question_and_its_kind_can_be_changed(user):
 def test_a_setting_can_be_added_changed_and_switched_off(user):
     user.press(CABLE_CUT)
     user.press("All settings")
-    user.choose("Effective date", "the date of confirmation")
+    user.choose("Effective date", "the date of entry")
     user.press("+ Setting")
     user.press("Consensus: initial leader")
     user.press("All settings")

@@ -4,7 +4,7 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.model import Answer, Tone
+from ipchain.answers.model import Answer, Tone, list_reported_answers
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row, RowKind, list_rows_of_run
 from ipchain.answers.short import shorten_answer
@@ -76,7 +76,7 @@ def _find_decisive_ids(answer: Answer | None) -> set[str]:
     if answer is None:
         return set()
     row_ids: set[str] = set()
-    for question in answer.questions:
+    for question in list_reported_answers(answer):
         row_ids.update(question.steps)
         for cause in question.but_for:
             if cause.finding != "same":

@@ -13,7 +13,7 @@ from markupsafe import Markup
 from msgspec.structs import replace
 
 from ipchain.answers.layout import QuestionLayout, lay_out_answer
-from ipchain.answers.model import Answer
+from ipchain.answers.model import Answer, list_reported_answers
 from ipchain.report.data.first_sheet import FirstSheet
 from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.data.run import RunData
@@ -120,14 +120,14 @@ def _build_question(
     if sheet is None:
         return HeaderQuestion(question, "", ())
 
-    short_answer = say.said(sheet.shorts[index])
     full_answer = say.said(question.answer[0])
+    short_answer = full_answer if answer.statements else say.said(sheet.shorts[index])
     opening = full_answer
     if full_answer.startswith(short_answer):
         opening = full_answer[: len(short_answer) + 1].rstrip()  # with the punctuation mark that follows it
 
     numbered_rows = {row.id: row for row in (*sheet.rows, *sheet.others) if row.number}
-    step_ids = answer.questions[index].steps
+    step_ids = list_reported_answers(answer)[index].steps
     can_cite_steps = len(step_ids) <= _MAX_CITED_STEPS and all(step_id in numbered_rows for step_id in step_ids)
     cited_rows = [numbered_rows[step_id] for step_id in step_ids] if can_cite_steps and question.main_grounds else ()
     return HeaderQuestion(question, opening, cited_rows)

@@ -43,6 +43,7 @@ def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -
     recorder = _record(run)
     happenings = _add_waiting_steps(run, recorder)
     happenings = _merge_agreements(_drop_repeated_decisions(run, happenings))
+    happenings = _put_votes_before_their_effects(run, happenings)
     happenings = _mark_missed_faults(run, happenings)
     happenings = _add_fault_periods(run, happenings)
     rows = [
@@ -150,6 +151,30 @@ def _drop_repeated_decisions(run: RunFacts, happenings: list[TimelineEvent]) -> 
         if isinstance(step.act, Vote) and run.get_step_outcome(step.id) in ("adopted", "rejected", "lapsed"):
             reported.add(step.act.proposal)
     return [happening for happening in happenings if happening.kind != "motion" or happening.subject not in reported]
+
+
+def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEvent]) -> list[TimelineEvent]:
+    """Tell a vote before the change of members that it adopted.
+
+    The change is seen at the first office that commits it, but the step ends only when its own office has.
+    """
+    adopted_motions = {
+        step.id: step.act.proposal
+        for step in run.steps.values()
+        if isinstance(step.act, Vote) and run.get_step_outcome(step.id) == "adopted"
+    }
+    ordered: list[TimelineEvent] = []
+    changes: dict[str, TimelineEvent] = {}
+    for happening in happenings:
+        if happening.kind == "membership":
+            changes[happening.subject] = happening
+        motion = adopted_motions.get(happening.subject) if happening.kind == "step" else None
+        change = changes.pop(motion, None) if motion else None
+        ordered.append(happening)
+        if change is not None and happening.at_us - change.at_us <= _SAME_ROW_US:
+            ordered.remove(change)
+            ordered.append(replace(change, at_us=happening.at_us, states=happening.states))
+    return ordered
 
 
 def _merge_agreements(happenings: list[TimelineEvent]) -> list[TimelineEvent]:

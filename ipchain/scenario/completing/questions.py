@@ -29,6 +29,11 @@ def list_questions(scenario: Scenario) -> tuple[Question, ...]:
     return (question,)
 
 
+def has_written_question(scenario: Scenario) -> bool:
+    """Return whether the file has `ask`. With a switch off, `scenario.ask` may hold a guessed question too."""
+    return bool((scenario.written or scenario).ask)
+
+
 def derive_question(expectation: Expectation, scenario: Scenario) -> Question | None:
     """Derive the question that an expectation answers; None for a kind of check that has none."""
     check = expectation.check

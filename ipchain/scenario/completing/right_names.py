@@ -48,6 +48,8 @@ class RightNames:
             **collect_named_imports(scenario),
             **collect_filings(scenario),
         }
+        named_rights = {step.right for step in scenario.steps if step.right}
+        self._has_one_right = len(named_rights) == 1 and not scenario.holdings and not scenario.load
         self.marks = {
             right: declaration
             for right, declaration in self.declarations.items()
@@ -62,15 +64,23 @@ class RightNames:
         """Name a right. A mark that one owner filed at several offices needs its office only `without_office`."""
         mark = self.marks.get(right)
         if mark is None:
-            if declaration := self.declarations.get(right):
-                return answer_clause("right-of-kind", kind=Kind(declaration.kind).value, name=right)
-            return answer_clause("quoted", name=right)
+            return self._describe_by_kind(right)
 
         words = normalise_mark(mark.words)
         namesakes = self._marks_by_words[words]
         if len(namesakes) == 1 or (words in self._families and not without_office):
             return make_literal_clause(mark.words)
         return self._distinguish_mark(mark, namesakes)
+
+    def _describe_by_kind(self, right: str) -> Sentence:
+        """Name a right by its kind. Its id is added unless it is the only right that the scenario has."""
+        declaration = self.declarations.get(right)
+        if declaration is None:
+            return answer_clause("quoted", name=right)
+        kind = Kind(declaration.kind).value
+        if self._has_one_right:
+            return answer_clause("only-right", kind=kind)
+        return answer_clause("right-of-kind", kind=kind, name=right)
 
     def _distinguish_mark(self, mark: Register | Holding, namesakes: list[Register | Holding]) -> Sentence:
         """Tell a mark from those with the same words: by its applicant, its office, its order of filing, or its id."""

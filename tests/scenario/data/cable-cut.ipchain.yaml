@@ -121,7 +121,7 @@ expect:
     limit: {metric: final_entries, at_office: AU, exactly: 0}
     during: cable-cut
     workstream: governance
-    why: An office without a majority may receive requests, but may not confirm them
+    why: An office without a majority may receive requests, but may not commit them
 
   - id: second-sale-is-refused
     outcome: {step: second-sale, is: refused, because: not-owner}
