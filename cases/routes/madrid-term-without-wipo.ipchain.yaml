@@ -1,7 +1,7 @@
 ipchain: 1
-title: Does the term of a Madrid designation run from the filing of its basic mark?
+title: Is a later Madrid designation still in force eleven years after the filing of its basic mark?
 description: |
-  In law: it does not. The international registration lasts ten years from its own date, whether or not WIPO is on the
+  In law: it is. The international registration lasts ten years from its own date, whether or not WIPO is on the
   ledger.
   Source: Madrid Protocol Art. 6(1)
 calendar: 2026-03-10  # Tuesday

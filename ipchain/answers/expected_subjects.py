@@ -3,6 +3,8 @@
 Such a file's question is only guessed, and a reader would take its Yes or No for the answer to the title.
 """
 
+from collections import defaultdict
+from collections.abc import Sequence
 from typing import Final
 
 from msgspec.structs import replace
@@ -14,8 +16,9 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.completing.questions import derive_question, has_written_question, list_questions
 from ipchain.scenario.sections.expectations import AtEnd, Expectation, Outcome
 from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS, Question
-from ipchain.sentences.clauses import answer_clause, as_sentence, format_date
-from ipchain.sentences.localized import with_translations
+from ipchain.sentences.clauses import as_sentence, format_date, question_clause
+from ipchain.sentences.localized import LocalizedText, with_translations
+from ipchain.sentences.sentence import Sentence
 
 _MAX_SUBJECTS: Final = 4
 _DATED_KINDS: Final = LEGAL_QUESTION_KINDS - {"outcome"}
@@ -34,22 +37,17 @@ def state_expected_subjects(run: RunFacts, guess: Asked, failure_text: str) -> t
     if guessed_question not in questions and (guess.but_for or not questions):
         questions.append(guessed_question)
 
-    statements: list[Asked] = []
+    occasions = _describe_occasions(run, questions)
+    statements: dict[LocalizedText, Asked] = {}
     earlier_text = failure_text
-    is_date_stated = False
     for question in questions:
         reply = reply_to(run, question)
         reply = replace(reply, grounds=tuple(ground for ground in reply.grounds if ground not in earlier_text))
         answered = localize_reply(question, reply, guess.but_for if question == guessed_question else ())
-        needs_date = question.kind in _DATED_KINDS and not is_date_stated
-        statement = _drop_question(run, answered, reply, needs_date=needs_date)
-        if any(statement.answer == earlier.answer for earlier in statements):
-            continue
-
-        statements.append(statement)
-        is_date_stated |= needs_date
+        statement = _drop_question(answered, reply, occasions.get(question))
+        statements.setdefault(statement.answer, statement)
         earlier_text = " ".join((earlier_text, *(reply.grounds[index] for index in answered.main_grounds)))
-    return tuple(statements)
+    return tuple(statements.values())
 
 
 def _choose_questions(run: RunFacts, *, has_failed: bool) -> list[Question]:
@@ -80,15 +78,43 @@ def _derive_question(run: RunFacts, expectation: Expectation) -> Question | None
     return replace(question, at_office=check.at_offices[0]) if names_one_of_several else question
 
 
-def _drop_question(run: RunFacts, answered: Asked, reply: QuestionReply, *, needs_date: bool) -> Asked:
+def _describe_occasions(run: RunFacts, questions: Sequence[Question]) -> dict[Question, Sentence]:
+    """Date the first statement of law, and tell apart the acts that have the same name, such as two renewals."""
+    occasions = {}
+    if first_dated := next((question for question in questions if question.kind in _DATED_KINDS), None):
+        occasions[first_dated] = question_clause("occasion-as-of", day=format_date(run.end_date))
+
+    questions_by_act: dict[LocalizedText, list[Question]] = defaultdict(list)
+    for question in questions:
+        if question.step:
+            questions_by_act[run.names.act(run.steps[question.step]).localize()].append(question)
+
+    for attempts in questions_by_act.values():
+        if len(attempts) == 1:
+            continue
+        days = [run.step_results[question.step].decided_on for question in attempts]
+        for question, day in zip(attempts, days, strict=True):
+            if day is not None and days.count(day) == 1:
+                occasions[question] = question_clause("occasion-on", day=format_date(day))
+            elif question is not attempts[0]:
+                occasions[question] = question_clause("occasion-again")
+    return occasions
+
+
+def _drop_question(answered: Asked, reply: QuestionReply, occasion: Sentence | None) -> Asked:
     """Reword an answer so that it stands alone. One that cannot be understood without its question keeps it."""
     statement = state_without_question(reply)
     if statement is None:
         return answered
 
-    clauses = [statement, *split_by_place(statement)]
-    if needs_date:
-        day = {"day": format_date(run.end_date), "iso": run.end_date.isoformat()}
-        clauses[:2] = (answer_clause("as-of", clause=clause, **day) for clause in clauses[:2])
-    answer, *parts = map(as_sentence, clauses)
-    return replace(answered, question=with_translations(""), answer=answer, parts=tuple(parts))
+    def add_occasion(clause: Sentence) -> Sentence:
+        return question_clause("on-occasion", occasion=occasion, clause=clause) if occasion else clause
+
+    parts = split_by_place(statement)
+    parts = (*map(add_occasion, parts[:1]), *parts[1:])
+    return replace(
+        answered,
+        question=with_translations(""),
+        answer=as_sentence(add_occasion(statement)),
+        parts=tuple(map(as_sentence, parts)),
+    )

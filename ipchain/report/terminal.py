@@ -260,9 +260,8 @@ def _format_timeline(summary: Summary, language: Language, *, verbose: int) -> I
 
 def _format_headline(answer: Answer, language: Language) -> Paragraph:
     is_register_intact = answer.register == "whole"
-    return Paragraph(
-        join_sentences(list_headline_sentences(answer), language), "strong" if is_register_intact else "bad"
-    )
+    headline = join_sentences(list_headline_sentences(answer), language)
+    return Paragraph(headline, "strong" if is_register_intact else "bad")
 
 
 def _format_answer_details(run: PrintableRun, answer: Answer, *, verbose: int) -> Iterator[Block]:

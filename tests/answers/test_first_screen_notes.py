@@ -12,7 +12,7 @@ from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.layout import lay_out_answer
 from ipchain.answers.model import QuestionReply
 from ipchain.report.document.terminal import extract_plain_text
-from ipchain.report.terminal_answer import format_answers, format_grounds
+from ipchain.report.terminal_answer import format_answers
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import question_clause
 
@@ -21,7 +21,7 @@ LEGAL_OWNER_NOTE = "under Japanese law"
 
 
 def format_screen(answer, verbose=0):
-    blocks = (*format_answers(answer, "en", verbose=verbose), *format_grounds(answer, None, "en", verbose=verbose))
+    blocks = format_answers(answer, "en", verbose=verbose)
     return "\n".join(extract_plain_text(block.text) for block in blocks)
 
 
@@ -55,7 +55,7 @@ def test_a_right_without_words_is_named_with_its_kind():
         {"id": "filing", "register": {"right": "drill", "kind": "patent", "at_office": "DE", "owner": "ann"}}
     )
     answer = ask(facts, outcome="filing").answer
-    assert answer.en == 'Yes: the application for the patent "drill" was committed to the ledger.'
+    assert answer.en == 'Yes: the application for the patent was committed to the ledger.'
 
 
 @pytest.mark.slow

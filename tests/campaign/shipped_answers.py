@@ -20,7 +20,7 @@ from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.terminal import format_comparison_answer
 from ipchain.report.document.terminal import extract_plain_text
-from ipchain.report.terminal_answer import format_answers, format_grounds
+from ipchain.report.terminal_answer import format_answers
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES
@@ -29,7 +29,7 @@ from ipchain.sentences.translation import translate_text
 
 def describe_run(scenario, language):
     answer = build_answer(RunFacts(run(scenario)))
-    blocks = (*format_answers(answer, language), *format_grounds(answer, None, language, verbose=0))
+    blocks = format_answers(answer, language)
     return [extract_plain_text((getattr(block, "label", ""), block.text)) for block in blocks]
 
 

@@ -20,7 +20,9 @@ def find_named_offices(text):
 def check_shown_texts(outputs):
     """The terminal and the report have the answer of summary.json, and the terminal its steps, unless it says so."""
     language = outputs.combination["language"]
-    answer = outputs.summary["answer"]["sentences"]
+    stored = outputs.summary["answer"]
+    lists = {asked["answer"]["en"]: asked["parts"] for asked in stored["questions"] if asked["parts"]}
+    answer = [lists.get(sentence["en"], sentence) for sentence in stored["sentences"]]
     is_shortened = pattern("timeline.omitted", language).search(outputs.run.text)
     steps = [] if is_shortened else [row["text"] for row in outputs.rows if row["kind"] == "step"]
 

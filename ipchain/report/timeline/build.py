@@ -157,6 +157,7 @@ def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEven
     """Tell a vote before the change of members that it adopted.
 
     The change is seen at the first office that commits it, but the step ends only when its own office has.
+    A change that precedes the last ballots by a second or more keeps its place.
     """
     adopted_motions = {
         step.id: step.act.proposal
@@ -171,7 +172,7 @@ def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEven
         motion = adopted_motions.get(happening.subject) if happening.kind == "step" else None
         change = changes.pop(motion, None) if motion else None
         ordered.append(happening)
-        if change is not None and happening.at_us - change.at_us <= _SAME_ROW_US:
+        if change is not None and happening.at_us - change.at_us < SECOND:
             ordered.remove(change)
             ordered.append(replace(change, at_us=happening.at_us, states=happening.states))
     return ordered

@@ -166,7 +166,7 @@ ASK: Final = Key(
     "ask",
     ShapeByYamlForm(list_shape=ListOf(QUESTION, min_length=0), mapping_shape=QUESTION),
     "the question that a run answers first, or a list of them",
-    default="that of the check under 'answers', or else of the last step",
+    default="none: the report states what the run shows on the expectations",
 )
 
 
