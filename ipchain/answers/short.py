@@ -4,6 +4,7 @@ import re
 from typing import Final, NamedTuple, cast
 
 from ipchain.answers.assumed import find_unmarked_clause, mark_as_assumed
+from ipchain.answers.statements import list_joined_clauses
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.clauses import (
     answer_clause,
@@ -34,6 +35,12 @@ def shorten_answer(answer: Sentence) -> ShortAnswer:
     """Split the `answer` of a `QuestionReply` into its headline and the rest."""
     headline, *rest = _split(answer)
     return ShortAnswer(format_heading(headline), as_sentence(join_clauses(rest)) if rest else None)
+
+
+def list_reason_parts(answer: Sentence) -> tuple[LocalizedText, ...]:
+    """List the clauses after the headline as sentences, or those of the headline if it is the whole answer."""
+    headline, *rest = _split(answer)
+    return tuple(as_sentence(part) for clause in rest or (headline,) for part in list_joined_clauses(clause))
 
 
 def format_heading(clause: Sentence) -> LocalizedText:

@@ -74,20 +74,20 @@ def split_by_place(statement: Sentence) -> tuple[Sentence, ...]:
         # Each part is under assumed law, but Yes or No is said once.
         return wrapped if statement.key == "marked" else (*wrapped[:1], *parts[1:])
 
-    parts = _list_joined_clauses(statement)
+    parts = list_joined_clauses(statement)
     return parts if sum(part.key.startswith(_ON_SOME_PLACES) for part in parts) > 1 else ()
 
 
-def _list_joined_clauses(statement: Sentence) -> tuple[Sentence, ...]:
+def list_joined_clauses(statement: Sentence) -> tuple[Sentence, ...]:
     """List the clauses that semicolons join, at any depth."""
     facts = statement.arguments
     if statement.key == "full-owner-apart":
         on_ledger = question_clause("owner-on-ledger", **facts)
-        return on_ledger, *_list_joined_clauses(cast("Sentence", facts["in_law"]))
+        return on_ledger, *list_joined_clauses(cast("Sentence", facts["in_law"]))
     if statement.key not in {"clauses", "at-what-all"}:
         return (statement,)
     clauses = cast("tuple[Sentence, ...]", facts["clauses"])
-    return tuple(part for clause in clauses for part in _list_joined_clauses(clause))
+    return tuple(part for clause in clauses for part in list_joined_clauses(clause))
 
 
 def state_counterfactual(reply: QuestionReply) -> Sentence | None:

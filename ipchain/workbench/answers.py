@@ -7,10 +7,11 @@ from typing import Final
 from msgspec import Struct, structs
 
 from ipchain.answers.layout import Texts, lay_out_answer
-from ipchain.answers.model import Asked, RegisterState, StepLine, split_sentences
+from ipchain.answers.model import Asked, QuestionReply, RegisterState, StepLine, split_sentences
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row, expand_reason_codes, list_rows_of_run, list_rows_without_run
-from ipchain.answers.short import format_heading
+from ipchain.answers.short import format_heading, list_reason_parts
+from ipchain.answers.statements import split_by_place, state_without_question
 from ipchain.api.result import Result, reading_of
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -89,7 +90,7 @@ class QuestionView(Struct, frozen=True, kw_only=True, rename="camel"):
     short: LocalizedText
     reason: LocalizedText | None = None
     parts: Texts = ()
-    """An answer that differs between jurisdictions, as a list that takes the place of `reason`."""
+    """An answer that differs between jurisdictions, as a list that replaces `reason`, or `short` if there is none."""
     unmarked_short: LocalizedText | None = None
     """Under assumed law: `short` without that mark, which the page shows as a badge."""
     value: str
@@ -216,7 +217,7 @@ def _build_question_view(
         slots=answered.slots,
         short=short.headline,
         reason=short.reason,
-        parts=answered.parts if short.reason else (),
+        parts=_list_parts(reply, answered, story),
         unmarked_short=shorten_without_mark(reply.answer) if has_written_question(story) else None,
         value=serialise_value(reply.value),
         grounds=answered.because,
@@ -224,6 +225,18 @@ def _build_question_view(
         ground_rows=tuple(tuple(dict.fromkeys(steps_by_ground.get(ground, ()))) for ground in answered.because),
         rests_on=tuple(StepReference(row.switch, row.number) for row in deciding_rows),
     )
+
+
+def _list_parts(reply: QuestionReply, answered: Asked, story: Scenario) -> Texts:
+    """List an answer by jurisdiction. Empty if that would give a single item."""
+    if not answered.parts:
+        return ()
+    if has_written_question(story):
+        parts = list_reason_parts(reply.answer)
+    else:
+        statement = state_without_question(reply)
+        parts = tuple(map(as_sentence, split_by_place(statement))) if statement else ()
+    return parts if len(parts) > 1 else ()
 
 
 def _list_named_steps(fact: object) -> Iterator[str]:

@@ -98,7 +98,7 @@ def test_without_a_stated_publication_the_office_publishes_at_once():
     found = causes(story("settles: m", *steps), search_causes)["gazette"]
     own_file = RunFacts(run(story("settles: m", filing, "{jump: 2026-07-01}", "{jump: 1 year}")))
     assert (found.finding, found.value) == ("decides", reply_to(own_file, own_file.scenario.ask[0]).value)
-    assert found.said.en.startswith('Had UKIPO published the trade mark "m" at once, ')
+    assert found.said.en.startswith("Had UKIPO published the trade mark at once, ")
 
 
 @pytest.mark.slow

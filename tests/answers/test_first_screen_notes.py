@@ -55,7 +55,7 @@ def test_a_right_without_words_is_named_with_its_kind():
         {"id": "filing", "register": {"right": "drill", "kind": "patent", "at_office": "DE", "owner": "ann"}}
     )
     answer = ask(facts, outcome="filing").answer
-    assert answer.en == 'Yes: the application for the patent was committed to the ledger.'
+    assert answer.en == "Yes: the application for the patent was committed to the ledger."
 
 
 @pytest.mark.slow

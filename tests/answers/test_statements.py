@@ -118,7 +118,7 @@ def test_a_quick_step_gets_neither_a_time_nor_a_block_number(assigned):
     ("kind", "route", "name"),
     [
         ("trade-mark", {}, "the designation of Japan and the United Kingdom for NOVA"),
-        ("patent", {}, 'the entry of the patent "nova" into the national phase in Japan and the United Kingdom'),
+        ("patent", {}, "the entry of the patent into the national phase in Japan and the United Kingdom"),
         ("trade-mark", {"route": "direct"}, "the direct filing of NOVA at JPO and UKIPO"),
     ],
 )

@@ -66,7 +66,7 @@ def test_an_answer_on_the_owner_says_where_a_listed_licence_lacks_effect(territo
 def test_a_refusal_names_the_type_of_licence_that_the_office_does_not_record():
     filing = {"register": {"right": "nova", "kind": "patent", "at_office": "JP", "owner": "ann"}}
     answered = ask(run_steps(filing, license_to_bob("JP", ["JP"])), outcome="licence")
-    assert 'does not record a non-exclusive licence of the patent "nova"' in answered.answer.en
+    assert "does not record a non-exclusive licence of the patent" in answered.answer.en
     assert any(
         "Japanese law, the office does not record non-exclusive licences" in text.en for text in answered.because
     )

@@ -53,7 +53,7 @@ def test_1_something_does_not_hold(here):
     said = ipchain("run", "broken.ipchain.yaml", cwd=here)
     assert said.code == 1, said
     opening, line = (line for line in said.out.splitlines() if "too-fast" in line)
-    assert opening == said.out.splitlines()[1]
+    assert opening == said.out.splitlines()[2]
     assert line.startswith("  FAILED")
     assert line.endswith(f"line {LINE}")
     assert "FAILED          " + wording("answer.expected-not", counts="1 of 2 expectations hold") in said.out
@@ -163,7 +163,7 @@ def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     assert "Traceback" not in err
     assert wording("terminal.run-interrupted") in out
     summary = json.loads((here / "runs/long-5/summary.json").read_text())
-    assert out.startswith(summary["answer"]["sentences"][0]["en"]), "progress stays off standard output"
+    assert out.startswith(summary["title"]), "progress stays off standard output"
     assert summary["ended"] == "interrupted"
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
     assert (here / "runs/long-5/data/events.jsonl").stat().st_size > 1000
@@ -460,8 +460,8 @@ def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing
 def test_the_answer_comes_first_and_the_header_names_the_seed(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
     lines = said.out.splitlines()
-    assert lines[0] == "Is AURORA in force on 1 January 2026, and until when?"
-    assert lines[1].startswith("Not yet")
+    assert lines[0] == "A mark is registered while nothing goes wrong"
+    assert lines[1].startswith("As of 1 January 2026, ")
     assert any(line.endswith("simulated · seed 9 · 3 offices · raft · one-office-one-vote") for line in lines)
 
 

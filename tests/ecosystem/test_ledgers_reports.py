@@ -39,7 +39,7 @@ def test_the_first_line_answers_the_question_and_the_folder_can_be_repeated_and_
     summary = json.loads((folder / "summary.json").read_text(encoding="utf-8"))
 
     assert code == 0
-    assert re.match(r"Is the licence .*Volga.* in Russia.*\?\nYes", said)
+    assert re.match(r".*\nIs the licence .*Volga.* in Russia.*\?\nYes", said)
     notes = (folder / "summary.md").read_text(encoding="utf-8")
     assert re.search(r"EUIPO accepted the licence .*Daintree.* refused: ", notes)
     assert [(one["sender"], one["recognised"], one["weakest_layer"]) for one in summary["links"]] == [

@@ -249,7 +249,7 @@ def test_two_signed_stories_stop_the_link_until_a_motion(lie):
     assert broken(result).keys() == {"one-title", "nothing-lost-between"}
     assert {one.severity for one in result.verdicts if one.id in broken(result)} == {"should"}
     assert re.match(
-        r'Two ledgers each hold the title to the trade mark "mark". .* signatures of Meridia and Nordia',
+        r"Two ledgers each hold the title to the trade mark\. .* signatures of Meridia and Nordia",
         answer(result).text(),
     )
     assert "two conflicting signed statements" in remarks(result)
@@ -414,7 +414,7 @@ def test_every_report_of_a_single_move_says_that_rights_are_territorial(tmp_path
     files = [tmp_path / "runs" / "one-1" / name for name in (*REPORTS, "ledgers/east/report.html")]
 
     assert code == 0
-    assert said.startswith('Did JPO take over the title to the trade mark "mark"?\nYes')
+    assert said.splitlines()[1].startswith("JPO took over the title to the trade mark")
     assert re.search(r'\n  because +.*moved from the ledger "west" to JPO on the ledger "east"', said)
     for report in (said, *(file.read_text(encoding="utf-8") for file in files)):
         assert TERRITORIAL_NOTE in report

@@ -205,7 +205,7 @@ class TestTheWindow:
         result = ipchain.run(scenario_of(steps(FILED, EXTENDED, ended, sale), self.SILENT))
 
         due = wording("answer.crossed-due-other-owners")
-        surrender = 'the surrender of the trade mark "mark"'
+        surrender = "the surrender of the trade mark"
         assert wording("answer.line-crossed", news=surrender, outcome=due) in lines(result)["sale"]
 
     def test_on_one_ledger_a_step_is_known_when_it_is_decided(self):

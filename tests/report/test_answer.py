@@ -278,7 +278,7 @@ def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
     assert answer.tab().startswith("\N{MULTIPLICATION X} The ledger forked")
 
     lines = terminal(one)
-    assert lines[0].startswith(split)
+    assert lines[1].startswith(split)
     assert lines[-1] == wording("run-summary.repeated-failure", failure=split)
     several = terminal(one, shown(played(FILED)))
     assert says(several[-1], "runs-split", count=1)

@@ -30,7 +30,7 @@ ask: {outcome: filing}
 """
 RUN_TIME = re.compile(r"(?<![\d:,] )(?<![\d:])\d:\d\d\b")
 """A time since the start of the run, such as `2:31`."""
-CONFIRMED_AFTER = 'Yes: the application for the trade mark was committed to the ledger, after a wait of {}.'
+CONFIRMED_AFTER = "Yes: the application for the trade mark was committed to the ledger, after a wait of {}."
 
 
 @cache
@@ -165,8 +165,8 @@ def test_a_stored_run_answers_and_its_resolved_file_repeats_it(tmp_path, monkeyp
 
     assert re.search(r"2026-07-16 00:00 .*after 2 days 12 h", terminal)
     assert RUN_TIME.findall(terminal + (folder / "summary.md").read_text()) == []
-    assert 'Had JPO stayed connected, the trade mark would rank from 13 July 2026' in answer
-    assert 'Had the date of receipt counted, the trade mark would rank from 13 July 2026' in answer
+    assert "Had JPO stayed connected, the trade mark would rank from 13 July 2026" in answer
+    assert "Had the date of receipt counted, the trade mark would rank from 13 July 2026" in answer
     resolved = ipchain.load_text((folder / "scenario.resolved.yaml").read_text(), "dated")
     assert ipchain.run(resolved).trace_hash == play().trace_hash
 

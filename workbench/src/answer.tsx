@@ -81,25 +81,27 @@ function Headline({ story, answer, isBrief }: { story: Story; answer: Answer; is
       {question && (
         <p class={chooseHeadlineClass(short)}>
           {!opening && outdated}
-          <b>{short + say("full-stop")}</b>{" "}
+          <b>{places.length > 0 && !question.reason ? <Places parts={places} /> : short + say("full-stop")}</b>{" "}
           {question.unmarkedShort && <span class="assumed">{say("under-assumed-law")}</span>}{" "}
           <span>
-            {question.reason && places.length === 0 && localise(question.reason)}{" "}
+            {question.reason && (places.length > 0 ? <Places parts={places} /> : localise(question.reason))}{" "}
             {!isBrief && screen.tab === "story" && <MissingFacts story={story} />}
           </span>
         </p>
       )}
-      {places.length > 0 && <Places parts={places} />}
     </>
   );
 }
 
+/** Not a `ul`, which a paragraph may not contain. */
 const Places = ({ parts }: { parts: Localized[] }) => (
-  <ul class="places">
+  <span class="places" role="list">
     {parts.map((part, i) => (
-      <li key={i}>{localise(part)}</li>
+      <span key={i} role="listitem">
+        {localise(part)}{" "}
+      </span>
     ))}
-  </ul>
+  </span>
 );
 
 function chooseHeadlineClass({ length }: string): string {

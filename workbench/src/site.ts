@@ -74,7 +74,7 @@ export interface AnsweredQuestion {
   /** The answer in a word, a name or a day, and the rest of it. */
   short: Localized;
   reason: Localized | null;
-  /** An answer that differs between jurisdictions, as a list that takes the place of `reason`. */
+  /** An answer that differs between jurisdictions, as a list that replaces `reason`, or `short` if there is none. */
   parts: Localized[];
   /** Under assumed law: `short` without that mark. */
   unmarkedShort: Localized | null;

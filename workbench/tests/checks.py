@@ -73,8 +73,7 @@ def differences_from_native(user, name):
     answer = native.answer
     first, *others = answer.questions
     _, run = reading_of(native)
-    short, reason = shorten_answer(reply_to(run, list_questions(run.scenario)[0]).answer)
-    headline = (short, *(first.parts or (reason,))) if reason else (short,)
+    headline = filter(None, shorten_answer(reply_to(run, list_questions(run.scenario)[0]).answer))
     failure = () if answer.register == "whole" else answer.sentences[:1]
     said = (*failure, *headline, *(one.answer for one in others), *first.because)
     # The page sets its own punctuation.

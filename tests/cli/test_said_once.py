@@ -1,0 +1,139 @@
+"""A report says each thing once, and no guessed question stands under its title."""
+
+import json
+
+import pytest
+from commands import ipchain as run_command
+
+import ipchain
+from ipchain.answers.layout import lay_out_answer
+from ipchain.workbench.calls import Workbench
+
+pytestmark = pytest.mark.slow
+
+EARLY_RENEWAL = """\
+ipchain: 1
+title: May an EU mark be renewed nine years early?
+calendar: 2026-01-14
+offices: [EM]
+parties: {lumen: {name: Lumen, home: DE}}
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: EM, owner: lumen, nice_classes: [9]}
+  - jump: 365 days
+  - {id: early, renew: {right: nova, at_office: EM}}
+"""
+REFUSED = "expect:\n  - outcome: {step: early, is: refused}\n"
+REFUSAL = "The renewal of the trade mark was refused, because"
+
+ADMISSION = """\
+ipchain: 1
+title: Is Rivana admitted?
+ask: {decision: admission, but_for: [ballots]}
+offices: [QM, QN, QP, QR]
+consensus: {protocol: raft, validators: [QM, QN, QP], first_leader: QP}
+governance: {voting_period: 1 min}
+steps:
+  - {id: admission, propose: {at_office: QM, decision: admit-office, office: QR}}
+  - {id: ballots, vote: {proposal: admission, ballots: {QM: yes, QN: yes}}}
+duration: 2 min
+"""
+
+
+@pytest.fixture
+def report(tmp_path):
+    """Run a scenario's text or a shipped one. Return the terminal's text on one line, and the run's folder."""
+
+    def run(scenario, *options):
+        if "\n" in scenario:
+            (tmp_path / "mine.ipchain.yaml").write_text(scenario, encoding="utf-8")
+            scenario = "mine.ipchain.yaml"
+        output = run_command("run", scenario, *options, cwd=tmp_path).out
+        return " ".join(output.split()), next(tmp_path.glob("runs/*/summary.md")).parent
+
+    return run
+
+
+def read_file(folder, name):
+    return (folder / name).read_text(encoding="utf-8")
+
+
+def test_without_ask_every_format_leads_with_the_subject_of_the_expectation(report):
+    terminal, folder = report(EARLY_RENEWAL + REFUSED)
+    assert terminal.startswith(f"May an EU mark be renewed nine years early? {REFUSAL}")
+    header = read_file(folder, "report.html").partition("</header>")[0]
+    for text in (terminal, read_file(folder, "summary.md"), header):
+        assert REFUSAL in text
+        assert "Yes" not in text
+        assert "in force on" not in text
+
+    (guess,) = json.loads(read_file(folder, "summary.json"))["answer"]["questions"]
+    assert guess["kind"] == "status", "released programs read it"
+
+
+def test_without_ask_and_expectations_the_answer_is_a_dated_statement():
+    (statement,) = lay_out_answer(ipchain.run(ipchain.load_text(EARLY_RENEWAL, "early")).answer).questions
+    assert statement.question.en == ""
+    assert statement.answer[0].en == "As of 14 January 2027, the trade mark is in force until 14 January 2036."
+    assert statement.answer[0].zh.startswith("截至2027年1月14日，该商标")
+
+
+def test_two_acts_of_the_same_name_are_told_apart_by_their_days():
+    timely = "  - jump: 3110 days\n  - {id: timely, renew: {right: nova, at_office: EM}}\n"
+    text = EARLY_RENEWAL + timely + REFUSED + "  - outcome: {step: timely, is: committed}\n"
+    first, second = ipchain.run(ipchain.load_text(text, "twice")).answer.statements
+    assert first.answer.en.startswith("On 14 January 2027, the renewal of the trade mark was refused")
+    assert second.answer.en == "On 21 July 2035, EUIPO accepted the renewal of the trade mark."
+
+
+def test_the_workbench_shows_statements_for_a_file_without_ask():
+    view = Workbench().play("early", EARLY_RENEWAL + REFUSED, {}).answer
+    assert view.is_question_guessed
+    assert view.statements[0].en.startswith(REFUSAL)
+    assert view.questions[0].short.en == "The trade mark is in force until 14 January 2036"
+
+
+def test_a_written_question_keeps_its_yes_with_the_grounds_below_it(report):
+    terminal, folder = report(EARLY_RENEWAL + "ask: {status: nova}\n")
+    assert "Yes: the trade mark is in force until 14 January 2036. because The renewal" in terminal
+    markdown = read_file(folder, "summary.md")
+    assert markdown.index("Because") < markdown.index("| Time")
+
+
+def test_measures_that_do_not_concern_the_run_need_verbose(report):
+    terminal, folder = report(EARLY_RENEWAL)
+    for text in (terminal, read_file(folder, "summary.md")):
+        assert "Consensus" in text
+        assert "Governance" not in text
+        assert "no cross-office" not in text
+    assert "no motions" in report(EARLY_RENEWAL, "-v")[0]
+
+
+def test_a_vote_precedes_its_effect_and_is_no_cause_worth_stating(report):
+    terminal, folder = report(ADMISSION)
+    assert terminal.index(": adopted.") < terminal.index("is now a member")
+    assert "Governance" in terminal
+    assert "what if" not in terminal
+    (cause,) = json.loads(read_file(folder, "summary.json"))["answer"]["questions"][0]["but_for"]
+    assert cause["finding"] == "decides"
+
+
+def test_several_jurisdictions_make_a_list_that_no_footnote_repeats(report):
+    terminal, folder = report("licence-record-matrix")
+    item = "In Japan and Russia, it has not taken effect, even between the parties."
+    assert f"- {item}" in terminal
+    assert terminal.count("Japan and Russia") == 1
+    assert f"- **{item}**" in read_file(folder, "summary.md")
+    assert f"<li>{item}</li>" in read_file(folder, "report.html")
+
+    parts = json.loads(read_file(folder, "summary.json"))["answer"]["questions"][0]["parts"]
+    assert len(parts) == 5
+    assert not any("；" in part["zh"] for part in parts)  # noqa: RUF001
+
+
+@pytest.mark.parametrize(
+    ("name", "fact"), [("stolen-key", "forged with a stolen key"), ("holders-key", "takes effect")]
+)
+def test_a_ground_is_not_repeated_as_a_note_or_footnote(report, name, fact):
+    terminal, _ = report(name)
+    assert terminal.count(fact) == 1
+    assert " note " not in terminal
