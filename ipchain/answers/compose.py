@@ -5,7 +5,7 @@ The outcome of each step and the general remarks follow. An `AnswerDraft` holds 
 inspected; an `Answer` holds them as finished sentences in every language.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from msgspec.structs import replace
@@ -21,8 +21,8 @@ from ipchain.answers.bottlenecks import (
 from ipchain.answers.causes import Causes, find_all_causes
 from ipchain.answers.diagnosis import diagnose_register
 from ipchain.answers.expected import summarise_expectations
-from ipchain.answers.expected_subjects import state_expected_subjects
-from ipchain.answers.first_screen import NoteSelector, is_minor_cause
+from ipchain.answers.expected_subjects import build_statements, reply_on_expected_subjects
+from ipchain.answers.first_screen import NoteSelector, is_minor_cause, repeats_main_grounds
 from ipchain.answers.following import describe_registry_steps
 from ipchain.answers.model import Answer, AnswerDraft, Asked, QuestionReply, StepLine, Tone, Topic, TopicStatement
 from ipchain.answers.remarks import collect_remarks
@@ -89,13 +89,20 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
         dict(deadlines.count_days_late(run)),
         name_step=lambda step_id: name_step(run.steps[step_id], run.scenario, run.names),
     )
-    remarks = [remark for remark in draft.remarks if not _repeats_an_answer(remark, questions, draft.replies)]
+    replies = dict(zip(questions, draft.replies, strict=True))
+    remarks = [remark for remark in draft.remarks if not _repeats_an_answer(remark, replies)]
+    subject_replies = reply_on_expected_subjects(run, answered_questions[0], _join_failure(draft.failure))
+    reported_replies = subject_replies or replies
 
     selector = NoteSelector(run, questions, draft)
     omissions = [part for limit in model_limits for part in selector.split_simplification(limit)]
     minor_causes = _list_minor_causes(run, questions, answered_questions)
     minor_omissions = [as_sentence(omission) for omission, is_relevant in omissions if not is_relevant]
-    minor_remarks = [as_sentence(remark) for remark in remarks if not selector.is_relevant(remark)]
+    minor_remarks = []
+    for remark in remarks:
+        is_repetition = _repeats_an_answer(remark, reported_replies) or repeats_main_grounds(remark, reported_replies)
+        if is_repetition or not selector.is_relevant(remark):
+            minor_remarks.append(as_sentence(remark))
 
     return Answer(
         sentences=_list_opening_sentences(draft, answered_questions),
@@ -111,7 +118,7 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
         source=subject.source,
         left_out=tuple(as_sentence(omission) for omission, _ in omissions),
         minor_notes=(*minor_causes, *minor_omissions, *minor_remarks),
-        statements=state_expected_subjects(run, answered_questions[0], _join_failure(draft.failure)),
+        statements=build_statements(run, subject_replies, answered_questions[0]),
     )
 
 
@@ -162,7 +169,7 @@ def _list_minor_causes(
         yield from (cause.said for cause in answered.but_for if is_minor_cause(run, question, cause))
 
 
-def _repeats_an_answer(remark: Sentence, questions: Sequence[Question], replies: Sequence[QuestionReply]) -> bool:
+def _repeats_an_answer(remark: Sentence, replies: Mapping[Question, QuestionReply]) -> bool:
     """Return whether a question on the same right, for all offices and the last day, already says what this does."""
     clause = remark.arguments["clause"] if remark.key == "as-of" else remark
     assert isinstance(clause, Sentence), clause
@@ -170,7 +177,7 @@ def _repeats_an_answer(remark: Sentence, questions: Sequence[Question], replies:
     rights = {name["right"] for name in names if "right" in name}
     debtor = clause.arguments.get("party")
 
-    for question, reply in zip(questions, replies, strict=True):
+    for question, reply in replies.items():
         if clause.key not in _REMARKS_IN_ANSWERS.get(question.kind, ()) or question.at_office or question.as_of:
             continue
         if rights == {question.right} and debtor == reply.question.arguments.get("party"):

@@ -4,11 +4,12 @@ Such a file's question is only guessed, and a reader would take its Yes or No fo
 """
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.model import Asked, QuestionReply
 from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.answers.statements import split_by_place, state_without_question
@@ -18,36 +19,55 @@ from ipchain.scenario.sections.expectations import AtEnd, Expectation, Outcome
 from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS, Question
 from ipchain.sentences.clauses import as_sentence, format_date, question_clause
 from ipchain.sentences.localized import LocalizedText, with_translations
-from ipchain.sentences.sentence import Sentence
+from ipchain.sentences.sentence import Sentence, iter_clauses
 
 _MAX_SUBJECTS: Final = 4
 _DATED_KINDS: Final = LEGAL_QUESTION_KINDS - {"outcome"}
 """Answers that hold as of a day. The first statement among them names it."""
 
 
-def state_expected_subjects(run: RunFacts, guess: Asked, failure_text: str) -> tuple[Asked, ...]:
-    """Make a statement on each subject, without repeating a ground. Empty if the scenario asks its own questions.
+def reply_on_expected_subjects(run: RunFacts, guess: Asked, failure_text: str) -> dict[Question, QuestionReply]:
+    """Reply on each subject, without repeating a ground. Empty if the scenario asks its own questions.
 
-    `guess` answers the guessed question. It is stated too if it has causes, or if no expectation has a subject.
+    `guess` answers the guessed question. That is a subject too if it has causes, or if no expectation has one.
     """
     if has_written_question(run.scenario):
-        return ()
+        return {}
     guessed_question = list_questions(run.scenario)[0]
     questions = _choose_questions(run, has_failed=bool(failure_text))
     if guessed_question not in questions and (guess.but_for or not questions):
         questions.append(guessed_question)
 
-    occasions = _describe_occasions(run, questions)
-    statements: dict[LocalizedText, Asked] = {}
+    stated_steps = {question.step for question in questions if question.step}
+    replies = {}
     earlier_text = failure_text
     for question in questions:
         reply = reply_to(run, question)
-        reply = replace(reply, grounds=tuple(ground for ground in reply.grounds if ground not in earlier_text))
+        new_grounds = (ground for ground in reply.grounds if ground not in earlier_text)
+        reply = replace(reply, grounds=tuple(ground for ground in new_grounds if not _is_refusal(ground, stated_steps)))
+        replies[question] = reply
+        main_grounds = (reply.grounds[position] for position in choose_main_grounds(question, reply))
+        earlier_text = " ".join((earlier_text, *main_grounds))
+    return replies
+
+
+def build_statements(run: RunFacts, replies: Mapping[Question, QuestionReply], guess: Asked) -> tuple[Asked, ...]:
+    """Word these replies as statements. Of two that read alike, only the first stays."""
+    guessed_question = list_questions(run.scenario)[0]
+    occasions = _describe_occasions(run, list(replies))
+    statements: dict[LocalizedText, Asked] = {}
+    for question, reply in replies.items():
         answered = localize_reply(question, reply, guess.but_for if question == guessed_question else ())
         statement = _drop_question(answered, reply, occasions.get(question))
         statements.setdefault(statement.answer, statement)
-        earlier_text = " ".join((earlier_text, *(reply.grounds[index] for index in answered.main_grounds)))
     return tuple(statements.values())
+
+
+def _is_refusal(ground: Sentence, step_ids: set[str]) -> bool:
+    """Return whether a ground only says that one of these steps was refused."""
+    if ground.key != "step-refused-at":
+        return False
+    return any(name.key == "plain" and name.arguments.get("step") in step_ids for name in iter_clauses(ground))
 
 
 def _choose_questions(run: RunFacts, *, has_failed: bool) -> list[Question]:
@@ -71,6 +91,8 @@ def _derive_question(run: RunFacts, expectation: Expectation) -> Question | None
     question = derive_question(expectation, run.scenario)
     if question is None or (question.step and run.steps[question.step].verb == "jump"):
         return None
+    if question.kind == "owed" and not question.right and len(run.legal_state.rights) == 1:
+        return replace(question, right=next(iter(run.legal_state.rights)))
     check = expectation.check
     if not isinstance(check, AtEnd) or not check.asks_for_own_register:
         return question

@@ -4,7 +4,7 @@ A first screen has the facts that decide the answer, and the notes that bear on 
 Notes on other rights or acts are minor, and so are the simulator's workings. A note of any other kind is shown.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final, cast
 
@@ -14,7 +14,6 @@ from ipchain.answers.suspects import find_cutoff_us, find_related_steps
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.scenario.completing.change_names import name_step
-from ipchain.scenario.completing.questions import has_written_question
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.sentences.clauses import join_with_and
@@ -73,6 +72,8 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
         for position, ground in enumerate(reply.grounds[:_MAX_MAIN_GROUNDS])
         if position == 0 or _WORKINGS.isdisjoint(_collect_keys(ground))
     ]
+    if "consent-missing" in _collect_keys(reply.answer):  # the answer names whose consent it is
+        positions = [position for position in positions if reply.grounds[position].key != "consent-lacking"]
     if question.kind == "owner":
         refusals = (position for position, ground in enumerate(reply.grounds) if _is_refused_assignment(ground))
         positions += islice(refusals, 1)
@@ -84,6 +85,18 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
         matches = (position for position, ground in enumerate(reply.grounds) if ground.key == key)
         positions += islice(matches, 1)
     return tuple(sorted(set(positions)))
+
+
+def repeats_main_grounds(remark: Sentence, replies: Mapping[Question, QuestionReply]) -> bool:
+    """Return whether the main grounds of these replies say the same as a remark, of as many acts."""
+    ground_keys = {_REPEATED_GROUNDS[key] for key in _collect_keys(remark) & _REPEATED_GROUNDS.keys()}
+    if not ground_keys:
+        return False
+    ground_count = 0
+    for question, reply in replies.items():
+        main_grounds = (reply.grounds[position] for position in choose_main_grounds(question, reply))
+        ground_count += sum(not ground_keys.isdisjoint(_collect_keys(ground)) for ground in main_grounds)
+    return ground_count >= max(1, len(_list_names(remark, "step")))
 
 
 def is_minor_cause(run: RunFacts, question: Question, cause: Cause) -> bool:
@@ -108,11 +121,6 @@ class NoteSelector:
         self._run = run
         self._questions = questions
         self._is_explained = draft.failure is not None or all(reply.grounds for reply in replies)
-        self._main_grounds = [
-            reply.grounds[position]
-            for question, reply in zip(questions, replies, strict=True)
-            for position in choose_main_grounds(question, reply)
-        ]
         self._asked_steps = [run.steps[step_id] for question in questions if (step_id := question.step or question.of)]
 
         steps = [step for pair in zip(questions, replies, strict=True) for step in _list_relevant_steps(run, *pair)]
@@ -125,8 +133,6 @@ class NoteSelector:
     def is_relevant(self, remark: Sentence) -> bool:
         """Return whether a first screen shows this remark."""
         keys = _collect_keys(remark)
-        if self._repeats_grounds(remark):
-            return False
         if keys & _WARNINGS or remark.section == assumed_clause.name:
             return True
         if keys & _WORKINGS:
@@ -158,17 +164,6 @@ class NoteSelector:
         for is_relevant in (True, False):
             if names := [name for name in all_names if (name in self._act_names) == is_relevant]:
                 yield Section(note.section)(note.key, **{**note.arguments, "steps": join_with_and(names)}), is_relevant
-
-    def _repeats_grounds(self, remark: Sentence) -> bool:
-        """Return whether the main grounds say the same as this remark, of as many acts.
-
-        The grounds of a guessed question are not shown, so they replace no remark.
-        """
-        ground_keys = {_REPEATED_GROUNDS[key] for key in _collect_keys(remark) & _REPEATED_GROUNDS.keys()}
-        grounds = [ground for ground in self._main_grounds if ground_keys & _collect_keys(ground)]
-        if not grounds or not has_written_question(self._run.scenario):
-            return False
-        return len(_list_names(remark, "step")) <= len(grounds)
 
     def _is_about_asked_act(self, acts: Sequence[Sentence]) -> bool:
         """Return False only if every question is about an act, and none of them is among these."""

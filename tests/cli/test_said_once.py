@@ -27,14 +27,14 @@ REFUSAL = "The renewal of the trade mark was refused, because"
 
 ADMISSION = """\
 ipchain: 1
-title: Is Rivana admitted?
+title: Is KIPO admitted?
 ask: {decision: admission, but_for: [ballots]}
-offices: [QM, QN, QP, QR]
-consensus: {protocol: raft, validators: [QM, QN, QP], first_leader: QP}
+offices: [EM, JP, US, KR]
+consensus: {protocol: raft, validators: [EM, JP, US], first_leader: US}
 governance: {voting_period: 1 min}
 steps:
-  - {id: admission, propose: {at_office: QM, decision: admit-office, office: QR}}
-  - {id: ballots, vote: {proposal: admission, ballots: {QM: yes, QN: yes}}}
+  - {id: admission, propose: {at_office: EM, decision: admit-office, office: KR}}
+  - {id: ballots, vote: {proposal: admission, ballots: {EM: yes, JP: yes}}}
 duration: 2 min
 """
 
@@ -74,7 +74,7 @@ def test_without_ask_and_expectations_the_answer_is_a_dated_statement():
     (statement,) = lay_out_answer(ipchain.run(ipchain.load_text(EARLY_RENEWAL, "early")).answer).questions
     assert statement.question.en == ""
     assert statement.answer[0].en == "As of 14 January 2027, the trade mark is in force until 14 January 2036."
-    assert statement.answer[0].zh.startswith("截至2027年1月14日，该商标")
+    assert statement.answer[0].zh.startswith("截至2027年1月14日，该商标")  # noqa: RUF001
 
 
 def test_two_acts_of_the_same_name_are_told_apart_by_their_days():
@@ -137,3 +137,15 @@ def test_a_ground_is_not_repeated_as_a_note_or_footnote(report, name, fact):
     terminal, _ = report(name)
     assert terminal.count(fact) == 1
     assert " note " not in terminal
+
+
+def test_a_refusal_is_stated_once_among_several_statements(report):
+    terminal, _ = report("cn-pledged")
+    answer = terminal.partition("keeps the only copy")[0]
+    assert answer.count("the required consent of Vesta was missing") == 2, "of the licence and of the assignment"
+    assert "At another attempt, CNIPA accepted the assignment" in answer
+    assert "lacks the consent" not in terminal
+
+
+def test_a_statement_is_not_repeated_as_a_note(report):
+    assert report("us-royalty-after-expiry")[0].count("owes 4,000 USD") == 1

@@ -202,12 +202,14 @@ def printed(answer, *, grounds, causes, verbose=0):
 
 
 @pytest.mark.parametrize(("grounds", "causes"), [(1, 0), (5, 0), (5, 1), (5, 4)])
-def test_only_the_answer_stands_before_the_timeline_and_no_cause_is_lost(answer, grounds, causes):
+def test_the_main_grounds_and_every_cause_stand_between_the_answer_and_the_timeline(answer, grounds, causes):
     first, _, rest = printed(answer, grounds=grounds, causes=causes).partition("\n\n")
-    assert first == "Who owns NOVA on 13 January 2026?\nBirch owns NOVA, both on the ledger and in law."
-    assert rest.index("The run ends") < rest.index("ground-0")
-    assert "ground-2" not in rest
-    assert all(f"cause-{number}" in rest for number in range(causes))
+    _, question, reply, ground, *_ = first.splitlines()
+    assert (question, reply) == ("Who owns NOVA on 13 January 2026?", "Birch owns NOVA, both on the ledger and in law.")
+    assert "ground-0" in ground
+    assert "ground-2" not in first + rest
+    assert all(f"cause-{number}" in first for number in range(causes))
+    assert "The run ends" in rest
 
 
 def test_verbose_unfolds_every_ground(answer):

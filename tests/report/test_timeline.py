@@ -88,9 +88,9 @@ def test_a_leader_crash_is_told_from_the_first_view_to_the_agreement():
     assert find_disagreements(result_of(SALE), max_rows=4) == []
 
 
-def test_the_answer_comes_first_then_the_timeline_the_grounds_and_the_measures():
+def test_the_answer_comes_first_then_the_grounds_the_timeline_and_the_measures():
     text = print_run(SALE)
-    parts = ("Who owns NOVA", "EM GB JP US", "The run ends", "because", "Consensus", "Interoperability", "Governance")
+    parts = ("A sale during a crash", "Bob owns NOVA", "because", "EM GB JP US", "The run ends", "Consensus")
     assert text.startswith(parts[0])
     assert all(text.index(first) < text.index(second) for first, second in pairwise(parts))
 

@@ -11,16 +11,18 @@ from ipchain.sentences.localized import LocalizedText
 
 
 def drop_repeated_footnotes(timeline: Timeline, answer: Answer | None) -> Timeline:
-    """Remove the footnotes of the steps whose legal effect an answer explains, and each rule that is a main ground."""
+    """Remove the footnotes of the steps whose legal effect an answer explains, and those that are main grounds."""
     if answer is None:
         return timeline
     explained_steps = {step for answered in list_reported_answers(answer) for step in _list_explained_steps(answered)}
     grounds = [ground.en.lower() for question in lay_out_answer(answer).questions for ground in question.main_grounds]
-    rule_label, _, _ = get_template(ENGLISH, answer_clause.name, "rule").partition("{")
+    for answered in list_reported_answers(answer):
+        if answered.kind == "outcome":  # its first ground may be collapsed because the answer contains it
+            grounds += (ground.en.lower() for ground in answered.because[:1])
 
     def is_ground(footnote: LocalizedText) -> bool:
-        rule = footnote.en.lower().removeprefix(rule_label)
-        return any(ground.endswith(rule) for ground in grounds)
+        fact = _strip_opening(footnote.en.lower())
+        return any(ground.endswith(fact) for ground in grounds)
 
     def select_notes(row: TimelineRow) -> tuple[LocalizedText, ...]:
         if row.subject in explained_steps and row.tone != "refused":
@@ -28,6 +30,15 @@ def drop_repeated_footnotes(timeline: Timeline, answer: Answer | None) -> Timeli
         return tuple(note for note in row.notes if not is_ground(note))
 
     return replace(timeline, rows=tuple(replace(row, notes=select_notes(row)) for row in timeline.rows))
+
+
+def _strip_opening(footnote: str) -> str:
+    """Remove the label of a rule, or the date of a legal effect. A ground has neither."""
+    rule_label, _, _ = get_template(ENGLISH, answer_clause.name, "rule").partition("{")
+    date_label, _, _ = get_template(ENGLISH, answer_clause.name, "as-of").partition("{")
+    if footnote.startswith(date_label):
+        return footnote.partition(", ")[2]
+    return footnote.removeprefix(rule_label)
 
 
 def _list_explained_steps(answered: Asked) -> tuple[str, ...]:
