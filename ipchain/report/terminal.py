@@ -114,7 +114,7 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
         )
         yield BLANK
     yield from _end_section(list(format_answers(summary.answer, run.language, verbose=verbose)))
-    yield from _end_section(list(_format_timeline(summary, run.language, verbose=verbose)))
+    yield from _format_timeline(summary, run.language, verbose=verbose)
     if summary.answer and verbose:
         yield from _end_section(list(format_steps(summary.answer.steps, run.language)))
 
@@ -254,8 +254,10 @@ def _format_timeline(summary: Summary, language: Language, *, verbose: int) -> I
     if not verbose:
         timeline = drop_repeated_footnotes(condense_timeline(timeline, _MAX_TIMELINE_ROWS), summary.answer)
     yield from format_for_terminal(timeline, language, more="" if verbose else english("more-rows"))
-    for footnote_mark, text in list_footnotes(timeline.rows, language):
-        yield format_labelled_text(footnote_mark, text)
+    footnotes = list_footnotes(timeline.rows, language)
+    yield from (format_labelled_text(mark, text) for mark, text in footnotes)
+    if verbose or len(footnotes) != 1:  # a single footnote sets the table off as a blank line would
+        yield BLANK
 
 
 def _format_headline(answer: Answer, language: Language) -> Paragraph:
