@@ -175,7 +175,7 @@ def test_a_stored_run_answers_and_its_resolved_file_repeats_it(tmp_path, monkeyp
 def test_a_live_run_has_the_same_days():
     result = ipchain.run(ipchain.load_text(STORY), transport="memory", speed="max")
 
-    assert result.ask("ranks_from", "nova").answer.en == 'The trade mark "nova" ranks from 16 July 2026 in Japan.'
+    assert result.ask("ranks_from", "nova").answer.en == "The trade mark ranks from 16 July 2026 in Japan."
 
 
 @pytest.mark.slow

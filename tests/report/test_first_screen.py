@@ -184,7 +184,7 @@ def test_a_term_that_depends_on_fees_says_so(fees, key):
 
 @pytest.fixture(scope="module")
 def answer():
-    return ipchain.run(ipchain.load(STORY + SALE)).answer
+    return ipchain.run(ipchain.load(STORY + SALE + "ask: {owner: nova}\n")).answer
 
 
 def printed(answer, *, grounds, causes, verbose=0):

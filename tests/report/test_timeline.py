@@ -107,7 +107,7 @@ def test_a_run_whose_required_check_fails_says_so_before_its_answer(severity):
     result = result_of(story)
     markdown = format_run_markdown(summarise(result, collect_run_inputs(result, b""), None), "sale.yaml")
     openings = [
-        print_run(story).splitlines()[0],
+        print_run(story).splitlines()[1],
         print_run(story, format_run=format_run_in_batch).splitlines()[0],
         markdown.splitlines()[2],
     ]
