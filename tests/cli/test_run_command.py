@@ -461,7 +461,7 @@ def test_the_answer_comes_first_and_the_header_names_the_seed(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
     lines = said.out.splitlines()
     assert lines[0] == "A mark is registered while nothing goes wrong"
-    assert lines[1].startswith("As of 1 January 2026, ")
+    assert lines[1] == "It held throughout that a right has exactly one owner of record."
     assert any(line.endswith("simulated · seed 9 · 3 offices · raft · one-office-one-vote") for line in lines)
 
 
