@@ -38,8 +38,9 @@ def license_to_bob(office, territory):
     return {"id": "licence", "license": terms}
 
 
-def print_case(name):
-    result = run(CASES / f"{name}.ipchain.yaml", measured=False)
+def print_case(name, added_text=""):
+    text = (CASES / f"{name}.ipchain.yaml").read_text(encoding="utf-8")
+    result = run(ipchain.load_text(text + added_text, "case"), measured=False)
     summary = summarise(result, collect_run_inputs(result, b""), None)
     stream = io.StringIO()
     blocks = format_single_run(PrintableRun(summary, Path("runs/it"), "new", "", 1, "en"), verbose=0)
@@ -83,13 +84,13 @@ def test_the_rule_against_assigning_a_work_speaks_of_its_copyright():
 def test_a_first_screen_gives_the_date_of_a_jump_and_the_rule_of_a_refusal_once():
     screen = print_case("restoration/em-mark-restored")
     assert "Time passes until 15 January 2037.\n" in screen
-    assert screen.count("EUTMR Art. 104(2)") == 1
+    assert screen.count("a lapsed right can be restored within 1 year") == 1
     assert "[1]" not in screen
 
 
 @pytest.mark.slow
 def test_an_unverified_answer_names_its_rule_and_a_footnote_that_is_no_ground_stays():
-    screen = print_case("challenges/br-invalidity-five-years")
+    screen = print_case("challenges/br-invalidity-five-years", "ask: {status: nova}\n")
     assert f"{wording('answer.unverified', what='until 17 March 2036')}." in screen
     weekend = wording("law-statements.calendar-weekend", value=wording("law-values.weekend-saturday-and-sunday"))
     assert pattern("answer.sentence", clause=pattern("law-grounds.unverified-rules", count=1, rules=weekend)).search(
