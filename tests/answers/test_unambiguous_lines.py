@@ -40,7 +40,7 @@ def license_to_bob(office, territory):
 
 def print_case(name, added_text=""):
     text = (CASES / f"{name}.ipchain.yaml").read_text(encoding="utf-8")
-    result = run(ipchain.load_text(text + added_text, "case"), measured=False)
+    result = run(ipchain.load_text(text + added_text, "case").value, measured=False)
     summary = summarise(result, collect_run_inputs(result, b""), None)
     stream = io.StringIO()
     blocks = format_single_run(PrintableRun(summary, Path("runs/it"), "new", "", 1, "en"), verbose=0)
