@@ -4,7 +4,7 @@ A first screen has the facts that decide the answer, and the notes that bear on 
 Notes on other rights or acts are minor, and so are the simulator's workings. A note of any other kind is shown.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final, cast
 
@@ -15,7 +15,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.scenario.completing.change_names import name_step
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import Step
+from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.sentences.clauses import join_with_and
 from ipchain.sentences.sentence import Section, Sentence, iter_clauses
 
@@ -53,6 +53,9 @@ _WARNINGS: Final = frozenset(
 _ON_ONE_ACT: Final = frozenset({"crossed-entered", "crossed-refused", "link-gap"})
 """Notes on an act that two ledgers treated differently. They say nothing about any other act."""
 
+_REPEATED_GROUNDS: Final = {"effective-date-missing": "counts-from-unknown", "thief-entered": "signed-by-thief"}
+"""For a note on acts, the clause by which a ground says the same of one act."""
+
 _LEGAL_OWNERS: Final = frozenset({"in-law", "in-law-unknown"})
 _ON_OWNERSHIP: Final = _LEGAL_OWNERS | {"in-place-of-wipo"}
 
@@ -69,6 +72,8 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
         for position, ground in enumerate(reply.grounds[:_MAX_MAIN_GROUNDS])
         if position == 0 or _WORKINGS.isdisjoint(_collect_keys(ground))
     ]
+    if "consent-missing" in _collect_keys(reply.answer):  # the answer names whose consent it is
+        positions = [position for position in positions if reply.grounds[position].key != "consent-lacking"]
     if question.kind == "owner":
         refusals = (position for position, ground in enumerate(reply.grounds) if _is_refused_assignment(ground))
         positions += islice(refusals, 1)
@@ -82,11 +87,28 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
     return tuple(sorted(set(positions)))
 
 
-def is_minor_cause(run: RunFacts, cause: Cause) -> bool:
-    """Return whether a result would mislead without an explanation.
+def repeats_main_grounds(remark: Sentence, replies: Mapping[Question, QuestionReply]) -> bool:
+    """Return whether the main grounds of these replies say the same as a remark, of as many acts."""
+    ground_keys = {_REPEATED_GROUNDS[key] for key in _collect_keys(remark) & _REPEATED_GROUNDS.keys()}
+    if not ground_keys:
+        return False
+    ground_count = 0
+    for question, reply in replies.items():
+        main_grounds = (reply.grounds[position] for position in choose_main_grounds(question, reply))
+        ground_count += sum(not ground_keys.isdisjoint(_collect_keys(ground)) for ground in main_grounds)
+    return ground_count >= max(1, len(_list_names(remark, "step")))
 
-    If the ledger is re-established, a central database is replaced too, so an equal answer says nothing about it.
+
+def is_minor_cause(run: RunFacts, question: Question, cause: Cause) -> bool:
+    """Return whether a result is obvious, or would mislead without an explanation.
+
+    It is obvious that a motion fails without its ballots. If the ledger is re-established, a central database is
+    replaced too, so an equal answer says nothing about it.
     """
+    acts = [run.steps[name].act if name in run.steps else None for name in cause.change.split("+")]
+    removes_only_ballots = all(isinstance(act, Vote) and act.proposal == question.proposal for act in acts)
+    if question.kind == "decision" and removes_only_ballots and cause.value == "lapsed":
+        return True
     is_same_with_database = cause.finding == "same" and cause.change.startswith("central=")
     return is_same_with_database and not run.ledgers and bool(run.refounding_history.refoundings)
 

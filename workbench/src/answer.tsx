@@ -56,6 +56,7 @@ function Headline({ story, answer, isBrief }: { story: Story; answer: Answer; is
     register,
   } = answer;
   const short = question ? localise(question.unmarkedShort ?? question.short) : "";
+  const places = isBrief ? [] : (question?.parts ?? []);
   const [opening, ...rest] = sentences;
   const isRegisterIntact = register === "whole";
   const outdated = !story.isAnswered && <span class="outdated-mark">{say("outdated")}</span>;
@@ -71,13 +72,19 @@ function Headline({ story, answer, isBrief }: { story: Story; answer: Answer; is
         </p>
       )}
       {!isBrief && rest.map((sentence, i) => <p key={i}>{localise(sentence)}</p>)}
+      {!isBrief &&
+        answer.statements.map((statement, i) => (
+          <p key={i} class="headline long">
+            <b>{localise(statement)}</b>
+          </p>
+        ))}
       {question && (
         <p class={chooseHeadlineClass(short)}>
           {!opening && outdated}
-          <b>{short + say("full-stop")}</b>{" "}
+          <b>{places.length > 0 && !question.reason ? <Places parts={places} /> : short + say("full-stop")}</b>{" "}
           {question.unmarkedShort && <span class="assumed">{say("under-assumed-law")}</span>}{" "}
           <span>
-            {question.reason && localise(question.reason)}{" "}
+            {question.reason && (places.length > 0 ? <Places parts={places} /> : localise(question.reason))}{" "}
             {!isBrief && screen.tab === "story" && <MissingFacts story={story} />}
           </span>
         </p>
@@ -85,6 +92,17 @@ function Headline({ story, answer, isBrief }: { story: Story; answer: Answer; is
     </>
   );
 }
+
+/** Not a `ul`, which a paragraph may not contain. */
+const Places = ({ parts }: { parts: Localized[] }) => (
+  <span class="places" role="list">
+    {parts.map((part, i) => (
+      <span key={i} role="listitem">
+        {localise(part)}{" "}
+      </span>
+    ))}
+  </span>
+);
 
 function chooseHeadlineClass({ length }: string): string {
   if (length <= MAX_HEADLINE_LENGTH) return "headline";
@@ -270,7 +288,7 @@ export function StickyAnswer({ story }: { story: Story }) {
   return (
     <div class="head" aria-hidden="true" onClick={() => scrollTo(0, 0)}>
       <small>
-        {question && localise(question.question)}{" "}
+        {question && !now.answer.isQuestionGuessed && localise(question.question)}{" "}
         {story.isAnswered ? (
           before && <EarlierAnswer now={now.answer} before={before.answer} />
         ) : (
