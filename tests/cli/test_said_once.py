@@ -67,7 +67,7 @@ def test_without_ask_every_format_leads_with_the_subject_of_the_expectation(repo
         assert "in force on" not in text
 
     (guess,) = json.loads(read_file(folder, "summary.json"))["answer"]["questions"]
-    assert guess["kind"] == "status", "released programs read it"
+    assert (guess["kind"], guess["slots"]) == ("outcome", {"step": "early"})
 
 
 def test_without_ask_and_expectations_the_answer_is_a_dated_statement():
@@ -88,6 +88,10 @@ def test_two_acts_of_the_same_name_are_told_apart_by_their_days():
 def test_the_workbench_shows_statements_for_a_file_without_ask():
     view = Workbench().play("early", EARLY_RENEWAL + REFUSED, {}).answer
     assert view.is_question_guessed
+    assert view.statements == ()
+    assert view.questions[0].short.en.startswith(REFUSAL)
+
+    view = Workbench().play("early", EARLY_RENEWAL + REFUSED + "  - at_end: {right: nova, owner: lumen}\n", {}).answer
     assert view.statements[0].en.startswith(REFUSAL)
     assert view.questions[0].short.en == "The trade mark is in force until 14 January 2036"
 

@@ -91,6 +91,8 @@ def _derive_from_final_state(check: AtEnd, scenario: Scenario) -> Question:
 def _derive_default_question(scenario: Scenario) -> Question:
     """Ask about the last step other than a jump, or else about whatever else the scenario contains."""
     steps = [step for step in scenario.written_steps if step.verb != "jump"]
+    if steps and _expects_only_refusal(steps[-1], scenario):
+        return Question("outcome", step=steps[-1].id)
     if steps:
         return _derive_from_step(steps[-1], scenario)
     if scenario.voting:
@@ -98,6 +100,13 @@ def _derive_default_question(scenario: Scenario) -> Question:
     if scenario.holdings and not scenario.load:
         return Question("metric", name="catch_up_time")
     return Question("always", guarantee="nothing-lost" if scenario.faults else "same-ledger")
+
+
+def _expects_only_refusal(step: Step, scenario: Scenario) -> bool:
+    """Return whether the scenario expects this step to be refused, and checks nothing but the outcomes of steps."""
+    checks = [expectation.check for expectation in scenario.expect]
+    outcomes = [(check.step, check.outcome) for check in checks if isinstance(check, Outcome)]
+    return len(outcomes) == len(checks) and (step.id, "refused") in outcomes
 
 
 def _derive_from_step(step: Step, scenario: Scenario) -> Question:
