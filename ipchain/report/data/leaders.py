@@ -52,6 +52,16 @@ class LeadershipData(Struct, frozen=True, kw_only=True):
     bands: tuple[FaultBand, ...]
 
 
+def list_leader_periods(run: RunFacts) -> list[LeaderPeriod]:
+    """List all periods with a leader, in order. One that has not ended lasts to the end of the run."""
+    model = MODELS[run.scenario.consensus.model]
+    periods = []
+    for tenure in run.leadership.tenures:
+        until_us = run.end_us if tenure.until is None else tenure.until
+        periods.append(LeaderPeriod(tenure.office, model.strip_epoch(tenure.round), tenure.since, until_us))
+    return periods
+
+
 def gather_leaders(run: RunFacts) -> LeadershipData:
     """Collect the leaders of a run from its trace."""
     model = MODELS[run.scenario.consensus.model]
@@ -65,12 +75,7 @@ def gather_leaders(run: RunFacts) -> LeadershipData:
     rounds = [(at_us, model.strip_epoch(number)) for at_us, number in highest_rounds]
 
     end_us = run.end_us
-    reigns = [
-        LeaderPeriod(
-            reign.office, model.strip_epoch(reign.round), reign.since, end_us if reign.until is None else reign.until
-        )
-        for reign in run.leadership.tenures
-    ]
+    reigns = list_leader_periods(run)
     vacancies = run.leadership.list_vacancies(end_us)
     return LeadershipData(
         ended_us=end_us,

@@ -24,6 +24,7 @@ from ipchain.report.data.legal import LegalData, gather_legal
 from ipchain.report.data.measured import MeasurementData, gather_measurements
 from ipchain.report.data.messages import MessageExcerpt, gather_messages
 from ipchain.report.data.must_hold import ChecksData, gather_must_hold
+from ipchain.report.data.network import NetworkData, gather_network
 from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.power import PowerShown, gather_power
 from ipchain.report.data.rights import RightsData, gather_rights
@@ -92,6 +93,7 @@ class RunData(Struct, frozen=True, kw_only=True):
     reproduce: ReproductionData
     diagram: Diagram | None = None
     transactions: TransactionsData | None = None
+    network: NetworkData | None = None
 
 
 @gc_paused()
@@ -143,4 +145,5 @@ def collect_run_data(
         reproduce=gather_reproduction_data(result, summary),
         diagram=diagram,
         transactions=gather_transactions(result),
+        network=gather_network(run, summary.timeline),
     )

@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import SectionFinding
-from ipchain.report.page import diagram, failure_summary, picture, verdict
+from ipchain.report.page import diagram, failure_summary, network_view, picture, verdict
 from ipchain.report.page.frame import PageHeader, PageSection, render_framed_page
 from ipchain.report.page.scenes import PictureSource
 from ipchain.report.page.sections import SECTIONS_FOR, Reader, build_section_blocks, choose_sections
@@ -39,7 +39,7 @@ def render_run_page(run: RunData, language: Language, reader: Reader = "member")
         sheet_head=f"{head.scenario} · {head.seed} · {head.trace_sha256[:16]}",
         made_by=say.sentences(say("made-by", version=head.ipchain), other_readers),
         version=head.ipchain,
-        styles=picture.STYLES,
+        styles=(*picture.STYLES, *network_view.STYLES),
         scripts=tuple(scripts),
         with_glossary=reader != "engineer",
         concerns_voting="governance" in choose_sections(run, reader),
@@ -47,13 +47,14 @@ def render_run_page(run: RunData, language: Language, reader: Reader = "member")
 
 
 def _render_first_screen(run: RunData, header: PageHeader, language: Language) -> Markup:
-    """Render what follows the header: the picture, and the steps and faults."""
+    """Render what follows the header: the network view, the picture, and the side lines."""
     picture_html = Markup()
     if run.picture is not None:
         picture_html = picture.render_picture(PictureSource(run.picture, run.head, run.story, run.answer), language)
 
     say = SectionLocalizer(language, "verdict", run.head)
-    return picture_html + verdict.render_story(header, run.first_sheet, say, run.head.language)
+    side_lines = verdict.render_story(header, None, say, run.head.language)
+    return network_view.render_network_view(run, language) + picture_html + side_lines
 
 
 def _build_sections(run: RunData, language: Language, reader: Reader) -> Iterator[PageSection]:

@@ -29,7 +29,7 @@ from ipchain.trace import Event
 
 MAX_STORED_ROWS: Final = 200
 
-_NOTABLE_LATENCY_US: Final = 3 * SECOND
+NOTABLE_LATENCY_US: Final = 3 * SECOND
 """A step that took longer says how long. If something happened meanwhile, its submission gets a row too."""
 
 _SAME_ROW_US: Final = 5 * SECOND
@@ -136,7 +136,7 @@ def _add_waiting_steps(run: RunFacts, recorder: TimelineRecorder) -> list[Timeli
         decided_us = run.step_results[step_id].decided_us
         if decided_us is None:
             waiting.append(replace(submission, kind="step"))
-        elif decided_us - submission.at_us > _NOTABLE_LATENCY_US and previous_row_at.get(step_id, 0) > submission.at_us:
+        elif decided_us - submission.at_us > NOTABLE_LATENCY_US and previous_row_at.get(step_id, 0) > submission.at_us:
             waiting.append(submission)
 
     *events, end = recorder.timeline_events
@@ -214,12 +214,12 @@ def _make_row(
     caption = as_clause(caption_added_steps(run, added_steps) if added_steps else caption_finished_step(run, step))
     requested_on = find_earlier_request_day(run, step)
     if requested_on:
-        if latency_us > _NOTABLE_LATENCY_US:
+        if latency_us > NOTABLE_LATENCY_US:
             outcome = say("after-latency", latency=round_duration(latency_us), outcome=outcome)
         clause = say("after-request", step=caption, day=format_date(requested_on), outcome=outcome)
     elif days := find_waiting_days(run, step.id):
         clause = say("late-step", step=caption, day=format_date(days[1]), outcome=outcome)
-    elif latency_us > _NOTABLE_LATENCY_US:
+    elif latency_us > NOTABLE_LATENCY_US:
         clause = say("slow-step", step=caption, latency=round_duration(latency_us), outcome=outcome)
     else:
         clause = say("step", step=caption, outcome=outcome)

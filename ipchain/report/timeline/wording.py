@@ -47,26 +47,28 @@ def get_protocol_name(scenario: Scenario) -> str:
 
 def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
     """Say who keeps a copy of the ledger, and how many offices must confirm a block."""
-    scenario = ledger.scenario
     count = len(ledger.offices)
     keepers = names.offices(ledger.offices) if count <= _MAX_NAMED_OFFICES else say("offices", count=count)
-    tolerance = build_initial_tolerance(scenario)
-    validator_count = len(tolerance.powers)
-
-    if scenario.consensus.model == "hub":
-        rule = say("rule-hub")
-    else:
-        protocol = get_protocol_name(scenario)
-        if tolerance.is_weighted:
-            rule = say("rule-weighted-quorum", protocol=protocol, quorum=tolerance.quorum, total=tolerance.total_power)
-        else:
-            rule = say("rule-quorum", protocol=protocol, quorum=tolerance.min_to_commit, members=validator_count)
-        if validator_count < count:
-            rule = say("of-validators", rule=rule)
-        if ledger.has_changed_members:
-            rule = say("at-start", rule=rule)
+    rule = describe_commit_rule(ledger.scenario, has_changed_members=ledger.has_changed_members)
     rotation = say("rotation") if ledger.has_rotated else None
     return join_clauses((say("copies", offices=keepers, count=count), rule, rotation))
+
+
+def describe_commit_rule(scenario: Scenario, *, has_changed_members: bool) -> Sentence:
+    """Say how many offices must confirm a block when the run begins."""
+    if scenario.consensus.model == "hub":
+        return say("rule-hub")
+
+    tolerance = build_initial_tolerance(scenario)
+    validator_count = len(tolerance.powers)
+    protocol = get_protocol_name(scenario)
+    if tolerance.is_weighted:
+        rule = say("rule-weighted-quorum", protocol=protocol, quorum=tolerance.quorum, total=tolerance.total_power)
+    else:
+        rule = say("rule-quorum", protocol=protocol, quorum=tolerance.min_to_commit, members=validator_count)
+    if validator_count < len(scenario.offices):
+        rule = say("of-validators", rule=rule)
+    return say("at-start", rule=rule) if has_changed_members else rule
 
 
 def describe_election(tenure: LeaderTenure, scenario: Scenario, names: RunNames) -> Sentence:

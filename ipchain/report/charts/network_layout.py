@@ -1,0 +1,101 @@
+"""The geometry that the parts of the network chart share, and the placing of labels so that none overlap."""
+
+from collections.abc import Iterable, Sequence
+from typing import Final, NamedTuple
+
+from markupsafe import Markup
+
+from ipchain.names import Micros
+from ipchain.report.charts.scale import LinearScale
+from ipchain.report.charts.svg import EMPTY, estimate_text_width, text
+
+WIDTH: Final = 922
+RIGHT_EDGE: Final = 910
+FONT_SIZE: Final = 13
+"""As in `network_view.css`. A narrow screen scrolls the chart, and does not enlarge its text."""
+
+MIN_FAULT_WIDTH: Final = 3
+_LINE_HEIGHT: Final = 15
+_LABEL_GAP: Final = 2
+
+
+def measure_label(label: str) -> float:
+    """Estimate the width of a label of the network chart."""
+    return estimate_text_width(label, FONT_SIZE)
+
+
+def find_span(scale: LinearScale, since_us: Micros, until_us: Micros, min_width: float) -> tuple[float, float]:
+    """Return the left and right edge of a period, widened to `min_width` within the axis."""
+    left = min(scale.to_coordinate(since_us), scale.stop - min_width)
+    return left, max(scale.to_coordinate(until_us), left + min_width)
+
+
+class _Box(NamedTuple):
+    left: float
+    right: float
+    top: float
+    bottom: float
+
+    def overlaps(self, other: "_Box") -> bool:
+        return (
+            self.left < other.right and other.left < self.right and self.top < other.bottom and other.top < self.bottom
+        )
+
+
+class LabelPlacer:
+    """Draws labels between `left` and `right` wherever there is still room. Place the most important first."""
+
+    def __init__(self, left: float, right: float) -> None:
+        self._left = left
+        self._right = right
+        self._taken: list[_Box] = []
+
+    def reserve(self, left: float, right: float, y: float, height: float = _LINE_HEIGHT) -> None:
+        """Keep labels away from a shape that is centred on `y`."""
+        self._taken.append(_Box(left, right, y - height / 2, y + height / 2))
+
+    def place(self, label: str, positions: Iterable[tuple[float, float]], class_: str) -> Markup:
+        """Draw the label with its left edge and middle at the first free position. Draw nothing if none is free."""
+        width = measure_label(label)
+        for x, y in positions:
+            left = max(self._left, min(x, self._right - width))
+            box = _Box(left - _LABEL_GAP, left + width + _LABEL_GAP, y - _LINE_HEIGHT / 2, y + _LINE_HEIGHT / 2)
+            if not any(map(box.overlaps, self._taken)):
+                self._taken.append(box)
+                if left < x:  # the estimate is too wide, so only the right edge is exact
+                    return text(self._right, y, label, class_, "end")
+                return text(left, y, label, class_)
+        return EMPTY
+
+    def place_centred(self, label: str, x: float, y: float, class_: str) -> Markup:
+        """Draw the label around `x`, or as near as the edges allow. Draw nothing if there is no room."""
+        half_width = measure_label(label) / 2
+        middle = max(self._left + half_width, min(x, self._right - half_width))
+        is_placed = self.place(label, [(middle - half_width, y)], class_)
+        return text(middle, y, label, class_, "middle") if is_placed else EMPTY
+
+
+def spread_positions(wanted: Sequence[float], distance: float, left: float, right: float) -> list[float]:
+    """Move ascending positions `distance` apart and between the edges, keeping each cluster centred where it was."""
+    clusters: list[tuple[float, list[float]]] = []
+    for position in wanted:
+        members = [position]
+        while True:
+            width = distance * (len(members) - 1)
+            start = max(left, min(sum(members) / len(members) - width / 2, right - width))
+            if not clusters or clusters[-1][0] + distance * len(clusters[-1][1]) <= start:
+                break
+            members = clusters.pop()[1] + members
+        clusters.append((start, members))
+    return [start + distance * index for start, members in clusters for index in range(len(members))]
+
+
+def merge_spans(spans: Iterable[tuple[float, float]]) -> list[tuple[float, float]]:
+    """Merge the spans that touch, which bounds their number by the width of the chart."""
+    merged: list[tuple[float, float]] = []
+    for left, right in sorted(spans):
+        if merged and left <= merged[-1][1]:
+            merged[-1] = merged[-1][0], max(merged[-1][1], right)
+        else:
+            merged.append((left, right))
+    return merged

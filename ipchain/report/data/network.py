@@ -1,0 +1,274 @@
+"""The data of a run's network view: a lane for each office over time, and the timeline's rows on the network.
+
+The size is bounded however long the run is: what a drawing could not tell apart is merged. The view takes the
+requests from `LatencyData`, and the steps from `Story`.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from itertools import groupby
+from operator import attrgetter, itemgetter
+from typing import Final, Literal
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from ipchain.checkers.verdict import Finding
+from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.model import RoundWord
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.metrics.legal_calendar import LegalCalendar
+from ipchain.metrics.metric import Window
+from ipchain.names import Micros, OfficeId
+from ipchain.report.data.leaders import list_leader_periods
+from ipchain.report.timeline.conditions import OfficeConditions
+from ipchain.report.timeline.model import Timeline
+from ipchain.report.timeline.wording import describe_commit_rule
+from ipchain.scenario.sections.expectations import Limit
+from ipchain.scenario.sections.faults import Partition
+from ipchain.sentences.clauses import as_sentence
+from ipchain.sentences.localized import LocalizedText
+from ipchain.trace import BlockCommitted, CalendarJumped
+
+MAX_LANES: Final = 8
+"""With more offices, the last lane stands for all that have none of their own."""
+
+TIME_SLOTS: Final = 270
+"""A lane has at most one block tick and one election in each slot, which is drawn about 3 pixels wide."""
+
+MAX_PERIODS: Final = 90
+"""The most periods of one state in a lane. If there are more, close ones are merged."""
+
+LaneState = Literal["leader", "down", "paused", "byzantine", "cut-off", "not-a-member", "suspended", "disturbed"]
+
+_STATE_OF_CONDITION: Final[Mapping[str, LaneState]] = {
+    "stopped": "down",
+    "paused": "paused",
+    "lying": "byzantine",
+    "cut-off": "cut-off",
+    "expelled": "not-a-member",
+    "outside": "not-a-member",
+    "suspended": "suspended",
+    "troubled": "disturbed",
+}
+
+
+class LanePeriod(Struct, frozen=True, array_like=True):
+    """A period in which a lane's office was in one state.
+
+    `number` is a leader's round, or the side of a partition that leaves no majority, counted from 0. A period that
+    `is_merged` stands for several with gaps between them, or for only some offices of its lane.
+    """
+
+    state: LaneState
+    since_us: Micros
+    until_us: Micros
+    number: int | None = None
+    is_merged: bool = False
+
+
+class Lane(Struct, frozen=True):
+    """One office, or all remaining ones. `commits_us` has the times at which the first of them committed a block."""
+
+    offices: tuple[OfficeId, ...]
+    periods: tuple[LanePeriod, ...]
+    commits_us: tuple[Micros, ...]
+    elections_us: tuple[Micros, ...]
+
+
+class LatencyLimit(Struct, frozen=True):
+    """An expectation's upper bound on a statistic of the commit latency. It may cover only some of the requests."""
+
+    stat: str
+    high_us: Micros
+    covers_all: bool
+
+
+class NetworkChartData(Struct, frozen=True, kw_only=True):
+    """What the network chart shows besides requests and steps.
+
+    `downtime` has the periods that the metric counts. `partitions` has the sizes of the groups, by the fault's id.
+    """
+
+    lanes: tuple[Lane, ...]
+    round_word: RoundWord
+    is_hub: bool
+    has_rotation: bool
+    downtime: tuple[Window, ...]
+    limit: LatencyLimit | None
+    partitions: dict[str, tuple[int, ...]]
+
+
+class NetworkData(Struct, frozen=True, kw_only=True):
+    """The network view. `timeline` lacks the steps, and `jumps` has the legal date after each step that moves it.
+
+    A dated run has no `chart`, which would omit the time between the dates.
+    """
+
+    commit_rule: LocalizedText
+    timeline: Timeline
+    calendar: LegalCalendar
+    jumps: dict[str, str]
+    chart: NetworkChartData | None
+
+
+def gather_network(run: RunFacts, timeline: Timeline | None) -> NetworkData | None:
+    """Collect the network view of one ledger. None for a summary without a timeline."""
+    if timeline is None:
+        return None
+    step_kinds = ("step", "request", "recordal")
+    rows = tuple(replace(row, states="") for row in timeline.rows if row.kind not in step_kinds)
+    omitted = {kind: count for kind, count in timeline.omitted.items() if kind not in step_kinds}
+    has_changed_members = any(row.kind == "membership" for row in rows)
+    return NetworkData(
+        commit_rule=as_sentence(describe_commit_rule(run.scenario, has_changed_members=has_changed_members)),
+        timeline=replace(timeline, introduction=(), seats=(), rows=rows, omitted=omitted),
+        calendar=run.calendar,
+        jumps={event.step: event.to for _, event in run.list_events(CalendarJumped) if event.step},
+        chart=None if run.clock.is_dated else _gather_chart(run),
+    )
+
+
+def _gather_chart(run: RunFacts) -> NetworkChartData:
+    periods = _list_conditions(run)
+    for reign in list_leader_periods(run):
+        periods[reign.office].append(LanePeriod("leader", reign.since_us, reign.until_us, reign.round))
+
+    warm_up_us = run.scenario.warm_up_us
+    downtime = ((max(since, warm_up_us), until) for since, until in run.ledger_downtime.periods if until > warm_up_us)
+    return NetworkChartData(
+        lanes=_build_lanes(run, _assign_lanes(run, periods), periods),
+        round_word=MODELS[run.scenario.consensus.model].round_word,
+        is_hub=run.scenario.consensus.model == "hub",
+        has_rotation=any(tenure.cause == "rotation" for tenure in run.leadership.tenures),
+        downtime=tuple(downtime),
+        limit=_find_latency_limit(run),
+        partitions={
+            span.fault.id: tuple(map(len, span.fault.what.groups))
+            for span in run.faults
+            if isinstance(span.fault.what, Partition) and span.fault.what.groups
+        },
+    )
+
+
+def _list_conditions(run: RunFacts) -> dict[OfficeId, list[LanePeriod]]:
+    """List for each office the periods in which something was wrong with it."""
+    conditions = OfficeConditions(run.scenario)
+    periods: dict[OfficeId, list[LanePeriod]] = {office: [] for office in run.profiles}
+    current: dict[OfficeId, tuple[LaneState | None, int | None]] = dict.fromkeys(run.profiles, (None, None))
+    for now, records in groupby(run.trace.only(*OfficeConditions.watches), key=itemgetter(0)):
+        for _, event in records:
+            conditions.observe(event)
+
+        for office, office_periods in periods.items():
+            state = _STATE_OF_CONDITION.get(conditions.find_condition(office))
+            side = _find_side(run, office, now) if state == "cut-off" else None
+            if (state, side) == current[office]:
+                continue
+            if current[office][0] is not None:
+                office_periods[-1] = replace(office_periods[-1], until_us=now)
+            if state is not None:
+                office_periods.append(LanePeriod(state, now, run.end_us, side))
+            current[office] = state, side
+    return periods
+
+
+def _find_side(run: RunFacts, office: OfficeId, now: Micros) -> int | None:
+    """Find the office's group in the only active partition. None if one group has a majority: all others are apart."""
+    partitions = [
+        span.fault.what for span in run.faults if isinstance(span.fault.what, Partition) and span.is_active_at(now)
+    ]
+    if len(partitions) != 1 or any(2 * len(group) > len(run.profiles) for group in partitions[0].groups):
+        return None
+    return next((side for side, group in enumerate(partitions[0].groups) if office in group), None)
+
+
+def _assign_lanes(run: RunFacts, periods: Mapping[OfficeId, Sequence[LanePeriod]]) -> list[tuple[OfficeId, ...]]:
+    """Give each office a lane; or, of too many, those that lead, fail or file, and one lane to all others."""
+    offices = tuple(run.profiles)
+    if len(offices) <= MAX_LANES:
+        return [(office,) for office in offices]
+
+    leaders = [tenure.office for tenure in run.leadership.tenures if tenure.cause != "rotation"]
+    faulty = [
+        office for office in offices if any(period.state not in ("leader", "disturbed") for period in periods[office])
+    ]
+    filing = [step.office for step in run.scenario.written_steps if step.office in run.profiles]
+    # Take from the three lists in turn, so that none of them crowds out another.
+    ranked = sorted(
+        (pair for group in (leaders, faulty, filing) for pair in enumerate(dict.fromkeys(group))), key=itemgetter(0)
+    )
+    chosen = list(dict.fromkeys(office for _, office in ranked))[: MAX_LANES - 1]
+    others = tuple(office for office in offices if office not in chosen)
+    return [*((office,) for office in offices if office in chosen), others]
+
+
+def _build_lanes(
+    run: RunFacts, groups: Sequence[tuple[OfficeId, ...]], periods: Mapping[OfficeId, Sequence[LanePeriod]]
+) -> tuple[Lane, ...]:
+    group_of = {office: index for index, group in enumerate(groups) for office in group}
+    first_commits: list[dict[str, Micros]] = [{} for _ in groups]
+    for now, event in run.trace.only(BlockCommitted):
+        if type(event) is BlockCommitted:
+            first_commits[group_of[event.office]].setdefault(event.block, now)
+
+    elections = [tenure for tenure in run.leadership.tenures if tenure.cause in ("change", "reelection")]
+    return tuple(
+        Lane(
+            offices=group,
+            periods=_merge_periods([periods[office] for office in group], run.end_us),
+            commits_us=_keep_first_per_slot(commits.values(), run.end_us),
+            elections_us=_keep_first_per_slot((won.since for won in elections if won.office in group), run.end_us),
+        )
+        for group, commits in zip(groups, first_commits, strict=True)
+    )
+
+
+def _keep_first_per_slot(times: Iterable[Micros], end_us: Micros) -> tuple[Micros, ...]:
+    slots = groupby(times, key=lambda at_us: at_us * TIME_SLOTS // (end_us + 1))
+    return tuple(next(slot_times) for _, slot_times in slots)
+
+
+def _merge_periods(periods_by_office: Collection[Sequence[LanePeriod]], end_us: Micros) -> tuple[LanePeriod, ...]:
+    """Merge the periods of each state if they are too many to draw, or belong to several offices."""
+    by_state: dict[LaneState, list[LanePeriod]] = defaultdict(list)
+    for periods in periods_by_office:
+        for period in periods:
+            by_state[period.state].append(period)
+
+    merged: list[LanePeriod] = []
+    for periods in by_state.values():
+        if len(periods) > MAX_PERIODS:
+            merged += _join_periods(periods, max_gap_us=end_us // MAX_PERIODS)
+        elif len(periods_by_office) > 1:
+            merged += _join_periods(periods, max_gap_us=0)
+        else:
+            merged += periods
+    if len(periods_by_office) > 1:
+        return tuple(replace(period, number=None, is_merged=True) for period in merged)
+    return tuple(merged)
+
+
+def _join_periods(periods: Iterable[LanePeriod], max_gap_us: Micros) -> list[LanePeriod]:
+    joined: list[LanePeriod] = []
+    for period in sorted(periods, key=attrgetter("since_us")):
+        if joined and period.since_us - joined[-1].until_us <= max_gap_us:
+            until_us = max(joined[-1].until_us, period.until_us)
+            joined[-1] = replace(joined[-1], until_us=until_us, number=None, is_merged=True)
+        else:
+            joined.append(period)
+    return joined
+
+
+def _find_latency_limit(run: RunFacts) -> LatencyLimit | None:
+    """Find the limit to draw. Prefer one that failed, then one on all requests, then the lowest."""
+    candidates = []
+    for expectation, verdict in run.expectation_verdicts:
+        check = expectation.check
+        if not isinstance(check, Limit) or check.metric != "time_to_final" or not check.high or check.of_before:
+            continue
+        filters = (check.of, check.at_office, check.except_hit_by, expectation.during, expectation.after)
+        covers_all = not any(filters) and not expectation.outside_faults
+        limit = LatencyLimit(check.stat, int(check.high), covers_all)
+        candidates.append(((verdict.finding is not Finding.DOES_NOT_HOLD, not covers_all, limit.high_us), limit))
+    return min(candidates, key=itemgetter(0))[1] if candidates else None
