@@ -6,8 +6,8 @@ from functools import cache
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.charts.lag import draw_lag_in_entries, draw_lag_in_time
-from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution, draw_latency_over_time
-from ipchain.report.charts.leaders import draw_leaders_over_time, draw_leadership_shares
+from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution
+from ipchain.report.charts.leaders import draw_leadership_shares
 from ipchain.report.charts.space_time import draw_space_time
 from ipchain.report.charts.throughput import draw_throughput
 from ipchain.report.data.lag import gather_lag
@@ -90,9 +90,7 @@ def charts(played, words):
         draw_lag_in_time(lag, words),
         draw_latency_distribution(latency, words),
         draw_latency_breakdown(latency, words),
-        draw_latency_over_time(latency, words),
         draw_throughput(gather_throughput(RunFacts(played)), words),
-        draw_leaders_over_time(leaders, words),
         draw_leadership_shares(leaders, words),
         draw_space_time(gather_messages(RunFacts(played)), words),
     )

@@ -18,7 +18,7 @@ from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
 
 RUNS = ("split", "crash", "empty", "many")
-EVERY = [(name, language, place) for name in RUNS for language in ("en", "zh") for place in range(9)]
+EVERY = [(name, language, place) for name in RUNS for language in ("en", "zh") for place in range(7)]
 HOSTILE = "</script><script>alert(1)</script><img src=x onerror=alert(1)> & \" ' \x1b[2J \u202eevil\x00"
 
 

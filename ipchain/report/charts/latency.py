@@ -1,4 +1,4 @@
-"""Latency charts: the distribution, a breakdown by verb and office, and single requests over time.
+"""Latency charts: the distribution, and a breakdown by verb and office.
 
 Latency counts from a request's due time. The 99th percentile needs 1,000 samples.
 """
@@ -18,22 +18,12 @@ from ipchain.report.charts.plot import (
     AXIS_HEIGHT,
     LEFT_MARGIN,
     RIGHT_MARGIN,
-    TITLE_HEIGHT,
     WIDTH,
     Panel,
-    draw_fault_labels,
-    draw_fault_shading,
-    draw_legend,
-    draw_time_axis,
     draw_x_axis,
-    draw_y_axis,
-    make_dot_swatch,
-    make_shape_swatch,
 )
 from ipchain.report.charts.scale import LogScale, choose_log_range
 from ipchain.report.charts.svg import (
-    XY,
-    build_dot_path,
     build_shape_path,
     build_svg,
     element,
@@ -45,12 +35,9 @@ from ipchain.report.charts.svg import (
 )
 from ipchain.report.data.latency import (
     MAX_CURVE_POINTS,
-    MAX_PLOTTED_REQUESTS,
-    SLOWEST_ALWAYS_PLOTTED,
     LatencyData,
     LatencyDistribution,
     LatencyGroup,
-    RequestOutcome,
 )
 from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
@@ -60,13 +47,6 @@ _GROUP_NAME_KEYS: Final[dict[LatencyGroup, str]] = {
     "outside-faults": "charts.latency_outside",
     "during-faults": "charts.latency_during",
 }
-
-_OUTCOME_STYLES: Final[tuple[tuple[RequestOutcome, str, str, str], ...]] = (
-    ("final", "dot", "s0", "charts.fate_final"),
-    ("refused", "cross", "s1", "charts.fate_refused"),
-    ("open", "up", "s3", "charts.fate_open"),
-)
-"""Each outcome of a request, with its shape, its CSS class and the key of its name."""
 
 MAX_ROWS: Final = 40
 """The most groups to draw; the table lists all."""
@@ -117,26 +97,6 @@ def draw_latency_breakdown(latency: LatencyData, words: Localizer) -> ChartBlock
     )
     svg = build_svg("latency-cuts", title, finding, *_draw_breakdown(spreads[:MAX_ROWS], words))
     return ChartBlock("latency-cuts", title, finding, svg, _build_percentile_table(spreads, words), note)
-
-
-def draw_latency_over_time(latency: LatencyData, words: Localizer) -> ChartBlock:
-    """Plot each request's latency against its due time, marked by its outcome."""
-    points = latency.points
-    title = words.say("charts.latency_points_title")
-    finding = words.say(
-        "charts.latency_points_finding",
-        requests=phrases.format_request_count(words, points.of),
-        refused=latency.refused,
-        open=latency.open,
-    )
-    sampling_note = ""
-    if points.of > len(points.due_us):
-        sampling_note = words.say(
-            "charts.latency_points_thinned", shown=MAX_PLOTTED_REQUESTS, of=points.of, slowest=SLOWEST_ALWAYS_PLOTTED
-        )
-    note = words.sentences(sampling_note, phrases.describe_fault_periods(words, latency.bands))
-    svg = build_svg("latency-points", title, finding, *_draw_scatter(latency, words))
-    return ChartBlock("latency-points", title, finding, svg, _build_outcome_table(latency, words), note)
 
 
 # ---- sentences and tables -----------------------------------------------------------------------
@@ -216,18 +176,6 @@ def _build_percentile_table(spreads: Sequence[LatencyDistribution], words: Local
     return Table(tuple(words.say(key) for key in head), tuple(rows))
 
 
-def _build_outcome_table(latency: LatencyData, words: Localizer) -> Table:
-    counts = {
-        "final": latency.points.of - latency.refused - latency.open,
-        "refused": latency.refused,
-        "open": latency.open,
-    }
-    return Table(
-        (words.say("charts.fate"), words.say("charts.count")),
-        tuple((words.say(key), words.number(counts[outcome])) for outcome, _, _, key in _OUTCOME_STYLES),
-    )
-
-
 # ---- drawings -----------------------------------------------------------------------------------
 
 
@@ -273,46 +221,3 @@ def _draw_breakdown(spreads: Sequence[LatencyDistribution], words: Localizer) ->
             )
         )
     return (WIDTH, panel.bottom + AXIS_HEIGHT), group(parts)
-
-
-def _draw_scatter(latency: LatencyData, words: Localizer) -> tuple[tuple[int, float], Markup]:
-    points = latency.points
-    latencies_us = [value for value in points.took_us if value > 0]
-    axis = choose_log_range(min(latencies_us, default=MILLISECOND), max(latencies_us, default=SECOND))
-    x_scale = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, 0, 0).build_time_scale(0, latency.ended_us)
-    fault_labels = draw_fault_labels(latency.bands, x_scale, 0)
-    top = fault_labels.height + TITLE_HEIGHT
-    panel = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, top, top + 220)
-    y_scale = LogScale(axis.low, axis.high, panel.bottom, panel.top)
-
-    parts = [
-        fault_labels.svg,
-        draw_fault_shading(latency.bands, x_scale, fault_labels.height, panel.bottom),
-        draw_time_axis(panel, x_scale, words.say("charts.due_at")),
-        draw_y_axis(
-            panel,
-            y_scale,
-            [(value, format_duration_tick(value)) for value in axis.ticks],
-            words.say("charts.latency_axis"),
-        ),
-    ]
-    legend_entries = []
-    for outcome, shape, class_, key in _OUTCOME_STYLES:
-        positions: list[XY] = [
-            (x_scale.to_coordinate(due_us), y_scale.to_coordinate(latency_us))
-            for due_us, latency_us, point_outcome in zip(points.due_us, points.took_us, points.fates, strict=True)
-            if point_outcome == outcome
-        ]
-        if not positions:
-            continue
-        if shape == "dot":
-            parts.append(element("path", d=build_dot_path(positions), class_=f"dots {class_}"))
-            legend_entries.append((make_dot_swatch(class_), words.say(key)))
-        else:
-            parts.append(
-                element("path", d=build_shape_path(positions, SHAPES[shape]), class_=format_marker_class(shape, class_))
-            )
-            legend_entries.append((make_shape_swatch(shape, class_), words.say(key)))
-
-    legend_svg, legend_height = draw_legend(legend_entries, panel.bottom + AXIS_HEIGHT + 4)
-    return (WIDTH, panel.bottom + AXIS_HEIGHT + 4 + legend_height), group([*parts, legend_svg])

@@ -16,7 +16,6 @@ from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.scale import LinearScale, Scale, choose_time_step, list_time_ticks
 from ipchain.report.charts.svg import (
     EMPTY,
-    build_dot_path,
     build_shape_path,
     element,
     estimate_text_width,
@@ -179,11 +178,6 @@ def make_shape_swatch(shape: str, colour: str) -> LegendSwatch:
     return lambda x, y: element(
         "path", d=build_shape_path([(x + 12, y)], SHAPES[shape]), class_=format_marker_class(shape, colour)
     )
-
-
-def make_dot_swatch(colour: str) -> LegendSwatch:
-    """Return a swatch that shows one dot of a scatter plot."""
-    return lambda x, y: element("path", d=build_dot_path([(x + 12, y)]), class_=f"dots {colour}")
 
 
 def make_box_swatch(class_: str) -> LegendSwatch:

@@ -11,8 +11,8 @@ from markupsafe import Markup
 from msgspec.structs import replace
 
 from ipchain.report.charts.lag import draw_lag_in_entries, draw_lag_in_time
-from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution, draw_latency_over_time
-from ipchain.report.charts.leaders import draw_leaders_over_time, draw_leadership_shares
+from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution
+from ipchain.report.charts.leaders import build_leadership_blocks
 from ipchain.report.charts.space_time import draw_space_time
 from ipchain.report.charts.space_time_data import encode_space_time_data
 from ipchain.report.charts.throughput import draw_throughput
@@ -55,8 +55,7 @@ def _build_lag_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
 
 def _build_latency_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     if run.latency is not None and run.latency.points.of:
-        charts = (draw_latency_distribution, draw_latency_breakdown, draw_latency_over_time)
-        yield from _build_chart_blocks(run.latency, say, *charts)
+        yield from _build_chart_blocks(run.latency, say, draw_latency_distribution, draw_latency_breakdown)
 
 
 def _build_throughput_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
@@ -88,7 +87,7 @@ SECTIONS: Final[Mapping[str, Callable[[RunData, SectionLocalizer], Iterable[Bloc
     "lag": _build_lag_blocks,
     "latency": _build_latency_blocks,
     "throughput": _build_throughput_blocks,
-    "leaders": lambda run, say: _build_chart_blocks(run.leaders, say, draw_leaders_over_time, draw_leadership_shares),
+    "leaders": lambda run, say: build_leadership_blocks(run.leaders, say) if run.leaders else (),
     "space-time": _build_space_time_blocks,
     "costs": costs.build_blocks,
     "measured": measured.build_blocks,
