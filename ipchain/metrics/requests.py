@@ -168,6 +168,10 @@ class RequestTracker(BulkFold):
     def __iter__(self) -> Iterator[RequestTimeline]:
         return iter(self._by_reference.values())
 
+    def iter_with_references(self) -> Iterator[tuple[str, RequestTimeline]]:
+        """Yield each request after its reference, which for a step is the step's id."""
+        return ((reference, request) for (_, reference), request in self._by_reference.items())
+
     def _close_step(self, now: Micros, event: StepDecided) -> None:
         """If the step was refused, decide those of its requests that no office has executed."""
         for request in self._step_requests.pop(event.step, ()):

@@ -23,7 +23,7 @@ from ipchain.report.data.messages import (
     MAX_STATIC_MESSAGES,
     MAX_WINDOW_IN_DELAYS,
     MessageExcerpt,
-    _MessageLog,
+    MessageLog,
     gather_messages,
 )
 from ipchain.report.data.run import collect_run_data
@@ -64,11 +64,11 @@ def test_every_message_of_the_trace_is_there_with_its_fate(name):
 def test_a_loss_that_nobody_sent_is_a_bug_of_ours():
     """Planted fault: a `Lost` without its `Sent`."""
     with pytest.raises(InvariantViolation):
-        _MessageLog({"EM": 0, "RU": 1}).observe(5, Lost("EM", "RU", "Relay", "partition"))
+        MessageLog({"EM": 0, "RU": 1}).observe(5, Lost("EM", "RU", "Relay", "partition"))
 
 
 def test_of_two_messages_on_one_line_the_one_due_now_is_lost_at_a_stopped_office():
-    sent = _MessageLog({"EM": 0, "RU": 1})
+    sent = MessageLog({"EM": 0, "RU": 1})
     sent.observe(1, Sent("EM", "Relay", 9, ("RU",), [50]))
     sent.observe(2, Sent("EM", "Relay", 9, ("RU",), [40]))
     sent.observe(40, Lost("EM", "RU", "Relay", "stopped"))
@@ -79,7 +79,7 @@ def test_of_two_messages_on_one_line_the_one_due_now_is_lost_at_a_stopped_office
 
 def test_a_live_loss_belongs_to_the_message_that_was_due_just_before_it():
     """A live run handles a message slightly late, after its receiver was killed."""
-    sent = _MessageLog({"EM": 0, "RU": 1}, may_wait=True)
+    sent = MessageLog({"EM": 0, "RU": 1}, may_wait=True)
     for at, arrival in ((1, 30), (2, 40), (3, 60)):
         sent.observe(at, Sent("EM", "Relay", 9, ("RU",), [arrival]))
     sent.observe(41, Lost("EM", "RU", "Relay", "stopped"))

@@ -35,20 +35,28 @@ _FAMILY_BY_KIND: Final = MappingProxyType(
         "AppendEntries": "proposal",
         "PrePrepare": "proposal",
         "Proposal": "proposal",
+        "Signed": "proposal",
+        "Ordered": "proposal",
         "AppendAccepted": "answer",
         "AppendRefused": "answer",
         "Prepare": "answer",
         "Prevote": "answer",
         "Polka": "answer",
+        "Vote": "answer",
+        "Held": "answer",
         "CommitVote": "commit",
         "Precommit": "commit",
         "Checkpoint": "commit",
+        "CheckpointCertificate": "commit",
+        "QuorumCertificate": "commit",
         "Heartbeat": "heartbeat",
         "HeartbeatReply": "heartbeat",
         "ReadIndex": "catch-up",
         "ReadIndexReply": "catch-up",
         "LedgerWanted": "catch-up",
         "Status": "heartbeat",
+        "Standing": "heartbeat",
+        "Notes": "heartbeat",
         "PreVote": "election",
         "PreVoteReply": "election",
         "RequestVote": "election",
@@ -60,6 +68,9 @@ _FAMILY_BY_KIND: Final = MappingProxyType(
         "NewViewInBrief": "election",
         "ViewChangesWanted": "election",
         "ViewChangeGiven": "election",
+        "Timeout": "election",
+        "TimeoutCertificate": "election",
+        "GiveUp": "election",
         "CatchUp": "catch-up",
         "Decided": "catch-up",
         "BatchWanted": "catch-up",
@@ -68,13 +79,20 @@ _FAMILY_BY_KIND: Final = MappingProxyType(
         "BatchGiven": "catch-up",
         "BodyWanted": "catch-up",
         "BodyGiven": "catch-up",
+        "Missed": "catch-up",
+        "Inquiry": "catch-up",
     }
 )
 
 
+def get_family_id(kind: str) -> str:
+    """Return the id of the family that a kind of message belongs to."""
+    return _FAMILY_BY_KIND.get(kind, "other")
+
+
 def find_family_index(kind: str) -> int:
     """Return the index in `FAMILIES` of the family that a kind of message belongs to."""
-    family_id = _FAMILY_BY_KIND.get(kind, "other")
+    family_id = get_family_id(kind)
     return next(index for index, family in enumerate(FAMILIES) if family.id == family_id)
 
 

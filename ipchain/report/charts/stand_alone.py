@@ -15,6 +15,7 @@ from markupsafe import Markup
 from ipchain.errors import InvariantViolation
 from ipchain.report.charts.svg import element, rect, text, wrap_to_fit
 
+_STYLESHEETS: Final = ("style.css", "phases.css")
 _MARGIN: Final = 12
 _LINE_HEIGHT: Final = 17
 _MIN_WIDTH: Final = 420
@@ -70,7 +71,7 @@ def _inline_styles(opening_tag: re.Match[str]) -> str:
 
 @cache
 def _format_style_attributes(tag: str, classes: str) -> str:
-    """Format the fill, stroke and font weight that `style.css` gives such an element as SVG attributes."""
+    """Format the fill, stroke and font weight that the stylesheets give such an element as SVG attributes."""
     style: dict[str, str] = {}
     for selector in ("", tag, *(f".{name}" for name in classes.split())):
         style |= _read_css_rules().get(selector, {})
@@ -84,8 +85,9 @@ def _format_style_attributes(tag: str, classes: str) -> str:
 
 @cache
 def _read_css_rules() -> Mapping[str, Mapping[str, str]]:
-    """Read the declarations of `style.css`, without its media queries, keyed by the selector after `.drawing`."""
-    css = files("ipchain.report.charts").joinpath("style.css").read_text(encoding="utf-8")
+    """Read the declarations of the stylesheets, without media queries, keyed by the selector after `.drawing`."""
+    folder = files("ipchain.report.charts")
+    css = "".join(folder.joinpath(name).read_text(encoding="utf-8") for name in _STYLESHEETS)
     css = re.sub(r"/\*.*?\*/|@media[^{]*\{(?:[^{}]*\{[^{}]*\})*\s*\}", "", css, flags=re.DOTALL)
 
     rules: dict[str, dict[str, str]] = {}

@@ -134,8 +134,7 @@ def gather_messages(run: RunFacts) -> MessageExcerpt:
     counts_by_kind = run.trace.counts if traffic else {}
     message_count = sum(counts_by_kind.values())
     nearby_traffic = _slice_traffic_around(traffic, message_count, focus_us)
-    may_wait = run.result.live is not None or service_queue.needs_service_queue(run.scenario) or run.scenario.skip_quiet
-    log = _MessageLog(office_indices, may_wait=may_wait, is_partial=nearby_traffic.start > 0)
+    log = MessageLog(office_indices, may_wait=may_delay_delivery(run), is_partial=nearby_traffic.start > 0)
     log.kinds = {kind: index for index, kind in enumerate(counts_by_kind)}
     for now, event in traffic[nearby_traffic]:
         if isinstance(event, PackedMessages):
@@ -175,6 +174,11 @@ def gather_messages(run: RunFacts) -> MessageExcerpt:
         first=_choose_first_window(times, delays, since_us, until_us, failure_us),
         bands=bands,
     )
+
+
+def may_delay_delivery(run: RunFacts) -> bool:
+    """Return whether an office of this run may handle a message later than it arrives; see `MessageLog`."""
+    return run.result.live is not None or service_queue.needs_service_queue(run.scenario) or run.scenario.skip_quiet
 
 
 def _build_mark_columns(
@@ -268,7 +272,7 @@ def _choose_first_window(
     return max(earliest_us, focus_us - (end_us - focus_us) // 10), end_us
 
 
-class _MessageLog:
+class MessageLog:
     """The messages of a run with their outcomes. There is one row per receiver, with the fields of `MessageColumns`.
 
     A message to a stopped office is usually lost at its arrival time. With `may_wait` it can be lost later: a live run

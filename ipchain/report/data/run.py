@@ -24,6 +24,8 @@ from ipchain.report.data.legal import LegalData, gather_legal
 from ipchain.report.data.measured import MeasurementData, gather_measurements
 from ipchain.report.data.messages import MessageExcerpt, gather_messages
 from ipchain.report.data.must_hold import ChecksData, gather_must_hold
+from ipchain.report.data.phase_model import PhaseData
+from ipchain.report.data.phases import gather_phases
 from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.power import PowerShown, gather_power
 from ipchain.report.data.rights import RightsData, gather_rights
@@ -92,6 +94,7 @@ class RunData(Struct, frozen=True, kw_only=True):
     reproduce: ReproductionData
     diagram: Diagram | None = None
     transactions: TransactionsData | None = None
+    phases: PhaseData | None = None
 
 
 @gc_paused()
@@ -143,4 +146,5 @@ def collect_run_data(
         reproduce=gather_reproduction_data(result, summary),
         diagram=diagram,
         transactions=gather_transactions(result),
+        phases=gather_phases(run, summary.answer),
     )

@@ -1,0 +1,291 @@
+"""Chooses the steps and elections that get a message diagram, and selects the messages of each.
+
+A request shows its first relay, every election message, and the consensus messages of its block. Where the trace does
+not tie a vote to a block, it shows all consensus messages that were sent while the request waited.
+"""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from itertools import islice
+from typing import Final, NamedTuple
+
+from ipchain.answers.model import Answer
+from ipchain.checkers.verdict import Finding
+from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.tendermint.algorithm import NIL_NAME
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.metrics.leadership import LeaderTenure
+from ipchain.metrics.requests import RequestTimeline
+from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.report.data.phase_grouping import PhaseGrouper
+from ipchain.report.data.phase_messages import Message, MessageReader, slice_by_time
+from ipchain.report.data.phase_model import Outcome, PhaseData, PhaseDiagram
+from ipchain.scenario.sections.expectations import Eventually, Limit
+from ipchain.scenario.sections.expectations import Outcome as OutcomeCheck
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
+from ipchain.trace import BlockCommitted, RoundEntered, VoteCast
+
+MAX_DIAGRAMS: Final = 12
+
+_MAX_PREFERRED_ELECTIONS: Final = 4
+"""Further elections come after the steps."""
+
+_LATE_VOTE_US: Final = SECOND
+"""A distant office may vote for a block after others have committed it. Up to this much later, the vote is shown."""
+
+_PRE_VOTE_US: Final = SECOND
+"""How long before its first vote an election may have begun: a pre-vote leaves no `VoteCast`."""
+
+_CHECKPOINT_KINDS: Final = frozenset({"Checkpoint", "CheckpointCertificate"})
+
+
+class _Request(NamedTuple):
+    """The subject of a diagram: a step's slowest request, or one of the load. A step may have submitted none."""
+
+    step: str
+    timeline: RequestTimeline | None
+    siblings: int = 0
+
+
+class _Election(NamedTuple):
+    """The subject of a diagram: the election that began `tenure`."""
+
+    tenure: LeaderTenure
+    previous: LeaderTenure | None
+
+
+class _Block(NamedTuple):
+    """A block, and when each office first committed it."""
+
+    event: BlockCommitted
+    committed_at: dict[OfficeId, Micros]
+
+
+def gather_phases(run: RunFacts, answer: Answer | None = None) -> PhaseData:
+    """Collect the diagrams that matter most: failed checks, the step asked about, elections, the slowest request."""
+    reader = MessageReader(run)
+    if not reader.is_recorded:
+        return PhaseData(recorded=False)
+
+    builder = _DiagramBuilder(run, reader)
+    candidates = map(builder.build, _rank_subjects(run, answer.step if answer else ""))
+    diagrams = list(islice(filter(None, candidates), MAX_DIAGRAMS))
+    diagrams.sort(key=lambda diagram: not diagram.phases)  # the first is opened, so it should have a drawing
+    return PhaseData(recorded=True, diagrams=tuple(diagrams))
+
+
+def _rank_subjects(run: RunFacts, asked_step: str) -> list[_Request | _Election]:
+    def measure_wait(timeline: RequestTimeline) -> Micros:
+        return _find_end_of_wait(run, timeline) - timeline.due_at
+
+    timelines_by_step: dict[str, list[RequestTimeline]] = defaultdict(list)
+    for reference, timeline in run.request_timings.iter_with_references():
+        timelines_by_step[reference if timeline.is_step else ""].append(timeline)
+
+    requests = {}
+    for step in run.scenario.steps:
+        if timelines := timelines_by_step.get(step.id):
+            requests[step.id] = _Request(step.id, max(timelines, key=measure_wait), len(timelines) - 1)
+    steps = list(requests.values())
+    if load := timelines_by_step.get(""):
+        requests[""] = _Request("", max(load, key=measure_wait))
+    by_wait = sorted(requests.values(), key=lambda request: -measure_wait(request.timeline) if request.timeline else 0)
+    slowest = by_wait[:1]
+
+    failed: list[_Request] = []
+    for expectation, verdict in run.expectation_verdicts:
+        if verdict.finding is not Finding.DOES_NOT_HOLD:
+            continue
+        match expectation.check:
+            case OutcomeCheck(step=step_id) | Eventually(entry=step_id) if step_id and step_id in requests:
+                failed.append(requests[step_id])
+            case Limit(metric="time_to_final"):
+                failed += slowest
+
+    asked = [requests[asked_step]] if asked_step and asked_step in requests else []
+    changes, first_election = _list_elections(run.leadership.tenures)
+    ranked: list[_Request | _Election] = [
+        *failed, *asked, *changes[:_MAX_PREFERRED_ELECTIONS], *slowest, *steps, *changes, *first_election,
+        *_list_unsent_steps(run),
+    ]  # fmt: skip
+    return list({id(subject): subject for subject in ranked}.values())
+
+
+def _list_elections(tenures: Sequence[LeaderTenure]) -> tuple[list[_Election], list[_Election]]:
+    """List the earliest leader changes, and separately the election of the first leader."""
+    elections = map(_Election, tenures[1:], tenures)
+    changes = (election for election in elections if election.tenure.cause in {"change", "reelection"})
+    return list(islice(changes, MAX_DIAGRAMS)), [_Election(tenure, None) for tenure in tenures[:1]]
+
+
+def _list_unsent_steps(run: RunFacts) -> list[_Request]:
+    written_steps = (step for step in run.scenario.steps if step.verb not in VERBS_WITHOUT_ENTRY and not step.repeats)
+    return [_Request(step.id, None) for step in written_steps if run.step_results[step.id].due_us is None]
+
+
+def _find_end_of_wait(run: RunFacts, timeline: RequestTimeline) -> Micros:
+    return run.end_us if timeline.decided_at is None else timeline.decided_at
+
+
+class _DiagramBuilder:
+    """Builds the diagrams of one run from shared indices."""
+
+    def __init__(self, run: RunFacts, reader: MessageReader) -> None:
+        self._run = run
+        self._reader = reader
+        self._grouper = PhaseGrouper(run)
+        self._model = MODELS[run.scenario.consensus.model]
+        self._rounds = [(now, event) for now, event in run.trace.only(RoundEntered) if type(event) is RoundEntered]
+        self._blocks: dict[str, _Block] = {}
+        for now, event in run.trace.only(BlockCommitted):
+            assert isinstance(event, BlockCommitted)
+            if event.block not in self._blocks:
+                self._blocks[event.block] = _Block(event, {})
+            self._blocks[event.block].committed_at.setdefault(event.office, now)
+
+    def build(self, subject: _Request | _Election) -> PhaseDiagram | None:
+        """Build the diagram of this subject. None for a leader that took office without any election message."""
+        if isinstance(subject, _Election):
+            return self._build_election(*subject)
+        if subject.timeline is not None:
+            return self._build_request(subject, subject.timeline)
+
+        office = self._run.steps[subject.step].office
+        return PhaseDiagram(
+            subject="step", outcome="unsent", round_word=self._model.round_word, office=office, step=subject.step
+        )
+
+    def _build_request(self, request: _Request, timeline: RequestTimeline) -> PhaseDiagram:
+        block = self._find_block(timeline)
+        since_us = timeline.submitted_at
+        until_us = self._find_end_of_messages(timeline, block)
+        period = self._reader.read_period(since_us, until_us, prefers_end=block is not None)
+
+        is_refused_locally = timeline.fate == "refused" and block is None
+        messages = [] if is_refused_locally else _select_for_request(period.messages, timeline.office, block)
+        consensus_messages = [message for message in messages if message.family not in {"entry", "election"}]
+        lanes = self._grouper.assign_lanes(timeline.office, period)
+
+        end_of_wait_us = _find_end_of_wait(self._run, timeline)
+        ordered_us = min(block.committed_at.values()) if block else end_of_wait_us
+        has_losses = any(message.arrival_us is None for message in messages)
+        return PhaseDiagram(
+            subject="step" if request.step else "slowest",
+            outcome=self._find_outcome(timeline),
+            round_word=self._model.round_word,
+            office=timeline.office,
+            step=request.step,
+            at_us=timeline.due_at,
+            origin_us=timeline.due_at,
+            took_us=end_of_wait_us - timeline.due_at,
+            height=block.event.height if block else 0,
+            request_count=request.siblings + 1,
+            since_us=period.since_us,
+            until_us=period.until_us,
+            period_messages=period.total,
+            is_excerpt=(period.since_us, period.until_us) != (since_us, until_us),
+            is_exact=block is not None and all(message.vote for message in consensus_messages),
+            spans_election=self._has_election_between(since_us, ordered_us),
+            spans_partition=has_losses and self._grouper.has_healed(since_us, end_of_wait_us),
+            lanes=self._grouper.build_lanes(lanes, period, block.committed_at if block else {}),
+            phases=self._grouper.build_phases(messages, lanes, timeline.due_at),
+        )
+
+    def _build_election(self, tenure: LeaderTenure, previous: LeaderTenure | None) -> PhaseDiagram | None:
+        earliest_us = previous.since + self._reader.handling_us + 1 if previous else 0
+        votes = slice_by_time(self._reader.votes, earliest_us, tenure.since)
+        first_vote_us = next((now for now, vote in votes if _is_vote_to_replace(vote, previous)), tenure.since)
+        since_us = max(earliest_us, first_vote_us - _PRE_VOTE_US)
+        until_us = tenure.since + self._reader.handling_us
+        period = self._reader.read_period(since_us, until_us, prefers_end=True)
+        messages = [message for message in period.messages if message.family == "election"]
+        if not messages or messages[0].sent_us > tenure.since:
+            return None
+
+        origin_us = messages[0].sent_us
+        period = period._replace(since_us=origin_us, total=self._reader.count_messages(origin_us, until_us))
+        entered_at: dict[OfficeId, Micros] = {}
+        for now, event in slice_by_time(self._rounds, origin_us, tenure.until or self._run.end_us):
+            if event.round == tenure.round:
+                entered_at.setdefault(event.office, now)
+
+        lanes = self._grouper.assign_lanes(tenure.office, period)
+        return PhaseDiagram(
+            subject="election",
+            outcome="elected",
+            round_word=self._model.round_word,
+            office=tenure.office,
+            round=self._model.strip_epoch(tenure.round),
+            at_us=tenure.since,
+            origin_us=origin_us,
+            took_us=tenure.since - origin_us,
+            since_us=origin_us,
+            until_us=until_us,
+            period_messages=period.total,
+            lanes=self._grouper.build_lanes(lanes, period, entered_at),
+            phases=self._grouper.build_phases(messages, lanes, origin_us),
+        )
+
+    def _find_block(self, timeline: RequestTimeline) -> _Block | None:
+        """Find the first block with the request's entry. After a fork, prefer that of the request's own office."""
+        if not timeline.entry:
+            return None
+        blocks = [block for block in self._blocks.values() if timeline.entry in block.event.entries]
+        own_blocks = [block for block in blocks if timeline.office in block.committed_at]
+        return next(iter(own_blocks or blocks), None)
+
+    def _find_end_of_messages(self, timeline: RequestTimeline, block: _Block | None) -> Micros:
+        if block is None:
+            return _find_end_of_wait(self._run, timeline)
+
+        commit_us = min(block.committed_at.values()) if timeline.decided_at is None else timeline.decided_at
+        later_votes = slice_by_time(self._reader.votes, commit_us, commit_us + _LATE_VOTE_US)
+        last_vote_us = max((now for now, vote in later_votes if vote.choice == block.event.batch), default=commit_us)
+        return last_vote_us + self._reader.handling_us
+
+    def _find_outcome(self, timeline: RequestTimeline) -> Outcome:
+        if timeline.fate == "committed" and timeline.entry in self._run.rolled_back_entries:
+            return "rolled-back"
+        return timeline.fate
+
+    def _has_election_between(self, since_us: Micros, until_us: Micros) -> bool:
+        return any(
+            since_us < tenure.since <= until_us and tenure.cause in {"change", "reelection"}
+            for tenure in self._run.leadership.tenures
+        )
+
+
+def _is_vote_to_replace(vote: VoteCast, leader: LeaderTenure | None) -> bool:
+    """Return whether a vote is against this leader, and not a late one from its own election."""
+    if vote.phase in {"election", "view-change"}:
+        return leader is None or vote.round != leader.round
+    return vote.phase in {"timeout", "give-up"} or vote.choice == NIL_NAME
+
+
+def _select_for_request(messages: Sequence[Message], office: OfficeId, block: _Block | None) -> list[Message]:
+    """Select the office's first relay, the election messages, and the consensus messages that may be for the block."""
+    batch = block.event.batch if block else None
+    first_commit_us = min(block.committed_at.values()) if block else None
+    voting_kinds = {message.kind for message in messages if message.vote and message.vote.choice == batch}
+    relayed_to: set[OfficeId] = set()
+
+    selected = []
+    for message in messages:
+        family = message.family
+        if family == "entry":
+            is_selected = message.sender == office and message.receiver not in relayed_to
+            if is_selected:
+                relayed_to.add(message.receiver)
+        elif family == "election":
+            is_selected = True
+        elif family == "catch-up":
+            # An office that missed the votes learns of the block from a peer.
+            is_after_commit = first_commit_us is not None and message.sent_us >= first_commit_us
+            is_selected = is_after_commit and message.kind == "Decided" and message.receiver == office
+        elif voting_kinds and (message.vote or message.kind in voting_kinds):
+            is_selected = message.vote is not None and message.vote.choice == batch
+        else:
+            is_selected = message.kind not in _CHECKPOINT_KINDS
+        if is_selected:
+            selected.append(message)
+    return selected
