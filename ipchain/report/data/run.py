@@ -25,6 +25,8 @@ from ipchain.report.data.measured import MeasurementData, gather_measurements
 from ipchain.report.data.messages import MessageExcerpt, gather_messages
 from ipchain.report.data.must_hold import ChecksData, gather_must_hold
 from ipchain.report.data.network import NetworkData, gather_network
+from ipchain.report.data.phase_model import PhaseData
+from ipchain.report.data.phases import gather_phases
 from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.power import PowerShown, gather_power
 from ipchain.report.data.rights import RightsData, gather_rights
@@ -94,6 +96,7 @@ class RunData(Struct, frozen=True, kw_only=True):
     diagram: Diagram | None = None
     transactions: TransactionsData | None = None
     network: NetworkData | None = None
+    phases: PhaseData | None = None
 
 
 @gc_paused()
@@ -146,4 +149,5 @@ def collect_run_data(
         diagram=diagram,
         transactions=gather_transactions(result),
         network=gather_network(run, summary.timeline),
+        phases=gather_phases(run, summary.answer),
     )
