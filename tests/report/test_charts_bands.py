@@ -20,7 +20,7 @@ from ipchain.report.data.messages import ARRIVED, gather_messages
 from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
 
-OVER_TIME = (0, 1, 4, 5, 6)
+OVER_TIME = (0, 1, 4)
 """Charts whose axis is the whole run, by their place in `charts`."""
 
 
@@ -54,14 +54,6 @@ def test_the_check_finds_a_band_that_is_shifted_by_a_second():
     assert is_where_the_fault_was(draw_lag_in_entries(lag, Localizer("en")), result("split"))
     planted = msgspec.structs.replace(lag, bands=(shifted,))
     assert not is_where_the_fault_was(draw_lag_in_entries(planted, Localizer("en")), result("split"))
-
-
-def test_every_request_is_a_point_of_the_drawing():
-    figure = charts_of("split")[4]
-    points = gather_latency(RunFacts(result("split"))).points
-    drawn = [place for one in elements(figure, "path", "dots s0")[:1] for place in places(one.get("d"))]
-    # Each dot is a move and a line of no length.
-    assert len(drawn) == 2 * points.fates.count("final")
 
 
 def test_the_curve_of_all_requests_rises_from_none_to_all_at_the_right_times():

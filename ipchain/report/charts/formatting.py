@@ -8,7 +8,8 @@ from typing import Final
 
 from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.amounts import LARGE_SIZES, SINGULAR_UNITS
+from ipchain.sentences.amounts import LARGE_SIZES, SINGULAR_UNITS, format_readable_time
+from ipchain.sentences.clauses import round_duration
 from ipchain.sentences.moments import format_run_time
 
 _DISPLAY_UNITS: Final = {
@@ -52,6 +53,12 @@ def format_duration_tick(length_us: Micros) -> str:
         if length_us % unit_us == 0:
             return f"{length_us // unit_us:,}\N{NO-BREAK SPACE}{symbol}"
     return f"{length_us:,}\N{NO-BREAK SPACE}\N{MICRO SIGN}s"
+
+
+def format_latency(length_us: Micros, words: Localizer) -> str:
+    """Format a duration to the millisecond below a second, and otherwise to two digits: `206 ms`, `4.4 s`."""
+    rounded_us = round(length_us, -3) if length_us < SECOND else round_duration(length_us)
+    return words.localize_units(format_readable_time(rounded_us or length_us))
 
 
 def format_number_tick(value: float) -> str:

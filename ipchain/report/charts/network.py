@@ -31,6 +31,7 @@ from ipchain.report.data.latency import LatencyData
 from ipchain.report.data.network import NetworkChartData, NetworkData
 from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
+from ipchain.report.timeline.build import NOTABLE_LATENCY_US
 
 CALENDAR_FROM_US: Final = 3 * DAY
 """A run of at least this length has dates on its axis."""
@@ -42,6 +43,7 @@ _MAX_LABELLED_FAULTS: Final = 40
 _MAX_PINS: Final = 24
 _PIN_RADIUS: Final = 9.5
 _PIN_DISTANCE: Final = 22
+_DIAMOND: Final = "m0-11l11 11l-11 11l-11-11z"
 _MIN_WAIT_WIDTH: Final = 50
 """A shorter wait gets no line, which the step's number would mostly cover."""
 
@@ -55,6 +57,11 @@ class StepMark(NamedTuple):
     choice: int | None
     is_listed: bool
     new_date: date | None
+
+    @property
+    def has_waited(self) -> bool:
+        """Whether it took longer than the timeline lets pass without remark."""
+        return self.decided_us is None or self.decided_us - self.due_us > NOTABLE_LATENCY_US
 
 
 class ElectionMark(NamedTuple):
@@ -82,35 +89,48 @@ def draw_network_chart(
     fork_times = [row.at_us for row in network.timeline.rows if row.kind == "fork"]
     fault_labels, lanes_top = _label_faults(latency.bands, fork_times, chart, scale, words)
     lane_ys = [lanes_top + LANE_HEIGHT * (index + 0.5) for index in range(len(chart.lanes))]
-    parts = [draw_lane(lane, chart, scale, y, words) for lane, y in zip(chart.lanes, lane_ys, strict=True)]
+    height_below_lanes = 4 + (PANEL_HEIGHT if latency.points.due_us else 0)
+    axis_y = lanes_top + LANE_HEIGHT * len(chart.lanes) + height_below_lanes
+    height = axis_y + (56 if steps else 32)
 
-    axis_y = lanes_top + LANE_HEIGHT * len(chart.lanes) + 4
+    parts = []
+    election_pins = []
+    for lane, y in zip(chart.lanes, lane_ys, strict=True):
+        pins = _place_elections([election for election in elections if election.office in lane.offices], scale)
+        parts.append(draw_lane(lane, chart, scale, y, pins.values(), words))
+        for choice, x in pins.items():
+            diamond = element("path", d=build_shape_path([(x, y)], _DIAMOND), class_="pin-shape")
+            election_pins.append(_draw_pin(diamond, x, y, choice, height))
+
     if latency.points.due_us:
         numbers = {(step.due_us, step.decided_us - step.due_us): step.number for step in steps if step.decided_us}
-        parts.append(draw_latency_panel(latency.points, chart, numbers, scale, axis_y, words))
-        axis_y += PANEL_HEIGHT
+        parts.append(draw_latency_panel(latency.points, chart, numbers, scale, axis_y - PANEL_HEIGHT, words))
     parts += _draw_time_axis(scale, axis_y, network.calendar)
     parts += (line(x, 18, x, axis_y, "fork") for x in map(scale.to_coordinate, fork_times))
-
-    height = axis_y + (56 if steps else 32)
     if steps:
         parts += _draw_steps(steps, scale, axis_y + 35, height, words)
-    for election in elections:
-        y = next(y for lane, y in zip(chart.lanes, lane_ys, strict=True) if election.office in lane.offices)
-        x = scale.to_coordinate(election.at_us)
-        diamond = element("path", d=build_shape_path([(x, y)], "m0-11l11 11l-11 11l-11-11z"), class_="pin-shape")
-        parts.append(_draw_pin(diamond, x, y, election.choice, height))
 
     return element(
         "svg",
         *_shade_faults(latency.bands, scale, axis_y),
         *fault_labels,
         *parts,
+        *election_pins,
         viewBox=f"0 0 {WIDTH} {height}",
         class_="network-chart",
         role="img",
         aria_label=words.say("network-view.chart"),
     )
+
+
+def _place_elections(elections: Sequence[ElectionMark], scale: LinearScale) -> dict[int, float]:
+    """Return the position of each pin in a lane, by its choice. One that another would cover is left to the list."""
+    positions: dict[int, float] = {}
+    for election in elections:
+        x = scale.to_coordinate(election.at_us)
+        if all(abs(x - other_x) >= ELECTION_RADIUS for other_x in positions.values()):
+            positions[election.choice] = x
+    return positions
 
 
 def _shade_faults(bands: Sequence[FaultBand], scale: LinearScale, bottom: float) -> Iterator[Markup]:
@@ -192,7 +212,7 @@ def _draw_steps(
         end_x = scale.stop if step.decided_us is None else scale.to_coordinate(step.decided_us)
         if step.new_date:
             labels.append(placer.place(f"→ {words.format_date(step.new_date)}", [(x + 13, y)], "time-tick halo"))
-        elif end_x - x >= _MIN_WAIT_WIDTH:
+        elif step.has_waited and end_x - x >= _MIN_WAIT_WIDTH:
             yield line(x, y, end_x, y, "step-wait")
             if step.decided_us is not None:
                 yield line(end_x, y - 4, end_x, y + 4, "step-wait")

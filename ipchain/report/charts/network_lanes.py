@@ -1,6 +1,6 @@
 """The lanes of the network chart: for each office, its state as bars, its commits as ticks, and its elections."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from string import ascii_uppercase
 from typing import Final
 
@@ -37,15 +37,17 @@ def name_lane(lane: Lane, words: Localizer) -> str:
     return words.get_office_name(lane.offices[0])
 
 
-def draw_lane(lane: Lane, chart: NetworkChartData, scale: LinearScale, y: float, words: Localizer) -> Markup:
-    """Draw one lane, centred on `y`."""
+def draw_lane(
+    lane: Lane, chart: NetworkChartData, scale: LinearScale, y: float, pin_xs: Iterable[float], words: Localizer
+) -> Markup:
+    """Draw one lane, centred on `y`. Its labels avoid the pins of elections, which the caller draws."""
     periods = sorted(lane.periods, key=lambda period: _DRAWING_ORDER.index(period.state))
     spans = [
         find_span(scale, period.since_us, period.until_us, 1 if period.state == "leader" else MIN_FAULT_WIDTH)
         for period in periods
     ]
     election_xs = [scale.to_coordinate(at_us) for at_us in lane.elections_us]
-    election_spans = [(x - ELECTION_RADIUS, x + ELECTION_RADIUS) for x in election_xs]
+    election_spans = [(x - ELECTION_RADIUS, x + ELECTION_RADIUS) for x in (*election_xs, *pin_xs)]
 
     bars = []
     labels = []

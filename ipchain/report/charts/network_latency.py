@@ -8,7 +8,7 @@ from markupsafe import Markup
 
 from ipchain.metrics.metric import Window
 from ipchain.names import MILLISECOND, Micros
-from ipchain.report.charts.formatting import floor_log10, format_duration_tick
+from ipchain.report.charts.formatting import floor_log10, format_duration_tick, format_latency
 from ipchain.report.charts.network_layout import MIN_FAULT_WIDTH, LabelPlacer, find_span, measure_label, merge_spans
 from ipchain.report.charts.scale import LinearScale, LogScale
 from ipchain.report.charts.svg import EMPTY, XY, build_dot_path, build_shape_path, element, line, rect, text
@@ -16,7 +16,6 @@ from ipchain.report.data.latency import LatencyPoints, RequestOutcome
 from ipchain.report.data.network import LatencyLimit, NetworkChartData
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.amounts import format_readable_time
-from ipchain.sentences.clauses import round_duration
 
 PANEL_HEIGHT: Final = 112
 _MAX_LARGE_DOTS: Final = 60
@@ -34,11 +33,6 @@ _SHAPES: Final = {
     "refused": "m-2.5 0a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0",
     "pending": "m0-3l3 5h-6z",
 }
-
-
-def format_latency(length_us: Micros, words: Localizer) -> str:
-    """Format a duration as the timeline does: `210 ms`, `4.4 s`, `15 s`."""
-    return words.localize_units(format_readable_time(round_duration(length_us)))
 
 
 def classify_request(outcome: RequestOutcome, latency_us: Micros, limit: LatencyLimit | None) -> str:
@@ -84,7 +78,7 @@ def _build_scale(latencies_us: Sequence[Micros], top: float, bottom: float) -> L
     longest_us = max(*latencies_us, low + 1)
     next_tick = next((tick for tick in _ROUND_LATENCIES_US if tick >= longest_us), longest_us)
     has_two_ticks = sum(low <= tick <= longest_us for tick in _ROUND_LATENCIES_US) > 1
-    high = min(next_tick, 2.5 * longest_us) if has_two_ticks else next_tick
+    high = min(next_tick, 2 * longest_us) if has_two_ticks else next_tick
     return LogScale(low, high, bottom, top)
 
 

@@ -6,6 +6,7 @@ requests from `LatencyData`, and the steps from `Story`.
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import date
 from itertools import groupby
 from operator import attrgetter, itemgetter
 from typing import Final, Literal
@@ -108,7 +109,7 @@ class NetworkData(Struct, frozen=True, kw_only=True):
     commit_rule: LocalizedText
     timeline: Timeline
     calendar: LegalCalendar
-    jumps: dict[str, str]
+    jumps: dict[str, date]
     chart: NetworkChartData | None
 
 
@@ -124,7 +125,7 @@ def gather_network(run: RunFacts, timeline: Timeline | None) -> NetworkData | No
         commit_rule=as_sentence(describe_commit_rule(run.scenario, has_changed_members=has_changed_members)),
         timeline=replace(timeline, introduction=(), seats=(), rows=rows, omitted=omitted),
         calendar=run.calendar,
-        jumps={event.step: event.to for _, event in run.list_events(CalendarJumped) if event.step},
+        jumps={event.step: date.fromisoformat(event.to) for _, event in run.list_events(CalendarJumped) if event.step},
         chart=None if run.clock.is_dated else _gather_chart(run),
     )
 
@@ -261,7 +262,10 @@ def _join_periods(periods: Iterable[LanePeriod], max_gap_us: Micros) -> list[Lan
 
 
 def _find_latency_limit(run: RunFacts) -> LatencyLimit | None:
-    """Find the limit to draw. Prefer one that failed, then one on all requests, then the lowest."""
+    """Find the limit to draw. Prefer one that failed, then one on all requests, then the lowest.
+
+    One on only some requests is not drawn if it holds, because others may rightly lie above it.
+    """
     candidates = []
     for expectation, verdict in run.expectation_verdicts:
         check = expectation.check
@@ -269,6 +273,8 @@ def _find_latency_limit(run: RunFacts) -> LatencyLimit | None:
             continue
         filters = (check.of, check.at_office, check.except_hit_by, expectation.during, expectation.after)
         covers_all = not any(filters) and not expectation.outside_faults
-        limit = LatencyLimit(check.stat, int(check.high), covers_all)
-        candidates.append(((verdict.finding is not Finding.DOES_NOT_HOLD, not covers_all, limit.high_us), limit))
+        has_failed = verdict.finding is Finding.DOES_NOT_HOLD
+        if covers_all or has_failed:
+            limit = LatencyLimit(check.stat, int(check.high), covers_all)
+            candidates.append(((not has_failed, not covers_all, limit.high_us), limit))
     return min(candidates, key=itemgetter(0))[1] if candidates else None

@@ -1,20 +1,19 @@
 """The rows of "What happened": a run's steps at the time they were due, among the timeline's rows on the network."""
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
-from operator import attrgetter
 from typing import Final
 
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.answers.model import Answer, Tone
+from ipchain.answers.model import Tone
 from ipchain.names import Micros
-from ipchain.report.charts.network import CALENDAR_FROM_US
-from ipchain.report.charts.network_latency import format_latency
-from ipchain.report.data.first_sheet import FirstSheet, FirstSheetRow
-from ipchain.report.data.network import NetworkData
+from ipchain.report.charts.formatting import format_latency
+from ipchain.report.data.first_sheet import FirstSheetRow
+from ipchain.report.data.network_source import NetworkSource
+from ipchain.report.data.phase_model import PhaseDiagram
 from ipchain.report.data.story import StepData, Story
 from ipchain.report.document.blocks import Content, TextWithCaveats
 from ipchain.report.page.story import classify_outcome
@@ -33,99 +32,125 @@ _SIGNS: Final[Mapping[RowKind, str]] = {
 _TONE_OF_OUTCOME: Final[Mapping[str, Tone]] = {"good": "done", "wait": "open", "stop": "refused"}
 _END_OF_CLAUSE: Final = re.compile("[;:] |[\N{FULLWIDTH SEMICOLON}\N{FULLWIDTH COLON}]")
 
+_SheetRows = Mapping[tuple[str, str], FirstSheetRow]
+
 
 class EventRow(Struct, frozen=True, kw_only=True):
     """One row in one language. `subject` is the id of its step or fault, and `name` a noun phrase for that.
 
-    `sign` is a step's number, or a symbol. `tone` is that of the `detail`.
+    `sign` is a step's number, or a symbol. `tone` is that of the `detail`. `choice` is the index of the row's message
+    diagram. A row that `is_minor` is listed only if there is room.
     """
 
     at_us: Micros
     kind: RowKind
-    time: str
     sign: str
     text: Content
     detail: str = ""
     tone: Tone = "done"
     subject: str = ""
     name: str = ""
+    choice: int | None = None
     is_essential: bool = False
+    is_minor: bool = False
 
 
-def list_event_rows(
-    story: Story,
-    network: NetworkData | None,
-    sheet: FirstSheet | None,
-    answer: Answer | None,
-    end_us: Micros,
-    say: SectionLocalizer,
-) -> list[EventRow]:
-    """List all rows in the order of time. A run that was stored without `network` has only its steps and faults."""
+def list_event_rows(source: NetworkSource, say: SectionLocalizer) -> list[EventRow]:
+    """List all rows in the order of time. Each message diagram has exactly one."""
+    sheet = source.first_sheet
     sheet_rows = {(row.kind, row.id): row for row in (*sheet.rows, *sheet.others)} if sheet else {}
-    asked_step = answer.step if answer else ""
+    rows = [*_list_step_rows(source, sheet_rows, say), *_list_network_rows(source, sheet_rows, say)]
 
-    def format_time(at_us: Micros) -> str:
-        if network and end_us >= CALENDAR_FROM_US and not say.clock.is_dated:
-            return network.calendar.date_at(at_us).isoformat()
-        return say.time(at_us)
+    shown_choices = {row.choice for row in rows}
+    for choice, diagram in enumerate(source.diagrams):
+        if choice not in shown_choices:
+            rows.append(_build_diagram_row(diagram, choice, say))
+    return sorted(rows, key=lambda row: (row.at_us, row.kind == "end"))
 
-    rows = []
-    for number, step in enumerate((step for step in story.steps if not step.repeats), 1):
+
+def choose_listed_rows(rows: Sequence[EventRow]) -> set[int]:
+    """Choose the indices of the rows to show at first, by the timeline's own rule, and that of the open diagram."""
+    candidates = tuple(
+        TimelineRow(
+            at_us=row.at_us,
+            kind="recordal" if row.is_minor else row.kind,  # the kind that gets only the rows that remain
+            states="",
+            text=LocalizedText(en=""),
+            tone=row.tone,
+            subject=str(index),
+            is_essential=row.is_essential or row.choice == 0,
+        )
+        for index, row in enumerate(rows)
+    )
+    timeline = condense_timeline(Timeline(introduction=(), seats=(), rows=candidates), MAX_LISTED_ROWS)
+    return {int(row.subject) for row in timeline.rows}
+
+
+def _list_step_rows(source: NetworkSource, sheet_rows: _SheetRows, say: SectionLocalizer) -> Iterator[EventRow]:
+    """Yield the written steps. One that `recordal` added has a row only for its diagram, under its origin's number."""
+    choices = {diagram.step: choice for choice, diagram in enumerate(source.diagrams) if diagram.subject == "step"}
+    written_steps = (step for step in source.story.steps if not step.repeats)
+    numbers = {step.id: number for number, step in enumerate(written_steps, 1)}
+    numbers |= {row.id: row.number for row in sheet_rows.values() if row.kind == "step"}
+
+    for step in source.story.steps:
+        if step.repeats and step.id not in choices:
+            continue
         sheet_row = sheet_rows.get(("step", step.id))
-        new_date = network.jumps.get(step.id) if network else None
+        new_date = source.network.jumps.get(step.id) if source.network else None
         detail, tone = _describe_step_result(step, sheet_row, new_date, say)
-        row = EventRow(
-            at_us=end_us if step.due_us is None else step.due_us,
+        yield EventRow(
+            at_us=source.end_us if step.due_us is None else step.due_us,
             kind="step",
-            time="" if step.due_us is None else format_time(step.due_us),
-            sign=str(sheet_row.number if sheet_row else number),
+            sign=str(numbers[step.repeats or step.id]),
             text=_drop_full_stop(step.say, say),
             detail=detail,
             tone=tone,
             subject=step.id,
             name=say.said(sheet_row.name if sheet_row else step.say),
-            is_essential=step.id == asked_step,
+            choice=choices.get(step.id),
+            is_essential=step.id == source.asked_step,
+            is_minor=bool(step.repeats),
         )
-        rows.append(row)
-
-    byzantine_faults = {fault.id for fault in story.faults if fault.kind == "byzantine"}
-    for event in network.timeline.rows if network else _list_fault_rows(story):
-        row = _convert_timeline_row(event, format_time(event.at_us), say)
-        if event.kind == "fault" and (sheet_row := sheet_rows.get(("fault", event.subject))):
-            row = replace(row, name=say.said(sheet_row.name))
-        if event.kind == "fault" and event.subject in byzantine_faults:
-            row = replace(row, sign="!")
-        rows.append(row)
-    return sorted(rows, key=attrgetter("at_us"))
 
 
-def choose_listed_rows(rows: list[EventRow], preferred: Collection[int]) -> set[int]:
-    """Choose the indices of the rows to show at first, by the timeline's own rule. `preferred` ones are always shown.
+def _list_network_rows(source: NetworkSource, sheet_rows: _SheetRows, say: SectionLocalizer) -> Iterator[EventRow]:
+    """Yield the timeline's rows; or the faults alone, for a run that was stored without them."""
+    elections = {
+        diagram.at_us: choice for choice, diagram in enumerate(source.diagrams) if diagram.subject == "election"
+    }
+    byzantine_faults = {fault.id for fault in source.story.faults if fault.kind == "byzantine"}
+    has_chart = source.network is not None and source.network.chart is not None
 
-    The first leader and the first act of an attack add little to the chart, so they only fill free rows.
-    """
-    candidates = [
-        TimelineRow(
-            at_us=row.at_us,
-            kind="recordal" if row.kind == "attack" else row.kind,
-            states="",
-            text=LocalizedText(en=""),
-            tone=row.tone,
-            subject=str(index),
-            is_essential=row.is_essential or index in preferred,
-        )
-        for index, row in enumerate(rows)
-    ]
-    timeline = condense_timeline(Timeline(introduction=(), seats=(), rows=tuple(candidates)), MAX_LISTED_ROWS)
-    return {int(row.subject) for row in timeline.rows}
+    for event in source.network.timeline.rows if source.network else _list_fault_rows(source.story):
+        row = _convert_timeline_row(event, say)
+        if event.kind in ("election", "reelection"):
+            row = replace(row, choice=elections.pop(event.at_us, None), is_minor=not event.count)
+            if row.is_minor and row.choice is None and has_chart:
+                continue  # the chart shows the first leader
+        elif event.kind == "fault":
+            sheet_row = sheet_rows.get(("fault", event.subject))
+            name = say.said(sheet_row.name if sheet_row else event.text)
+            sign = "!" if event.subject in byzantine_faults else row.sign
+            row = replace(row, subject=event.subject, name=name, sign=sign)
+        yield row
+
+
+def _build_diagram_row(diagram: PhaseDiagram, choice: int, say: SectionLocalizer) -> EventRow:
+    """Build a row for the slowest request of the load, or for an election that the timeline merged with others."""
+    office = say.get_office_name(diagram.office)
+    if diagram.subject == "election":
+        text = say("timeline.takes-over", office=office)
+        return EventRow(at_us=diagram.at_us, kind="election", sign="◇", text=text, choice=choice, is_minor=True)
+    return EventRow(at_us=diagram.at_us, kind="request", sign="●", text=say("slowest", office=office), choice=choice)
 
 
 def _describe_step_result(
-    step: StepData, sheet_row: FirstSheetRow | None, new_date: str | None, say: SectionLocalizer
+    step: StepData, sheet_row: FirstSheetRow | None, new_date: date | None, say: SectionLocalizer
 ) -> tuple[str, Tone]:
     """Say how long a step took, and what became of it unless it simply succeeded."""
     if new_date:
-        day = say.format_date(date.fromisoformat(new_date))
+        day = say.format_date(new_date)
         return "" if day in say.said(step.say) else say("timeline.legal-date", day=day), "done"
     if step.due_us is None and not step.outcome:
         return say("story.never-due"), "open"
@@ -134,6 +159,8 @@ def _describe_step_result(
     tone = sheet_row.tone if sheet_row else _TONE_OF_OUTCOME[outcome_tone]
     if sheet_row and sheet_row.outcome:
         outcome = say.said(sheet_row.outcome)
+    elif step.reason_said:
+        outcome = say("timeline.step", step=say(outcome_key), outcome=say.said(step.reason_said))
     else:
         outcome = "" if step.final_outcome == "final" else say(outcome_key)
     if step.outcome != "final" or step.due_us is None or step.decided_us is None or step.requested_on:
@@ -152,7 +179,7 @@ def _list_fault_rows(story: Story) -> Iterator[TimelineRow]:
             yield TimelineRow(at_us=fault.began_us, kind="fault", states="", text=fault.say, subject=fault.id)
 
 
-def _convert_timeline_row(event: TimelineRow, time: str, say: SectionLocalizer) -> EventRow:
+def _convert_timeline_row(event: TimelineRow, say: SectionLocalizer) -> EventRow:
     """Convert a row on the network. The explanation of a fault or recovery goes on a line of its own."""
     text = say.said(event.text).rstrip(".。")
     detail = ""
@@ -161,12 +188,11 @@ def _convert_timeline_row(event: TimelineRow, time: str, say: SectionLocalizer) 
     return EventRow(
         at_us=event.at_us,
         kind=event.kind,
-        time=time,
         sign=_SIGNS.get(event.kind, ""),
         text=TextWithCaveats(text),
         detail=detail,
-        subject=event.subject if event.kind == "fault" else "",
         is_essential=event.is_essential,
+        is_minor=event.kind == "attack",
     )
 
 

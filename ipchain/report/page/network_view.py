@@ -3,23 +3,25 @@
 The rows of the list hold radio buttons, and `network_view.css` shows the panel of the checked one. No script is needed.
 """
 
-from collections.abc import Iterator, Sequence
-from datetime import date
+from collections.abc import Collection, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from markupsafe import Markup
 
-from ipchain.report.charts.network import ElectionMark, StepMark, draw_network_chart
+from ipchain.names import Micros
+from ipchain.report.charts.network import CALENDAR_FROM_US, ElectionMark, StepMark, draw_network_chart
 from ipchain.report.charts.network_latency import classify_request
 from ipchain.report.data.latency import LatencyData
 from ipchain.report.data.network import NetworkChartData
+from ipchain.report.data.network_source import NetworkSource
 from ipchain.report.data.run import RunData
+from ipchain.report.page import phases
 from ipchain.report.page.event_list import EventRow, choose_listed_rows, list_event_rows
 from ipchain.report.page.frame import render_template
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
 
-STYLES: Final = ("page/assets/network_view.css",)
+STYLES: Final = (*phases.STYLES, "page/assets/network_view.css")
 
 MAX_FOLDED_ROWS: Final = 60
 """The most rows in the fold below the list. The section on the steps has many more."""
@@ -34,62 +36,88 @@ class _LegendEntry(NamedTuple):
 
 
 def render_network_view(run: RunData, language: Language) -> Markup:
-    """Render the view. What an older run folder lacks is left out; it still lists its steps and faults."""
-    say = SectionLocalizer(language, "network-view", run.head)
-    network = run.network
-    rows = list_event_rows(run.story, network, run.first_sheet, run.answer, run.head.ended_at_us, say)
-    choices: dict[int, int] = {}
-    panels: list[Markup] = []
-    elections: list[ElectionMark] = []
+    """Render the view of a run's page. What an older run folder lacks is left out; it still lists its steps."""
+    source = NetworkSource(
+        names=run.head,
+        end_us=run.head.ended_at_us,
+        story=run.story,
+        asked_step=run.answer.step if run.answer else "",
+        first_sheet=run.first_sheet,
+        network=run.network,
+        latency=run.latency,
+        phases=run.phases,
+    )
+    return render_network_source(source, language)
 
-    listed = choose_listed_rows(rows, [index for index, choice in choices.items() if choice == 0])
-    folded = [index for index in range(len(rows)) if index not in listed]
-    shown_folded = sorted({*folded[:MAX_FOLDED_ROWS], *(index for index in folded if index in choices)})
-    omitted_count = len(folded) - len(shown_folded) + (sum(network.timeline.omitted.values()) if network else 0)
 
+def render_network_source(source: NetworkSource, language: Language) -> Markup:
+    """Render the view as HTML without style. A page can hold only one, because the radio buttons have fixed ids."""
+    say = SectionLocalizer(language, "network-view", source.names)
+    network = source.network
+    rows = list_event_rows(source, say)
+    listed = choose_listed_rows(rows)
+    unlisted_rows = [row for index, row in enumerate(rows) if index not in listed]
+    folded_rows = [row for index, row in enumerate(unlisted_rows) if index < MAX_FOLDED_ROWS or row.choice is not None]
+    omitted_count = len(unlisted_rows) - len(folded_rows) + (sum(network.timeline.omitted.values()) if network else 0)
+
+    elections = [
+        ElectionMark(diagram.at_us, diagram.office, choice)
+        for choice, diagram in enumerate(source.diagrams)
+        if diagram.subject == "election"
+    ]
     chart = Markup()
     legend: Sequence[_LegendEntry] = ()
-    if network and network.chart and run.latency:
-        steps = list(_mark_steps(run, rows, choices, listed))
-        chart = draw_network_chart(network, run.latency, steps, elections, say)
-        legend = list(_list_legend(network.chart, run.latency, say))
+    if network and network.chart and source.latency:
+        chart = draw_network_chart(network, source.latency, list(_mark_steps(source, rows, listed)), elections, say)
+        legend = list(_list_legend(network.chart, source.latency, elections, say))
 
+    numbers = {row.subject: int(row.sign) for row in rows if row.kind == "step"}
+    is_unrecorded = source.phases is not None and not source.phases.recorded
+    times = _format_times(source, rows, say)
     return render_template(
         "network_view.html.j2",
         say,
-        run.head.language,
+        source.names.language,
         commit_rule=network.commit_rule if network else None,
         chart=chart,
         legend=legend,
-        sampling=_describe_sampling(run.latency, say) if chart else "",
-        panels=panels,
-        listed=[(rows[index], choices.get(index)) for index in sorted(listed)],
-        folded=[(rows[index], choices.get(index)) for index in shown_folded],
+        sampling=_describe_sampling(source.latency, say) if chart else "",
+        panels=[phases.render_phase_panel(diagram, numbers.get(diagram.step), say) for diagram in source.diagrams],
+        unrecorded=phases.render_unrecorded_panel(say) if is_unrecorded else "",
+        listed=[rows[index] for index in sorted(listed)],
+        folded=folded_rows,
         omitted_count=omitted_count,
-        has_dates=any(len(row.time) > len("0:00:00") for row in rows),
+        times=times,
+        time_length=max(map(len, times.values()), default=0),
         has_elections=bool(elections),
     )
 
 
-def _mark_steps(
-    run: RunData, rows: Sequence[EventRow], choices: dict[int, int], listed: set[int]
-) -> Iterator[StepMark]:
-    steps = {step.id: step for step in run.story.steps}
-    jumps = run.network.jumps if run.network else {}
+def _format_times(source: NetworkSource, rows: Sequence[EventRow], say: SectionLocalizer) -> dict[Micros, str]:
+    """Format the time of each row as the chart's axis does."""
+    if source.network and source.end_us >= CALENDAR_FROM_US and not say.clock.is_dated:
+        return {row.at_us: source.network.calendar.date_at(row.at_us).isoformat() for row in rows}
+    return {row.at_us: say.time(row.at_us) for row in rows}
+
+
+def _mark_steps(source: NetworkSource, rows: Sequence[EventRow], listed: Collection[int]) -> Iterator[StepMark]:
+    """Yield the written steps that came due."""
+    steps = {step.id: step for step in source.story.steps if step.due_us is not None and not step.repeats}
+    jumps = source.network.jumps if source.network else {}
     for index, row in enumerate(rows):
-        if row.kind != "step" or steps[row.subject].due_us is None:
-            continue
-        new_date = date.fromisoformat(jumps[row.subject]) if row.subject in jumps else None
-        decided_us = steps[row.subject].decided_us
-        yield StepMark(int(row.sign), row.at_us, decided_us, choices.get(index), index in listed, new_date)
+        if row.kind == "step" and row.subject in steps:
+            decided_us = steps[row.subject].decided_us
+            yield StepMark(int(row.sign), row.at_us, decided_us, row.choice, index in listed, jumps.get(row.subject))
 
 
-def _list_legend(chart: NetworkChartData, latency: LatencyData, say: SectionLocalizer) -> Iterator[_LegendEntry]:
+def _list_legend(
+    chart: NetworkChartData, latency: LatencyData, elections: Sequence[ElectionMark], say: SectionLocalizer
+) -> Iterator[_LegendEntry]:
     """Explain the marks that occur and have no label of their own."""
     states = {period.state for lane in chart.lanes for period in lane.periods}
     if chart.has_rotation:
         yield _LegendEntry("leader", "■", say("leader"))
-    if any(lane.elections_us for lane in chart.lanes):
+    if elections or any(lane.elections_us for lane in chart.lanes):
         yield _LegendEntry("election", "◇", say(f"election-{chart.round_word}"))
     if "disturbed" in states:
         yield _LegendEntry("disturbed", "▬", say("disturbed"))

@@ -1,4 +1,4 @@
-// Joins the picture and the rows of the story: a row's number moves the playhead, and the playhead marks its row.
+// Joins the picture and the rows of "What happened": a row moves the playhead, and the playhead marks its row.
 (() => {
   const rows = [...document.querySelectorAll("[data-row]")];
   const player = animated(document.getElementById("picture"), (id) => {
@@ -11,6 +11,7 @@
     button.addEventListener("click", () => player.go(number.dataset.go));
     number.replaceWith(button);
   }
+  for (const row of rows) row.querySelector("input")?.addEventListener("click", () => player.go(row.dataset.row));
   addEventListener("resize", player.fit);
   matchMedia("print").addEventListener("change", player.fit);
 })();
