@@ -16,7 +16,12 @@ TWENTY = "[EM, RU, AU, JP, KR, CN, GB, CA, BR, SG, IN, US, CH, DE, FR, IT, ES, S
 
 
 def write_scenario(
-    consensus="pbft", offices="[EM, GB, JP, US]", duration="22 s", steps=(FILING, SALE % "7 s"), faults=(CRASH,), more=""
+    consensus="pbft",
+    offices="[EM, GB, JP, US]",
+    duration="22 s",
+    steps=(FILING, SALE % "7 s"),
+    faults=(CRASH,),
+    more="",
 ):
     return (
         f"ipchain: 1\ntitle: A network\nparties: [Ann, Bob]\nconsensus: {consensus}\noffices: {offices}\n"
@@ -40,7 +45,9 @@ TEXTS = {
         more=LOAD % "3 / s" + "\nexpect: [{id: fast, limit: {metric: commit_latency, stat: p95, below: 5 s}}]",
     ),
     "twenty": write_scenario("raft", TWENTY, more=LOAD % "2 / s"),
-    "many-down": write_scenario("raft", TWENTY, faults=("{at: 6 s, for: 8 s, crash: [RU, AU, KR, CN, GB, CA, BR, SG, IN]}",)),
+    "many-down": write_scenario(
+        "raft", TWENTY, faults=("{at: 6 s, for: 8 s, crash: [RU, AU, KR, CN, GB, CA, BR, SG, IN]}",)
+    ),
     "rotation": write_scenario("tendermint", duration="8 min", more=LOAD % "1 / s"),
     "stalled": write_scenario(faults=("{at: 6 s, crash: [EM, GB]}", "{at: 3 s, for: 2 s, pause: US}")),
     "many-steps": write_scenario(
@@ -54,7 +61,6 @@ TEXTS = {
         duration="",
         steps=(FILING.replace("2 s", "2026-03-02"), SALE % "2026-07-13"),
         faults=("{at: 2026-07-12, for: 3 days, crash: leader}",),
-        more="calendar: 2026-03-01",
     ),
     "year": write_scenario(
         "raft",
@@ -69,7 +75,7 @@ TEXTS = {
 @cache
 def run_case(name):
     """Return the result, summary and page data of a case above, or of a shipped scenario."""
-    return run_scenario(ipchain.load(TEXTS[name]).value if name in TEXTS else load(name))
+    return run_scenario(ipchain.load(TEXTS[name], allow_large=True).value if name in TEXTS else load(name))
 
 
 def run_scenario(scenario, **options):

@@ -9,6 +9,7 @@ import pytest
 from page_reader import dossier
 
 import ipchain.report
+from ipchain.consensus.model import RoundWord
 from ipchain.experiment.advice.advice import Reason
 from ipchain.experiment.runner import Ended
 from ipchain.experiment.transports import Transport
@@ -19,6 +20,7 @@ from ipchain.interop.layers import LAYER_OF, Layer, ReasonFamily
 from ipchain.metrics.deadlines import ClaimKind
 from ipchain.metrics.deals import Ending
 from ipchain.metrics.packets import JOURNEY_STAGES
+from ipchain.report.data.network import LaneState
 from ipchain.report.data.scorecard import Rating, Workstream
 from ipchain.report.data.story import localize_reason
 from ipchain.report.page import governance, legal, measured, scenes, story
@@ -35,7 +37,7 @@ from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.needs.model import MODELS_BY_PREFERENCE, LinkLimit, Remedy
 from ipchain.scenario.needs.rules import COMMON_RULES, LEAD_OFFICE_RULE, OWN_RULE, parse_rule_name
 from ipchain.scenario.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed
-from ipchain.scenario.sections.faults import KeyEvent
+from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, KeyEvent
 from ipchain.scenario.sections.metric_words import METRICS, OUTCOME_VERBS
 from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
 from ipchain.sentences.catalogue import load_catalogue
@@ -127,6 +129,11 @@ CLOSED_LISTS = {
     "picture.binds-{}": (*get_args(Standing), *filter(None, get_args(Validity)), "not-created"),
     "picture.is-{}": ["yes", "no", "until", "not-yet", "if-renewed", "unknown"],
     "picture.key-{}": [*get_args(KeyEvent), "new"],
+    "network-view.{}": [*get_args(LaneState), "request", "over-limit", "refused", "pending"],
+    "network-view.election-{}": get_args(RoundWord),
+    "network-view.leader-in-{}": ["view", "term"],
+    "network-view.fault-{}": FAULT_DECLARATIONS,
+    "charts.{}": get_args(RoundWord),
     "advice.{}": ["fits", "out", "register-fits", "decisions-fit", "central-fails", "central-misplaced"],
     "advice.also-{}": ["fits", "fits-central"],
     "advice.quota-{}": ["majority", "share", "all"],
@@ -163,6 +170,7 @@ OF_VERBS = ("rights.did-{}", "rights.did-{}-classes", "rights.asked-{}", "story.
 
 SECTION_OF = {
     **dict.fromkeys(("page/scenes", "page/bars", "data/subjects"), "picture"),
+    **dict.fromkeys(("page/network_view", "page/event_list"), "network-view"),
     "page/render": "page",
     "page/transactions": "interop",
     "page/must_hold": "must-hold",

@@ -59,7 +59,7 @@ def _check(result, timeline):
         seconds = sum(int(part) * 60**place for place, part in enumerate(reversed(line[1].split(":"))))
         if seconds != row.at_us // SECOND:
             yield f"wrong time: {line[0]}"
-        expected = [sign for ledger in ledgers for sign in _signs_at(ledger, row.at_us)]
+        expected = [sign for ledger in ledgers for sign in list_signs_at(ledger, row.at_us)]
         is_printed = len(expected) <= MAX_OFFICE_COLUMNS
         signs = line[2].replace("|", " ").split()[: len(expected)] if is_printed else row.states.split()
         if signs != expected:
@@ -100,7 +100,7 @@ def _events_until(ledger, moment, *kinds):
     return [event for at, event in ledger.trace.only(*kinds) if at <= moment]
 
 
-def _signs_at(ledger, moment):
+def list_signs_at(ledger, moment):
     scenario = ledger.scenario
     offices = [office.code for office in scenario.offices]
     ended = {event.fault for event in _events_until(ledger, moment, FaultEnded)}

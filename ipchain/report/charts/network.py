@@ -89,11 +89,11 @@ def draw_network_chart(
     fork_times = [row.at_us for row in network.timeline.rows if row.kind == "fork"]
     fault_labels, lanes_top = _label_faults(latency.bands, fork_times, chart, scale, words)
     lane_ys = [lanes_top + LANE_HEIGHT * (index + 0.5) for index in range(len(chart.lanes))]
-    height_below_lanes = 4 + (PANEL_HEIGHT if latency.points.due_us else 0)
-    axis_y = lanes_top + LANE_HEIGHT * len(chart.lanes) + height_below_lanes
+    lanes_bottom = lanes_top + LANE_HEIGHT * len(chart.lanes) + 4
+    axis_y = lanes_bottom + (PANEL_HEIGHT if latency.points.due_us else 0)
     height = axis_y + (56 if steps else 32)
 
-    parts = []
+    parts = [line(x, lanes_top, x, lanes_bottom, "fork") for x in map(scale.to_coordinate, fork_times)]
     election_pins = []
     for lane, y in zip(chart.lanes, lane_ys, strict=True):
         pins = _place_elections([election for election in elections if election.office in lane.offices], scale)
@@ -104,9 +104,8 @@ def draw_network_chart(
 
     if latency.points.due_us:
         numbers = {(step.due_us, step.decided_us - step.due_us): step.number for step in steps if step.decided_us}
-        parts.append(draw_latency_panel(latency.points, chart, numbers, scale, axis_y - PANEL_HEIGHT, words))
+        parts.append(draw_latency_panel(latency.points, chart, numbers, scale, lanes_bottom, words))
     parts += _draw_time_axis(scale, axis_y, network.calendar)
-    parts += (line(x, 18, x, axis_y, "fork") for x in map(scale.to_coordinate, fork_times))
     if steps:
         parts += _draw_steps(steps, scale, axis_y + 35, height, words)
 

@@ -61,6 +61,8 @@ def draw_lane(
             labels.append(_draw_bar_label(period, wordings, span, [*spans[index + 1 :], *election_spans], y))
 
     bar_spans = [span for period, span in zip(periods, spans, strict=True) if period.state != "disturbed"]
+    if chart.has_rotation:
+        bar_spans = [(scale.start, scale.stop)]  # ticks between the many short bars would look like more bars
     diamonds = build_shape_path([(x, y) for x in election_xs], _SMALL_DIAMOND)
     return element(
         "g",

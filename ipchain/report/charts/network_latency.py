@@ -124,6 +124,8 @@ def _draw_downtime(
     for index, (since, until) in enumerate(longest_first[:_MAX_LABELLED_DOWNTIMES]):
         left, right = find_span(scale, since, until, MIN_FAULT_WIDTH)
         length = format_latency(until - since, words)
+        if until == scale.high:
+            length = f"≥ {length}"  # the end of the run cut it off
         label = words.say("network-view.downtime", length=length)
         if index and measure_label(label) > right - left:
             label = length

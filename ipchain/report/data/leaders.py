@@ -1,5 +1,6 @@
 """The data of the leaders chart: who led in which term or view, and the time without a leader."""
 
+from collections.abc import Iterable
 from typing import Final
 
 from msgspec import Struct
@@ -7,6 +8,7 @@ from msgspec import Struct
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.model import RoundWord
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.metrics.leadership import LeaderTenure
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.series import FaultBand, Point, TimeSeries, downsample, list_fault_bands
@@ -52,11 +54,11 @@ class LeadershipData(Struct, frozen=True, kw_only=True):
     bands: tuple[FaultBand, ...]
 
 
-def list_leader_periods(run: RunFacts) -> list[LeaderPeriod]:
-    """List all periods with a leader, in order. One that has not ended lasts to the end of the run."""
+def list_leader_periods(run: RunFacts, tenures: Iterable[LeaderTenure]) -> list[LeaderPeriod]:
+    """Convert tenures to periods. One that has not ended lasts to the end of the run."""
     model = MODELS[run.scenario.consensus.model]
     periods = []
-    for tenure in run.leadership.tenures:
+    for tenure in tenures:
         until_us = run.end_us if tenure.until is None else tenure.until
         periods.append(LeaderPeriod(tenure.office, model.strip_epoch(tenure.round), tenure.since, until_us))
     return periods
@@ -75,7 +77,7 @@ def gather_leaders(run: RunFacts) -> LeadershipData:
     rounds = [(at_us, model.strip_epoch(number)) for at_us, number in highest_rounds]
 
     end_us = run.end_us
-    reigns = list_leader_periods(run)
+    reigns = list_leader_periods(run, run.leadership.tenures)
     vacancies = run.leadership.list_vacancies(end_us)
     return LeadershipData(
         ended_us=end_us,

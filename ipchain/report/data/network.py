@@ -18,18 +18,20 @@ from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.model import RoundWord
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.metrics.leadership import Leadership, LeaderTenure
 from ipchain.metrics.legal_calendar import LegalCalendar
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.leaders import list_leader_periods
 from ipchain.report.timeline.conditions import OfficeConditions
+from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.report.timeline.model import Timeline
 from ipchain.report.timeline.wording import describe_commit_rule
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import Partition
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.localized import LocalizedText
-from ipchain.trace import BlockCommitted, CalendarJumped
+from ipchain.trace import BlockCommitted, CalendarJumped, Refounded
 
 MAX_LANES: Final = 8
 """With more offices, the last lane stands for all that have none of their own."""
@@ -66,6 +68,9 @@ class LanePeriod(Struct, frozen=True, array_like=True):
     until_us: Micros
     number: int | None = None
     is_merged: bool = False
+
+
+_PeriodsByOffice = Mapping[OfficeId, Sequence[LanePeriod]]
 
 
 class Lane(Struct, frozen=True):
@@ -131,17 +136,18 @@ def gather_network(run: RunFacts, timeline: Timeline | None) -> NetworkData | No
 
 
 def _gather_chart(run: RunFacts) -> NetworkChartData:
+    tenures = _list_tenures(run)
     periods = _list_conditions(run)
-    for reign in list_leader_periods(run):
+    for reign in list_leader_periods(run, tenures):
         periods[reign.office].append(LanePeriod("leader", reign.since_us, reign.until_us, reign.round))
 
     warm_up_us = run.scenario.warm_up_us
     downtime = ((max(since, warm_up_us), until) for since, until in run.ledger_downtime.periods if until > warm_up_us)
     return NetworkChartData(
-        lanes=_build_lanes(run, _assign_lanes(run, periods), periods),
+        lanes=_build_lanes(run, _assign_lanes(run, tenures, periods), tenures, periods),
         round_word=MODELS[run.scenario.consensus.model].round_word,
         is_hub=run.scenario.consensus.model == "hub",
-        has_rotation=any(tenure.cause == "rotation" for tenure in run.leadership.tenures),
+        has_rotation=any(tenure.cause == "rotation" for tenure in tenures),
         downtime=tuple(downtime),
         limit=_find_latency_limit(run),
         partitions={
@@ -150,6 +156,15 @@ def _gather_chart(run: RunFacts) -> NetworkChartData:
             if isinstance(span.fault.what, Partition) and span.fault.what.groups
         },
     )
+
+
+def _list_tenures(run: RunFacts) -> Sequence[LeaderTenure]:
+    """List who led when. After a refounding, each branch of the ledger has its own leader."""
+    if not run.list_events(Refounded):
+        return run.leadership.tenures
+    ledger = LedgerState(run.scenario)
+    begun_tenures = (ledger.observe(now, event) for now, event in run.trace.only(*Leadership.watches))
+    return [tenure for tenure in begun_tenures if tenure is not None]
 
 
 def _list_conditions(run: RunFacts) -> dict[OfficeId, list[LanePeriod]]:
@@ -184,13 +199,15 @@ def _find_side(run: RunFacts, office: OfficeId, now: Micros) -> int | None:
     return next((side for side, group in enumerate(partitions[0].groups) if office in group), None)
 
 
-def _assign_lanes(run: RunFacts, periods: Mapping[OfficeId, Sequence[LanePeriod]]) -> list[tuple[OfficeId, ...]]:
+def _assign_lanes(
+    run: RunFacts, tenures: Sequence[LeaderTenure], periods: _PeriodsByOffice
+) -> list[tuple[OfficeId, ...]]:
     """Give each office a lane; or, of too many, those that lead, fail or file, and one lane to all others."""
     offices = tuple(run.profiles)
     if len(offices) <= MAX_LANES:
         return [(office,) for office in offices]
 
-    leaders = [tenure.office for tenure in run.leadership.tenures if tenure.cause != "rotation"]
+    leaders = [tenure.office for tenure in tenures if tenure.cause != "rotation"]
     faulty = [
         office for office in offices if any(period.state not in ("leader", "disturbed") for period in periods[office])
     ]
@@ -205,7 +222,7 @@ def _assign_lanes(run: RunFacts, periods: Mapping[OfficeId, Sequence[LanePeriod]
 
 
 def _build_lanes(
-    run: RunFacts, groups: Sequence[tuple[OfficeId, ...]], periods: Mapping[OfficeId, Sequence[LanePeriod]]
+    run: RunFacts, groups: Sequence[tuple[OfficeId, ...]], tenures: Sequence[LeaderTenure], periods: _PeriodsByOffice
 ) -> tuple[Lane, ...]:
     group_of = {office: index for index, group in enumerate(groups) for office in group}
     first_commits: list[dict[str, Micros]] = [{} for _ in groups]
@@ -213,7 +230,7 @@ def _build_lanes(
         if type(event) is BlockCommitted:
             first_commits[group_of[event.office]].setdefault(event.block, now)
 
-    elections = [tenure for tenure in run.leadership.tenures if tenure.cause in ("change", "reelection")]
+    elections = [tenure for tenure in tenures if tenure.cause in ("change", "reelection")]
     return tuple(
         Lane(
             offices=group,

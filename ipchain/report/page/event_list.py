@@ -51,6 +51,7 @@ class EventRow(Struct, frozen=True, kw_only=True):
     subject: str = ""
     name: str = ""
     choice: int | None = None
+    has_time: bool = True
     is_essential: bool = False
     is_minor: bool = False
 
@@ -109,6 +110,7 @@ def _list_step_rows(source: NetworkSource, sheet_rows: _SheetRows, say: SectionL
             subject=step.id,
             name=say.said(sheet_row.name if sheet_row else step.say),
             choice=choices.get(step.id),
+            has_time=step.due_us is not None,
             is_essential=step.id == source.asked_step,
             is_minor=bool(step.repeats),
         )
@@ -167,10 +169,19 @@ def _describe_step_result(
         return outcome, tone
 
     latency_us = say.clock.measure(step.due_us, step.decided_us)
-    committed = say("committed", latency=format_latency(latency_us, say))
+    if not latency_us:  # such as a refounding, which is no request
+        return outcome, tone
     if tone == "done" and latency_us > NOTABLE_LATENCY_US:
         tone = "doubt"
-    return say("committed-and", committed=committed, outcome=outcome) if outcome else committed, tone
+
+    committed = say("committed", latency=format_latency(latency_us, say))
+    # "Committed" already says that the step is on the ledger.
+    remark = outcome.removeprefix(_capitalise(say("answer.line-entered")) + say("language.semicolon"))
+    return say("committed-and", committed=committed, outcome=_capitalise(remark)) if remark else committed, tone
+
+
+def _capitalise(text: str) -> str:
+    return text[:1].upper() + text[1:]
 
 
 def _list_fault_rows(story: Story) -> Iterator[TimelineRow]:

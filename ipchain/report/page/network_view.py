@@ -26,6 +26,9 @@ STYLES: Final = (*phases.STYLES, "page/assets/network_view.css")
 MAX_FOLDED_ROWS: Final = 60
 """The most rows in the fold below the list. The section on the steps has many more."""
 
+_STATE_SIGNS: Final = {"disturbed": "▬", "not-a-member": "▭", "suspended": "▭"}
+"""The states that no fault's label above the lanes explains."""
+
 _REQUEST_SIGNS: Final = {"request": "●", "over-limit": "✕", "refused": "○", "pending": "▲"}
 
 
@@ -119,8 +122,7 @@ def _list_legend(
         yield _LegendEntry("leader", "■", say("leader"))
     if elections or any(lane.elections_us for lane in chart.lanes):
         yield _LegendEntry("election", "◇", say(f"election-{chart.round_word}"))
-    if "disturbed" in states:
-        yield _LegendEntry("disturbed", "▬", say("disturbed"))
+    yield from (_LegendEntry(state, sign, say(state)) for state, sign in _STATE_SIGNS.items() if state in states)
     if any(lane.commits_us for lane in chart.lanes):
         yield _LegendEntry("block", "❙", say("block"))
 
