@@ -40,10 +40,12 @@ _LANE_HEIGHT: Final = 33
 _CROWDED_LANE_HEIGHT: Final = 26
 _MAX_LABEL_WIDTH: Final = 150
 _MAX_COLUMN_WIDTH: Final = 210
+_BOLD_PADDING: Final = 12
 _BADGE_RADIUS: Final = 9
 _ARROW_INSET: Final = 6
 _HEAD_LENGTH: Final = 7
 _CROSS: Final = "m-3-3l6 6m0-6l-6 6"
+_CROSS_SPACING: Final = 12
 _SQUARE: Final = "m-5-5h10v10h-10z"
 
 _ROUND_KEYS: Final = {"term": "phases.term", "view": "phases.view", "round": "phases.round", "turn": "phases.turn"}
@@ -90,6 +92,8 @@ class _Drawing:
         self._columns = list(self._lay_out_columns(WIDTH - self._left - result_width))
         self._right = self._columns[-1].right
         self._width = max(WIDTH, self._right + result_width)
+        is_crowded = any(right - left < _measure(phase.kind) + _BOLD_PADDING for phase, _, left, right in self._columns)
+        self._heading_class = "" if is_crowded else "name"
 
     def draw(self, number: int | None, title: str) -> Markup:
         diagram = self._diagram
@@ -234,7 +238,7 @@ class _Drawing:
         segments: list[tuple[str, int, int]] = []
         for phase, wait_left, left, right in self._columns:
             if phase.wait_us:
-                segments.append(("seq-idle", wait_left, left))
+                segments.append(("seq-down" if lane_index in phase.down_in_wait else "seq-idle", wait_left, left))
             class_ = "seq-down" if lane_index in phase.down_lanes else "base"
             start = segments.pop()[1] if segments and segments[-1][0] == class_ else left
             segments.append((class_, start, right))
@@ -245,7 +249,7 @@ class _Drawing:
         middle = (left + right) // 2
         return element(
             "g",
-            _write(middle, _TITLE_Y, _shorten_phase_name(phase), "name", "middle"),
+            _write(middle, _TITLE_Y, _shorten_phase_name(phase), self._heading_class, "middle"),
             _write(middle, _COUNT_Y, self._format_count(phase), "quiet", "middle"),
             _write(left + 2, self._footer_y, self._format_send_time(phase), "quiet"),
             *self._draw_arrows(column),
@@ -339,4 +343,7 @@ def _place_cross(start: XY, end: XY, cut_ys: Sequence[int], *, is_receiver_down:
     rise = end[1] - start[1]
     crossings = [(y - start[1]) / rise for y in cut_ys if min(start[1], end[1]) < y < max(start[1], end[1])]
     share = min(crossings, default=1 if is_receiver_down else 0.75)
-    return round(start[0] + share * (end[0] - start[0])), round(start[1] + share * rise)
+    x = start[0] + share * (end[0] - start[0])
+    if crossings:
+        x -= (x - start[0]) % _CROSS_SPACING - _CROSS_SPACING / 2  # close crosses merge instead of overlapping
+    return round(x), round(start[1] + share * rise)

@@ -40,7 +40,7 @@ class PhaseGrouper:
 
     def __init__(self, run: RunFacts) -> None:
         self._run = run
-        self.partitions = [span for span in run.faults if isinstance(span.fault.what, Partition)]
+        self._partitions = [span for span in run.faults if isinstance(span.fault.what, Partition)]
         fault_ends = (span.ended_us for span in run.faults if span.ended_us is not None)
         self._fault_edges = sorted((*(span.from_us for span in run.faults), *fault_ends))
         self._outages: dict[OfficeId, list[tuple[Micros, Outage]]] = defaultdict(list)
@@ -83,8 +83,9 @@ class PhaseGrouper:
             first_us, last_us = column[0].sent_us, column[-1].sent_us
             arrows = _merge_into_arrows(column, lane_indices)
             is_after_wait = first_us - last_arrival_us >= MIN_WAIT_US
+            mid_wait_us = (last_sent_us + first_us) // 2
             partitions = [
-                span for span in self.partitions if span.is_active_at(first_us) and span.is_active_at(last_us)
+                span for span in self._partitions if span.is_active_at(first_us) and span.is_active_at(last_us)
             ]
             phases.append(
                 Phase(
@@ -95,7 +96,8 @@ class PhaseGrouper:
                     is_nil=all(message.is_nil_vote for message in column),
                     wait_us=first_us - last_sent_us if is_after_wait else 0,
                     follows_healing=is_after_wait and not partitions and self.has_healed(last_sent_us, first_us),
-                    down_lanes=tuple(self._iter_down_lanes(lanes, first_us, last_us)),
+                    down_in_wait=self._list_down_lanes(lanes, mid_wait_us, mid_wait_us) if is_after_wait else (),
+                    down_lanes=self._list_down_lanes(lanes, first_us, last_us),
                     is_partitioned=bool(partitions),
                     cuts=_find_cuts(partitions, lanes, arrows),
                 )
@@ -106,7 +108,7 @@ class PhaseGrouper:
 
     def has_healed(self, since_us: Micros, until_us: Micros) -> bool:
         """Return whether a partition ended in this time."""
-        return any(span.ended_us is not None and since_us < span.ended_us <= until_us for span in self.partitions)
+        return any(span.ended_us is not None and since_us < span.ended_us <= until_us for span in self._partitions)
 
     def _build_lane(
         self,
@@ -137,10 +139,12 @@ class PhaseGrouper:
         index = bisect_right(changes, at_us, key=itemgetter(0))
         return changes[index - 1][1] if index else ""
 
-    def _iter_down_lanes(self, lanes: LaneOffices, first_us: Micros, last_us: Micros) -> Iterator[int]:
-        for index, offices in enumerate(lanes):
-            if all(self._is_down_throughout(office, first_us, last_us) for office in offices):
-                yield index
+    def _list_down_lanes(self, lanes: LaneOffices, first_us: Micros, last_us: Micros) -> tuple[int, ...]:
+        return tuple(
+            index
+            for index, offices in enumerate(lanes)
+            if all(self._is_down_throughout(office, first_us, last_us) for office in offices)
+        )
 
     def _is_down_throughout(self, office: OfficeId, first_us: Micros, last_us: Micros) -> bool:
         # An office that crashes while it sends was not yet down, so look just before the first message.

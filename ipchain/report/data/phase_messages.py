@@ -4,8 +4,9 @@ The trace is indexed once. After that, the cost of a period is bounded, however 
 """
 
 from bisect import bisect_left, bisect_right
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from functools import lru_cache, partial
+from itertools import pairwise
 from operator import itemgetter
 from typing import Final, NamedTuple, TypeVar, cast
 
@@ -14,7 +15,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.report.charts.message_families import get_family_id
 from ipchain.report.data.messages import ARRIVED, MessageLog, may_delay_delivery
-from ipchain.trace import Lost, Sent, VoteCast
+from ipchain.trace import Event, Lost, Sent, VoteCast
 from ipchain.trace.events import Lied
 from ipchain.trace.packed_messages import PackedMessages
 
@@ -34,9 +35,17 @@ _KIND_BY_VOTE_PHASE: Final = {
 }
 """`Sent` names no block. A message of these kinds follows a `VoteCast` that does."""
 
+VOTE_KINDS: Final = frozenset(_KIND_BY_VOTE_PHASE.values())
+
+_NEW_VIEW_KINDS: Final = frozenset({"NewView", "NewViewInBrief"})
+"""They carry the proposals of an earlier view, for which no `PrePrepare` is sent."""
+
+_READ_EVENTS: Final = frozenset({Sent, Lost, VoteCast, Lied})
+_CACHED_SEGMENTS: Final = 6
+
 _get_time: Final = itemgetter(0)
 _Event = TypeVar("_Event")
-_Record = tuple[Micros, Sent | Lost]
+_Record = tuple[Micros, Sent | Lost | VoteCast | Lied]
 
 
 class Message(NamedTuple):
@@ -62,14 +71,13 @@ class Message(NamedTuple):
 
 
 class Period(NamedTuple):
-    """The messages sent from `since_us` to `until_us`, both inclusive, and their `total` number.
+    """The messages sent from `since_us` to `until_us`, both inclusive.
 
     `messages` lacks heartbeats, and what was still in flight at the end of the run.
     """
 
     since_us: Micros
     until_us: Micros
-    total: int
     messages: Sequence[Message]
 
 
@@ -89,81 +97,95 @@ class MessageReader:
         self._may_wait = may_delay_delivery(run)
         self.handling_us = _HANDLING_US if self._may_wait else 0
         self.votes = cast("list[tuple[Micros, VoteCast]]", run.trace.only(VoteCast))
-        self._lies = cast("list[tuple[Micros, Lied]]", run.trace.only(Lied))
-        self._traffic = cast(
-            "list[tuple[Micros, Sent | Lost | PackedMessages]]", run.trace.only(Sent, Lost, PackedMessages)
-        )
-        self._segments: dict[int, list[_Record]] = {}
+
+        # A segment is a `PackedMessages` with the other events of its time, or a stretch that is not packed.
+        records = run.trace.compact
+        bounds = {0, len(records)}
+        for index, (_, event) in enumerate(records):
+            if type(event) is PackedMessages:
+                bounds |= {index, index + 1 + len(event.positions)}
+        self._segments = list(pairwise(sorted(bounds)))
+        self._segment_times = [records[start][0] for start, _ in self._segments]
+        self._read_segment = lru_cache(maxsize=_CACHED_SEGMENTS)(partial(_read_segment, records))
 
     @property
     def is_recorded(self) -> bool:
         """Whether the run kept the messages that it sent."""
-        return bool(self._traffic) or not self._run.trace.counts
+        trace = self._run.trace
+        return not trace.counts or any(isinstance(event, Sent | PackedMessages) for _, event in trace.compact)
 
     def read_period(self, since_us: Micros, until_us: Micros, *, prefers_end: bool) -> Period:
         """Read the messages of a period. If there are too many, read only its end or only its beginning."""
-        records = self._iter_records(since_us, until_us, is_backwards=prefers_end)
-        limit_us = _find_time_of_limit(records)
+        limit_us = _find_time_of_limit(self._iter_records(since_us, until_us, is_backwards=prefers_end))
         if limit_us is not None and prefers_end:
             since_us = limit_us
         elif limit_us is not None:
             until_us = limit_us
-
-        log = MessageLog(
-            {office: index for index, office in enumerate(self._offices)}, may_wait=self._may_wait, is_partial=True
-        )
-        last_arrival_us = until_us
-        for now, event in self._iter_records(since_us, until_us):
-            if get_family_id(event.kind) == "heartbeat":
-                continue
-            log.observe(now, event)
-            if isinstance(event, Sent):
-                last_arrival_us = max((last_arrival_us, *event.arrivals))
-
-        # A message can be lost after the period. Later messages are logged too, so that their losses stay theirs.
-        row_count = len(log.rows)
-        for now, event in self._iter_records(until_us + 1, last_arrival_us + self.handling_us):
-            if event.kind in log.kinds:
-                log.observe(now, event)
-
-        del log.rows[row_count:]
-        messages = list(self._iter_messages(log, since_us, until_us))
-        return Period(since_us, until_us, self.count_messages(since_us, until_us), messages)
+        return Period(since_us, until_us, list(self._iter_messages(since_us, until_us)))
 
     def count_messages(self, since_us: Micros, until_us: Micros) -> int:
         """Count all messages that were sent in a period, once per receiver."""
         events = (event for _, event in self._iter_records(since_us, until_us))
         return sum(len(event.receivers) for event in events if isinstance(event, Sent))
 
-    def _iter_messages(self, log: MessageLog, since_us: Micros, until_us: Micros) -> Iterator[Message]:
-        kinds = tuple(log.kinds)
-        votes = _VoteMatcher(slice_by_time(self.votes, since_us, until_us), self.handling_us)
-        lies = {
-            (now, lie.office, receiver, lie.kind)
-            for now, lie in slice_by_time(self._lies, since_us, until_us)
-            for receiver in lie.to
+    def are_votes_matched(self, period: Period, batch: str) -> bool:
+        """Return whether each honest vote for the batch has its messages. One that waited in a send queue has none."""
+        matched = set()
+        for message in period.messages:
+            if message.vote is not None and message.vote.choice == batch:
+                matched.add((message.sender, message.kind))
+            elif message.kind in _NEW_VIEW_KINDS:
+                matched.add((message.sender, "PrePrepare"))
+
+        voters = {
+            (vote.office, _KIND_BY_VOTE_PHASE.get(vote.phase))
+            for _, vote in slice_by_time(self.votes, period.since_us, period.until_us)
+            if vote.choice == batch and vote.office not in self._run.byzantine_offices
         }
-        for sent_us, sender_index, receiver_index, kind_index, took_us, fate in log.rows:
-            route = (self._offices[sender_index], self._offices[receiver_index], kinds[kind_index])
-            vote = votes.match(sent_us, *route)
+        return bool(voters) and voters <= matched
+
+    def _iter_messages(self, since_us: Micros, until_us: Micros) -> Iterator[Message]:
+        office_indices = {office: index for index, office in enumerate(self._offices)}
+        log = MessageLog(office_indices, may_wait=self._may_wait, is_partial=True)
+        annotator = _Annotator(self.handling_us)
+        last_arrival_us = until_us
+        for now, event in self._iter_records(since_us, until_us):
+            if isinstance(event, Sent | Lost):
+                if get_family_id(event.kind) == "heartbeat":
+                    continue
+                log.observe(now, event)
+            if isinstance(event, Sent):
+                last_arrival_us = max((last_arrival_us, *event.arrivals))
+            annotator.observe(now, event)
+
+        # A message can be lost after the period. Later messages are logged too, so that their losses stay theirs.
+        for now, event in self._iter_records(until_us + 1, last_arrival_us + self.handling_us):
+            if isinstance(event, Sent | Lost) and event.kind in log.kinds:
+                log.observe(now, event)
+
+        kinds = tuple(log.kinds)
+        for row, (vote, is_altered) in zip(log.rows, annotator.annotations, strict=False):
+            sent_us, sender, receiver, kind, took_us, fate = row
             arrival_us = sent_us + took_us if fate == ARRIVED else None
             if arrival_us is None or arrival_us <= self._run.end_us:
-                yield Message(sent_us, *route, arrival_us, vote, (sent_us, *route) in lies)
+                route = (self._offices[sender], self._offices[receiver])
+                yield Message(sent_us, *route, kinds[kind], arrival_us, vote, is_altered)
 
     def _iter_records(self, since_us: Micros, until_us: Micros, *, is_backwards: bool = False) -> Iterator[_Record]:
-        # A packed segment has the time of its first record, so the one before the period may reach into it.
-        start = max(0, bisect_left(self._traffic, since_us, key=_get_time) - 1)
-        indices = range(start, bisect_right(self._traffic, until_us, key=_get_time))
-        for index in reversed(indices) if is_backwards else indices:
-            now, event = self._traffic[index]
-            if not isinstance(event, PackedMessages):
-                if now >= since_us:
-                    yield now, event
-            elif event.last_us >= since_us:
-                if index not in self._segments:
-                    self._segments[index] = event.unpack()
-                records = slice_by_time(self._segments[index], since_us, until_us)
-                yield from reversed(records) if is_backwards else records
+        first_index = max(0, bisect_left(self._segment_times, since_us) - 1)
+        segments = self._segments[first_index : bisect_right(self._segment_times, until_us)]
+        for start, stop in reversed(segments) if is_backwards else segments:
+            records = slice_by_time(self._read_segment(start, stop), since_us, until_us)
+            yield from reversed(records) if is_backwards else records
+
+
+def _read_segment(compact_records: Sequence[tuple[Micros, Event]], start: int, stop: int) -> list[_Record]:
+    """Return the messages, votes and Byzantine acts of one segment, in their original order."""
+    records = compact_records[start:stop]
+    _, first_event = records[0]
+    if isinstance(first_event, PackedMessages):
+        records = first_event.interleave(first_event.unpack(), records[1:])
+    return cast("list[_Record]", [record for record in records if type(record[1]) in _READ_EVENTS])
 
 
 def _find_time_of_limit(records: Iterator[_Record]) -> Micros | None:
@@ -177,26 +199,34 @@ def _find_time_of_limit(records: Iterator[_Record]) -> Micros | None:
     return None
 
 
-class _VoteMatcher:
-    """Pairs messages with votes, in order. Each vote goes to each receiver once, so a retransmission has none."""
+class _Annotator:
+    """Notes for each copy of a message which vote it carries, and whether a Byzantine sender altered it.
 
-    def __init__(self, votes: Sequence[tuple[Micros, VoteCast]], max_age_us: Micros) -> None:
+    Both follow from the event just before it. A vote goes to each receiver once, so a retransmission has none.
+    """
+
+    def __init__(self, max_age_us: Micros) -> None:
+        self.annotations: list[tuple[VoteCast | None, bool]] = []
         self._max_age_us = max_age_us
-        self._votes: dict[tuple[OfficeId, str], list[tuple[Micros, VoteCast]]] = defaultdict(list)
-        self._next_indices: dict[tuple[OfficeId, OfficeId, str], int] = {}
-        for now, vote in votes:
-            if vote.phase in _KIND_BY_VOTE_PHASE:
-                self._votes[vote.office, _KIND_BY_VOTE_PHASE[vote.phase]].append((now, vote))
+        self._last_votes: dict[tuple[OfficeId, str], tuple[Micros, VoteCast, set[OfficeId]]] = {}
+        """By office and kind of message: the time, the vote, and the offices that it has been sent to."""
+        self._altered_at: dict[tuple[OfficeId, OfficeId, str], Micros] = {}
 
-    def match(self, sent_us: Micros, sender: OfficeId, receiver: OfficeId, kind: str) -> VoteCast | None:
-        """Return the vote that this message carries, if any."""
-        votes = self._votes.get((sender, kind))
-        if votes is None:
-            return None
+    def observe(self, now: Micros, event: Sent | Lost | VoteCast | Lied) -> None:
+        """Remember a vote or a Byzantine act, or annotate a message."""
+        if isinstance(event, VoteCast) and event.phase in _KIND_BY_VOTE_PHASE:
+            self._last_votes[event.office, _KIND_BY_VOTE_PHASE[event.phase]] = (now, event, set())
+        elif isinstance(event, Lied):
+            self._altered_at |= {(event.office, receiver, event.kind): now for receiver in event.to}
+        elif isinstance(event, Sent):
+            self._annotate(now, event)
 
-        next_index = self._next_indices.get((sender, receiver, kind), 0)
-        index = bisect_left(votes, sent_us - self._max_age_us, lo=next_index, key=_get_time)
-        if index == len(votes) or votes[index][0] > sent_us:
-            return None
-        self._next_indices[sender, receiver, kind] = index + 1
-        return votes[index][1]
+    def _annotate(self, now: Micros, message: Sent) -> None:
+        voted_us, vote, informed = self._last_votes.get((message.sender, message.kind), (now, None, set()))
+        is_vote_fresh = now - voted_us <= self._max_age_us
+        for receiver in message.receivers:
+            carries_vote = is_vote_fresh and receiver not in informed
+            altered_us = self._altered_at.get((message.sender, receiver, message.kind))
+            is_altered = altered_us is not None and now - altered_us <= self._max_age_us
+            self.annotations.append((vote if carries_vote else None, is_altered))
+        informed.update(message.receivers)

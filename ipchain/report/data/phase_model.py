@@ -29,7 +29,8 @@ class Phase(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """One column: messages of one kind, sent from `first_us` to `last_us`. `is_nil` marks votes for no block.
 
     `wait_us` is the length of a noticeable gap before it, in which a partition ended if `follows_healing`.
-    `down_lanes` were stopped throughout. A partition runs directly below each lane in `cuts`.
+    The lanes `down_in_wait` were stopped in the middle of that gap, and `down_lanes` throughout the phase. A partition
+    runs directly below each lane in `cuts`.
     """
 
     kind: str
@@ -39,6 +40,7 @@ class Phase(Struct, frozen=True, kw_only=True, omit_defaults=True):
     is_nil: bool = False
     wait_us: Micros = 0
     follows_healing: bool = False
+    down_in_wait: tuple[int, ...] = ()
     down_lanes: tuple[int, ...] = ()
     is_partitioned: bool = False
     cuts: tuple[int, ...] = ()

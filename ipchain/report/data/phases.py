@@ -18,7 +18,7 @@ from ipchain.metrics.leadership import LeaderTenure
 from ipchain.metrics.requests import RequestTimeline
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.report.data.phase_grouping import PhaseGrouper
-from ipchain.report.data.phase_messages import Message, MessageReader, slice_by_time
+from ipchain.report.data.phase_messages import VOTE_KINDS, Message, MessageReader, slice_by_time
 from ipchain.report.data.phase_model import Outcome, PhaseData, PhaseDiagram
 from ipchain.scenario.sections.expectations import Eventually, Limit
 from ipchain.scenario.sections.expectations import Outcome as OutcomeCheck
@@ -161,9 +161,13 @@ class _DiagramBuilder:
         until_us = self._find_end_of_messages(timeline, block)
         period = self._reader.read_period(since_us, until_us, prefers_end=block is not None)
 
-        is_refused_locally = timeline.fate == "refused" and block is None
-        messages = [] if is_refused_locally else _select_for_request(period.messages, timeline.office, block)
+        by_vote = block is not None and self._reader.are_votes_matched(period, block.event.batch)
+        messages = _select_for_request(period.messages, timeline.office, block, by_vote=by_vote)
+        if timeline.fate == "refused" and block is None:
+            messages = []  # consensus did not decide it
         consensus_messages = [message for message in messages if message.family not in {"entry", "election"}]
+        has_only_votes = by_vote and all(message.vote for message in consensus_messages)
+        is_excerpt = (period.since_us, period.until_us) != (since_us, until_us)
         lanes = self._grouper.assign_lanes(timeline.office, period)
 
         end_of_wait_us = _find_end_of_wait(self._run, timeline)
@@ -182,9 +186,9 @@ class _DiagramBuilder:
             request_count=request.siblings + 1,
             since_us=period.since_us,
             until_us=period.until_us,
-            period_messages=period.total,
-            is_excerpt=(period.since_us, period.until_us) != (since_us, until_us),
-            is_exact=block is not None and all(message.vote for message in consensus_messages),
+            period_messages=self._reader.count_messages(period.since_us, period.until_us),
+            is_excerpt=is_excerpt,
+            is_exact=has_only_votes and not is_excerpt,
             spans_election=self._has_election_between(since_us, ordered_us),
             spans_partition=has_losses and self._grouper.has_healed(since_us, end_of_wait_us),
             lanes=self._grouper.build_lanes(lanes, period, block.committed_at if block else {}),
@@ -203,7 +207,7 @@ class _DiagramBuilder:
             return None
 
         origin_us = messages[0].sent_us
-        period = period._replace(since_us=origin_us, total=self._reader.count_messages(origin_us, until_us))
+        period = period._replace(since_us=origin_us)
         entered_at: dict[OfficeId, Micros] = {}
         for now, event in slice_by_time(self._rounds, origin_us, tenure.until or self._run.end_us):
             if event.round == tenure.round:
@@ -221,7 +225,7 @@ class _DiagramBuilder:
             took_us=tenure.since - origin_us,
             since_us=origin_us,
             until_us=until_us,
-            period_messages=period.total,
+            period_messages=self._reader.count_messages(period.since_us, period.until_us),
             lanes=self._grouper.build_lanes(lanes, period, entered_at),
             phases=self._grouper.build_phases(messages, lanes, origin_us),
         )
@@ -262,30 +266,37 @@ def _is_vote_to_replace(vote: VoteCast, leader: LeaderTenure | None) -> bool:
     return vote.phase in {"timeout", "give-up"} or vote.choice == NIL_NAME
 
 
-def _select_for_request(messages: Sequence[Message], office: OfficeId, block: _Block | None) -> list[Message]:
+def _select_for_request(
+    messages: Sequence[Message], office: OfficeId, block: _Block | None, *, by_vote: bool
+) -> list[Message]:
     """Select the office's first relay, the election messages, and the consensus messages that may be for the block."""
     batch = block.event.batch if block else None
     first_commit_us = min(block.committed_at.values()) if block else None
-    voting_kinds = {message.kind for message in messages if message.vote and message.vote.choice == batch}
-    relayed_to: set[OfficeId] = set()
+    has_relay: set[OfficeId] = set()
+    has_proposal: set[OfficeId] = set()
 
     selected = []
     for message in messages:
         family = message.family
         if family == "entry":
-            is_selected = message.sender == office and message.receiver not in relayed_to
-            if is_selected:
-                relayed_to.add(message.receiver)
+            is_selected = message.sender == office and message.receiver not in has_relay
         elif family == "election":
             is_selected = True
         elif family == "catch-up":
             # An office that missed the votes learns of the block from a peer.
             is_after_commit = first_commit_us is not None and message.sent_us >= first_commit_us
             is_selected = is_after_commit and message.kind == "Decided" and message.receiver == office
-        elif voting_kinds and (message.vote or message.kind in voting_kinds):
+        elif by_vote and message.kind in VOTE_KINDS:
             is_selected = message.vote is not None and message.vote.choice == batch
+        elif family == "answer" and message.vote is None:
+            is_selected = message.sender in has_proposal  # otherwise it answers an earlier proposal
         else:
             is_selected = message.kind not in _CHECKPOINT_KINDS
+
         if is_selected:
             selected.append(message)
+        if is_selected and family == "entry":
+            has_relay.add(message.receiver)
+        if family in {"proposal", "other"}:
+            has_proposal.add(message.receiver)
     return selected
