@@ -53,7 +53,7 @@ TEXTS = {
     "many-steps": write_scenario(
         "raft",
         steps=[
-            f"{{at: {2000 + 100 * index} ms, register: {{right: r{index}, kind: trade-mark, at_office: JP, owner: Ann}}}}"
+            f"{{at: {2 + index / 10} s, register: {{right: r{index}, kind: trade-mark, at_office: JP, owner: Ann}}}}"
             for index in range(110)
         ],
     ),

@@ -1,4 +1,4 @@
-"""Compares a rendered network chart with the trace of its run and with `summary.json`. It shares no code with the chart.
+"""Compares a rendered network chart with its trace and with `summary.json`. It shares no code with the chart.
 
 Times and latencies are read back from the drawing by its own axes.
 """
@@ -8,7 +8,7 @@ import re
 from collections import defaultdict
 from itertools import pairwise
 from math import log10
-from xml.etree import ElementTree
+from xml.etree.ElementTree import fromstring
 
 import msgspec
 from timeline_oracle import list_signs_at
@@ -87,7 +87,7 @@ def is_near(x, others, tolerance):
 
 class Chart:
     def __init__(self, view, end_us):
-        self.svg = ElementTree.fromstring(re.search(r'<svg [^>]*class="network-chart".*?</svg>', view, re.DOTALL)[0])
+        self.svg = fromstring(re.search(r'<svg [^>]*class="network-chart".*?</svg>', view, re.DOTALL)[0])
         (axis,) = find_all(self.svg, "time-axis")
         self.left, _, self.right, _ = map(float, re.findall(r"[\d.]+", axis.get("d")))
         self.end_us = end_us
@@ -179,11 +179,17 @@ def _check_commits(chart, result):
 
 def _check_elections(chart, result, metrics):
     """No diamond marks a regular rotation, and the diamonds account for the summary's leader changes."""
-    rotations = {(event.office, event.round) for _, event in result.trace.only(RoundEntered) if event.why == TURN_OVER}
-    chosen = [(chart.x(at), event) for at, event in result.trace.only(LeaderChosen)][1:]
+    is_rotation = {}
+    chosen = []
+    for at, event in result.trace.only(RoundEntered, LeaderChosen):
+        if isinstance(event, RoundEntered):
+            is_rotation[event.office] = event.why == TURN_OVER
+        else:
+            chosen.append((chart.x(at), event.office, is_rotation.get(event.office)))
+
     marked_count = 0
     for offices, lane in chart.lanes.items():
-        wins = [x for x, event in chosen if event.office in offices and (event.office, event.round) not in rotations]
+        wins = [x for x, office, is_regular in chosen[1:] if office in offices and not is_regular]
         diamonds = [x for path in find_all(lane, "elections") for x, _ in read_points(path)]
         yield from (f"lane {offices}: no election at {x}" for x in diamonds if not is_near(x, wins, ROUNDING))
         marked_count += sum(is_near(x, diamonds, SLOT) for x in wins)

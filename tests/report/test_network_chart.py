@@ -2,8 +2,9 @@
 
 import pytest
 from msgspec.structs import replace
-from network_cases import TEXTS, run_case, run_scenario
+from network_cases import FILING, SALE, TEXTS, run_case, run_scenario, write_scenario
 from network_oracle import Chart, find_all, find_disagreements, read_span
+from page_reader import scenario_of
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.report.charts import network_latency
@@ -29,7 +30,7 @@ def list_texts(parent):
     return [text.text for text in parent.iter("text")]
 
 
-@pytest.mark.sampled(100)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", [*(name for name in TEXTS if name != "dated"), "tour", "members-change", "lying-office"]
 )
@@ -37,7 +38,14 @@ def test_the_chart_agrees_with_the_trace_and_the_summary(name):
     assert check(*run_case(name)) == []
 
 
-@pytest.mark.sampled(100)
+@pytest.mark.parametrize("seed", range(3))
+def test_the_chart_of_a_short_run_agrees_with_the_trace_and_the_summary(seed):
+    crash = "{at: 3 s, for: 2 s, crash: leader}"
+    text = write_scenario("raft", "[EM, GB, JP]", "7 s", steps=(FILING, SALE % "3 s"), faults=(crash,))
+    assert check(*run_scenario(scenario_of(text), seed=seed, keep_messages=False)) == []
+
+
+@pytest.mark.slow
 @pytest.mark.sampled_in_ci(17)
 @pytest.mark.parametrize("seed", range(200))
 def test_the_chart_of_a_random_run_agrees_with_the_trace_and_the_summary(seed):

@@ -1,0 +1,223 @@
+"""The network view: its list, its choice of a message diagram, older folders, and how it behaves in a browser."""
+
+import re
+from html import unescape
+
+import msgspec
+import pytest
+from msgspec.structs import replace
+from network_cases import TEXTS, run_case, run_scenario, write_scenario
+from page_reader import PAPER, PHONE, Reading, opened_browser, scenario_of, serious_findings
+
+from ipchain.report.data.phases import MAX_DIAGRAMS
+from ipchain.report.data.run import RunData
+from ipchain.report.page.network_view import render_network_view
+from ipchain.report.page.render import render_run_page
+
+pytestmark = pytest.mark.slow
+
+
+def render(name, language="en"):
+    return str(render_network_view(run_case(name)[2], language))
+
+
+def list_rows(view):
+    """Return the text of each row: those shown at first, and those in the fold."""
+    listed, _, folded = view.partition("<details>")
+    return [
+        [" ".join(unescape(re.sub("<[^>]*>", "", row)).split()) for row in re.findall("<li .*?</li>", part, re.DOTALL)]
+        for part in (listed, folded)
+    ]
+
+
+def test_the_demo_lists_its_steps_among_the_events_of_the_network():
+    listed, folded = list_rows(render("tour"))
+    assert ([row.split()[0] for row in listed], folded) == ([*"123✕4◇5↻67", "0:22"], [])
+    assert listed[4] == (
+        "4 0:07 Aurora assigns both to Borealis at EUIPO "
+        "committed after 4.4 s. Binding on third parties in the United Kingdom only with notice"
+    )
+    assert listed[5] == "◇ 0:11 View change: EUIPO becomes the leader in view 1"
+
+
+def test_the_demo_does_not_call_a_step_a_request():
+    page = render_run_page(run_case("tour")[2], "en").decode()
+    assert "6 of 6 steps succeeded" in page
+    assert "6 of 6 requests" not in page
+    assert len(page.encode()) <= 350_000
+
+
+def test_rows_beyond_twelve_are_folded_and_the_page_has_every_step():
+    listed, folded = list_rows(render("many-steps"))
+    assert len(listed) == 12
+    assert any("crashes" in row for row in listed)
+    assert len(folded) >= 60
+    page = render_run_page(run_case("many-steps")[2], "en").decode()
+    assert all(f"trade mark r{index} at" in page for index in range(110))
+
+
+@pytest.mark.parametrize("name", [*TEXTS, "tour"])
+def test_each_diagram_has_one_button_and_the_first_is_checked_and_listed(name):
+    view = render(name)
+    count = len(run_case(name)[2].phases.diagrams)
+    assert sorted(map(int, re.findall(r'<input [^>]*id="choice-(\d+)"', view))) == list(range(count))
+    assert list(map(int, re.findall(r'"network-panel choice-(\d+)"', view))) == list(range(count))
+    assert view.count(" checked>") == view.partition("<details>")[0].count('id="choice-0" checked>') == 1
+    assert len(view.encode()) < 150_000
+
+
+def test_the_stylesheet_can_show_each_diagram():
+    page = render_run_page(run_case("pbft")[2], "en").decode()
+    assert all(f"(#choice-{choice}:checked) .choice-{choice}" in page for choice in range(MAX_DIAGRAMS))
+
+
+def test_a_dated_run_has_its_list_and_messages_but_no_chart():
+    view = render("dated")
+    assert "network-chart" not in view
+    assert "Messages of step 2" in view
+    assert any(row.startswith("2 2026-07-13") for row in list_rows(view)[0])
+
+
+def test_a_run_without_messages_says_so_and_offers_no_choice():
+    view = render_network_view(run_scenario(scenario_of(TEXTS["pbft"]), keep_messages=False)[2], "en")
+    assert (view.count("<figure"), view.count("<input"), view.count("<label")) == (1, 0, 0)
+
+
+def test_a_step_that_never_came_due_has_a_row_without_a_time():
+    steps = (
+        "{id: filing, at: 2 s, register: {right: nova, kind: trade-mark, at_office: JP, owner: Ann}}",
+        "{after: filing, assign: {right: nova, at_office: JP, from: Ann, to: Bob}}",
+    )
+    text = write_scenario(duration="5 s", steps=steps, faults=("{at: 1 s, crash: [EM, GB]}",))
+    listed, _ = list_rows(render_network_view(run_scenario(scenario_of(text))[2], "en"))
+    assert listed[-2] == "2 Ann assigns nova to Bob (submitted to JPO) never submitted"
+
+
+@pytest.mark.parametrize("missing", [("network", "phases"), ("network", "phases", "first_sheet", "answer")])
+def test_an_older_folder_still_lists_its_steps_and_faults(missing):
+    stored = msgspec.json.decode(msgspec.json.encode(run_case("pbft")[2]))
+    older = msgspec.json.encode({field: value for field, value in stored.items() if field not in missing})
+    view = render_network_view(msgspec.json.decode(older, type=RunData), "en")
+    assert "<svg" not in view
+    assert [row.split()[:2] for row in list_rows(view)[0]] == [["1", "0:02"], ["✕", "0:06"], ["2", "0:07"]]
+
+
+def test_the_view_survives_its_file():
+    data = run_case("under-load")[2]
+    assert render_network_view(msgspec.json.decode(msgspec.json.encode(data), type=RunData), "zh") == render(
+        "under-load", "zh"
+    )
+
+
+def test_markup_in_a_name_stays_text():
+    name = "<b>&"
+    text = write_scenario(
+        "{model: pbft, first_leader: QM}", f'{{QM: {{name: "{name}", near: EM}}, GB: {{}}, JP: {{}}, US: {{}}}}'
+    )
+    data = run_scenario(scenario_of(text))[2]
+    view = render_network_view(replace(data, phases=None), "en")
+    assert "<b>" not in view
+    assert ">&lt;b&gt;&amp;</text>" in view
+    assert any(f"{name}, the leader, crashes" in row for row in list_rows(view)[0])
+
+
+# ---- in a browser ----
+
+
+@pytest.fixture(scope="module")
+def browser():
+    with opened_browser() as made:
+        yield made
+
+
+@pytest.fixture
+def open_page(browser, tmp_path):
+    def open_page(name, language="en", **options):
+        path = tmp_path / "report.html"
+        path.write_bytes(render_run_page(run_case(name)[2], language))
+        return Reading(browser, path, **options)
+
+    return open_page
+
+
+def read_open_panel(page):
+    (title,) = page.locator(".network-panel:visible figcaption b").all_text_contents()
+    return title
+
+
+def test_without_scripts_the_list_the_chart_and_the_keys_choose_a_diagram(open_page):
+    with open_page("tour", java_script_enabled=False) as reading:
+        page = reading.page
+        assert read_open_panel(page) == "Messages of step 4"
+        page.locator(".events li").first.click()
+        assert read_open_panel(page) == "Messages of step 1"
+        page.keyboard.press("ArrowDown")
+        assert read_open_panel(page) == "Messages of step 2"
+        page.locator(".network-chart .pin:not(:has(text)) label").click()
+        assert read_open_panel(page) == "Messages of the view change"
+        page.emulate_media(media="print")
+        assert read_open_panel(page) == "Messages of the view change"
+        assert reading.heard == []
+
+
+def test_a_row_and_its_pin_move_the_legal_playhead(open_page):
+    with open_page("tour") as reading:
+        page = reading.page
+        page.locator(".events li").first.click()
+        assert page.inner_text(".events .here .sign") == "1"
+        page.locator(".events .of-fault button").click()
+        assert page.inner_text(".events .here .sign") == "✕"
+        page.locator(".network-chart .pin", has_text="5").locator("label").click()
+        assert (page.inner_text(".events .here .sign"), read_open_panel(page)) == ("5", "Messages of step 5")
+
+
+def test_on_a_phone_the_chart_scrolls_and_choosing_in_it_does_not_move_the_page(open_page):
+    with open_page("tour", viewport=PHONE) as reading:
+        page = reading.page
+        assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"]
+        assert page.locator(".network-scroll").evaluate("box => box.scrollWidth > box.clientWidth && !box.tabIndex")
+        pin = page.locator(".network-chart .pin", has_text="1").locator("label")
+        pin.evaluate("label => label.scrollIntoView({block: 'end'})")
+        scrolled = page.evaluate("scrollY")
+        pin.click()
+        assert (read_open_panel(page), page.evaluate("scrollY")) == ("Messages of step 1", scrolled)
+
+
+COLLISIONS = """() => {
+  const chart = document.querySelector('.network-chart'), frame = chart.getBoundingClientRect();
+  const boxes = [...chart.querySelectorAll('text')].map((text) => [text.textContent, text.getBoundingClientRect()]);
+  const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0
+    && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 4;  // a box is higher than its letters
+  const outside = boxes.filter(([, box]) => box.left < frame.left - 2 || box.right > frame.right + 6);
+  const pairs = boxes.flatMap(([name, box], index) =>
+    boxes.slice(0, index).filter(([, other]) => overlap(box, other)).map(([other]) => [other, name]));
+  return [...outside.map(([name]) => name), ...pairs];
+}"""
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+@pytest.mark.parametrize("name", ["tour", "under-load", "many-down", "many-steps", "year", "stalled", "lying-office"])
+def test_no_label_covers_another_or_leaves_the_chart(open_page, name, language):
+    with open_page(name, language) as reading:
+        assert reading.page.evaluate(COLLISIONS) == []
+
+
+def test_the_check_for_collisions_finds_two_labels_at_one_place(open_page):
+    with open_page("tour") as reading:
+        reading.page.locator(".lane text").first.evaluate("text => text.after(text.cloneNode(true))")
+        assert reading.page.evaluate(COLLISIONS) == [["CIPO", "CIPO"]]
+
+
+@pytest.mark.parametrize(
+    ("name", "language", "options"),
+    [("tour", "en", {}), ("under-load", "zh", {"color_scheme": "dark"}), ("many-steps", "en", {"viewport": PHONE})],
+)
+def test_axe_finds_nothing(open_page, name, language, options):
+    with open_page(name, language, **options) as reading:
+        assert serious_findings(reading.page) == []
+
+
+def test_on_paper_the_chart_fits_the_sheet(open_page):
+    with open_page("under-load", viewport=PAPER) as reading:
+        reading.page.emulate_media(media="print")
+        assert reading.page.locator(".network-chart").bounding_box()["width"] == pytest.approx(PAPER["width"], abs=1)
