@@ -90,7 +90,7 @@ def test_a_step_that_never_came_due_has_a_row_without_a_time():
     )
     text = write_scenario(duration="5 s", steps=steps, faults=("{at: 1 s, crash: [EM, GB]}",))
     listed, _ = list_rows(render_network_view(run_scenario(scenario_of(text))[2], "en"))
-    assert listed[-2] == "2 Ann assigns nova to Bob (submitted to JPO) never submitted"
+    assert listed[-2] == '2 Ann assigns "nova" to Bob (submitted to JPO) never submitted'
 
 
 @pytest.mark.parametrize("missing", [("network", "phases"), ("network", "phases", "first_sheet", "answer")])
