@@ -15,7 +15,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.report.charts.message_families import get_family_id
 from ipchain.report.data.messages import ARRIVED, MessageLog, may_delay_delivery
-from ipchain.trace import Event, Lost, Sent, VoteCast
+from ipchain.trace import NEVER, Event, Lost, Sent, VoteCast
 from ipchain.trace.events import Lied
 from ipchain.trace.packed_messages import PackedMessages
 
@@ -101,9 +101,21 @@ class MessageReader:
         # A segment is a `PackedMessages` with the other events of its time, or a stretch that is not packed.
         records = run.trace.compact
         bounds = {0, len(records)}
-        for index, (_, event) in enumerate(records):
+        self._arrival_peaks: list[tuple[Micros, Micros]] = []
+        """Each arrival time that is later than all before it, and when that message or its segment was sent."""
+        last_arrival_us = NEVER
+        for index, (now, event) in enumerate(records):
             if type(event) is PackedMessages:
                 bounds |= {index, index + 1 + len(event.positions)}
+                arrival_us = event.last_arrival_us
+            elif type(event) is Sent:
+                arrival_us = max(event.arrivals, default=NEVER)
+            else:
+                continue
+            if arrival_us > last_arrival_us:
+                last_arrival_us = arrival_us
+                self._arrival_peaks.append((arrival_us, now))
+
         self._segments = list(pairwise(sorted(bounds)))
         self._segment_times = [records[start][0] for start, _ in self._segments]
         self._read_segment = lru_cache(maxsize=_CACHED_SEGMENTS)(partial(_read_segment, records))
@@ -145,8 +157,8 @@ class MessageReader:
         return bool(voters) and voters <= matched
 
     def _iter_messages(self, since_us: Micros, until_us: Micros) -> Iterator[Message]:
-        office_indices = {office: index for index, office in enumerate(self._offices)}
-        log = MessageLog(office_indices, may_wait=self._may_wait, is_partial=True)
+        log = self._log_messages_in_flight(since_us)
+        first_row = len(log.rows)
         annotator = _Annotator(self.handling_us)
         last_arrival_us = until_us
         for now, event in self._iter_records(since_us, until_us):
@@ -164,12 +176,23 @@ class MessageReader:
                 log.observe(now, event)
 
         kinds = tuple(log.kinds)
-        for row, (vote, is_altered) in zip(log.rows, annotator.annotations, strict=False):
+        for row, (vote, is_altered) in zip(log.rows[first_row:], annotator.annotations, strict=False):
             sent_us, sender, receiver, kind, took_us, fate = row
             arrival_us = sent_us + took_us if fate == ARRIVED else None
             if arrival_us is None or arrival_us <= self._run.end_us:
                 route = (self._offices[sender], self._offices[receiver])
                 yield Message(sent_us, *route, kinds[kind], arrival_us, vote, is_altered)
+
+    def _log_messages_in_flight(self, at_us: Micros) -> MessageLog:
+        """Begin a log with what is in flight at this time, so that its losses are not blamed on later messages."""
+        office_indices = {office: index for index, office in enumerate(self._offices)}
+        log = MessageLog(office_indices, may_wait=self._may_wait, is_partial=True)
+        index = bisect_left(self._arrival_peaks, at_us, key=_get_time)
+        first_sent_us = self._arrival_peaks[index][1] if index < len(self._arrival_peaks) else at_us
+        for now, event in self._iter_records(first_sent_us, at_us - 1):
+            if isinstance(event, Lost) or (isinstance(event, Sent) and max(event.arrivals, default=NEVER) >= at_us):
+                log.observe(now, event)
+        return log
 
     def _iter_records(self, since_us: Micros, until_us: Micros, *, is_backwards: bool = False) -> Iterator[_Record]:
         first_index = max(0, bisect_left(self._segment_times, since_us) - 1)

@@ -208,11 +208,6 @@ class _DiagramBuilder:
 
         origin_us = messages[0].sent_us
         period = period._replace(since_us=origin_us)
-        entered_at: dict[OfficeId, Micros] = {}
-        for now, event in slice_by_time(self._rounds, origin_us, tenure.until or self._run.end_us):
-            if event.round == tenure.round:
-                entered_at.setdefault(event.office, now)
-
         lanes = self._grouper.assign_lanes(tenure.office, period)
         return PhaseDiagram(
             subject="election",
@@ -226,9 +221,19 @@ class _DiagramBuilder:
             since_us=origin_us,
             until_us=until_us,
             period_messages=self._reader.count_messages(period.since_us, period.until_us),
-            lanes=self._grouper.build_lanes(lanes, period, entered_at),
+            lanes=self._grouper.build_lanes(lanes, period, self._find_entry_times(tenure, origin_us)),
             phases=self._grouper.build_phases(messages, lanes, origin_us),
         )
+
+    def _find_entry_times(self, tenure: LeaderTenure, since_us: Micros) -> dict[OfficeId, Micros]:
+        """Find when each office entered the tenure's round, unless the rounds were counted from the start before."""
+        later_tenures = (later for later in self._run.leadership.tenures if later.since > tenure.since)
+        restart_us = next((later.since for later in later_tenures if later.round < tenure.round), self._run.end_us)
+        entered_at: dict[OfficeId, Micros] = {}
+        for now, event in slice_by_time(self._rounds, since_us, restart_us):
+            if event.round == tenure.round:
+                entered_at.setdefault(event.office, now)
+        return entered_at
 
     def _find_block(self, timeline: RequestTimeline) -> _Block | None:
         """Find the first block with the request's entry. After a fork, prefer that of the request's own office."""
