@@ -7,7 +7,7 @@ English with a plain `Localizer`, so that lanes are labelled with office codes.
 import re
 from collections import Counter, defaultdict
 from dataclasses import dataclass
-from xml.etree import ElementTree
+from xml.etree import ElementTree as ET
 
 SVG = "{http://www.w3.org/2000/svg}"
 NUMBER = r"-?\d+(?:\.\d+)?"
@@ -36,6 +36,7 @@ class TraceFacts:
     def __init__(self, result):
         self.offices = [office.code for office in result.scenario.offices]
         self.end_us = result.ended_at_us
+        self.clock = result.scenario.clock
         self.events = defaultdict(list)
         self.copies = []
         choices = {}
@@ -73,7 +74,7 @@ class TraceFacts:
 
 def find_disagreements(facts, diagram, panel):
     """List what the panel shows and the trace does not. `diagram` only says what it is about, and for which period."""
-    figure = ElementTree.fromstring(str(panel))
+    figure = ET.fromstring(str(panel))
     svg = figure.find(f".//{SVG}svg")
     if svg is None:
         return []
@@ -109,6 +110,9 @@ class _Comparison:
             yield from self._check_column(column, drawn)
         yield from self._check_completeness(drawn)
         yield from self._check_results()
+
+    def _measure(self, at_us):
+        return self.facts.clock.measure(self.diagram.origin_us, at_us)
 
     def _get_lane(self, office):
         return OTHERS if office in self.others else office
@@ -164,7 +168,7 @@ class _Comparison:
         if not {first_us, last_us} <= {copy.sent_us for copy in copies}:
             yield f"time: no {name} was sent at {first_us} or at {last_us}"
         for label, at_us in zip(time.split(" to "), (first_us, last_us), strict=False):
-            if not is_rounded_from(label, at_us - self.diagram.origin_us):
+            if not is_rounded_from(label, self._measure(at_us)):
                 yield f"time: {name} is labelled {time}"
 
         lost_routes = self._read_routes(column, "seq-lost")
@@ -256,11 +260,11 @@ class _Comparison:
             elif " of " in text.text:
                 is_true = text.text == f"{len(reached)} of {len(offices)}"
             else:
-                is_true = len(reached) == len(offices) and is_rounded_from(text.text, max(reached) - diagram.origin_us)
+                is_true = len(reached) == len(offices) and is_rounded_from(text.text, self._measure(max(reached)))
             if not is_true:
                 yield f"commit: {lane} is labelled {text.text}, but {reached} from {diagram.origin_us}"
 
         stated = re.search(r"(?:Committed after|leads) (.*?)(?:;| after|\.(?: |$))", self.caption)
         end_us = diagram.at_us if diagram.subject == "election" else times.get(diagram.office)
-        if stated and end_us is not None and not is_rounded_from(stated[1], end_us - diagram.origin_us):
-            yield f"caption: {self.caption}, but it took {end_us - diagram.origin_us}"
+        if stated and end_us is not None and not is_rounded_from(stated[1], self._measure(end_us)):
+            yield f"caption: {self.caption}, but it took {self._measure(end_us)}"

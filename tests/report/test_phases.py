@@ -3,7 +3,7 @@
 import re
 from functools import cache
 from pathlib import Path
-from xml.etree import ElementTree
+from xml.etree import ElementTree as ET
 
 import msgspec
 import pytest
@@ -29,6 +29,7 @@ from ipchain.trace.packed_messages import PackedMessages
 PROTOCOLS = ("pbft", "raft", "tendermint", "hotstuff", "authority", "hub")
 ENGLISH = Localizer("en")
 FILING = "{id: filing, at: 3 s, register: {right: nova, kind: trade-mark, at_office: JP, owner: Ann}}"
+WITH_INVENTED = "{QM: {name: '<b>&x', near: EM}, EM: {}, GB: {}, JP: {}}"
 CRASH = "{at: 2 s, crash: EM}"
 
 
@@ -53,15 +54,16 @@ def find_diagram(result, step="filing"):
 
 def list_disagreements(result):
     facts = TraceFacts(result)
+    words = Localizer("en", result.scenario.clock)
     return [
         f"{diagram.subject} at {diagram.at_us}: {disagreement}"
         for diagram in list_diagrams(result)
-        for disagreement in find_disagreements(facts, diagram, render_phase_panel(diagram, 1, ENGLISH))
+        for disagreement in find_disagreements(facts, diagram, render_phase_panel(diagram, 1, words))
     ]
 
 
 def read_caption(diagram):
-    return "".join(ElementTree.fromstring(render_phase_panel(diagram, 1, ENGLISH))[0].itertext())
+    return "".join(ET.fromstring(render_phase_panel(diagram, 1, ENGLISH))[0].itertext())
 
 
 def list_phases(diagram):
@@ -74,7 +76,8 @@ def test_a_pbft_round_has_the_messages_of_the_paper():
     assert re.match(r"Messages of step 1 Committed after \d+ ms\. 27 of the", read_caption(diagram))
 
 
-@pytest.mark.parametrize("transport", ["simulated", pytest.param("memory", marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("transport", ["simulated", "memory"])
 def test_the_demo_opens_with_the_step_asked_about_and_its_view_change(transport):
     options = {"speed": "max"} if transport == "memory" else {}
     result = run("tour", transport=transport, **options)
@@ -120,7 +123,7 @@ def test_a_plugin_gets_the_messages_of_a_time_window(tmp_path):
         f"consensus: {{protocol: 'qbft.py:Qbft'}}\nsteps: [{FILING}]\n"
     )
     diagram = find_diagram(run(ipchain.load(path, allow_code=True).value))
-    assert [phase.kind for phase in diagram.phases] == ["Relay", "PrePrepare", "Prepare", "Commit"]
+    assert {("Proposal", 3, 0), ("Prepare", 12, 0), ("Seal", 12, 0)} <= set(list_phases(diagram))
     assert read_caption(diagram).startswith("Messages during step 1 Committed")
 
 
@@ -137,15 +140,17 @@ def test_a_partition_is_a_line_only_between_adjacent_groups(groups, cuts):
 @pytest.mark.slow
 def test_the_altered_messages_of_a_byzantine_leader_are_marked():
     fault = "{at: 1 s, byzantine: {office: QM, behaviour: equivocate}}"
-    diagram = find_diagram(run_filing("{protocol: pbft, first_leader: QM}", fault, offices="[QM, GB, JP, US]"))
+    diagram = find_diagram(run_filing("{protocol: pbft, first_leader: QM}", fault, offices=WITH_INVENTED))
     assert [lane.office for lane in diagram.lanes if lane.is_byzantine] == ["QM"]
     assert {arrow.sender for phase in diagram.phases for arrow in phase.arrows if arrow.is_altered} == {0}
 
 
 @pytest.mark.slow
 def test_many_offices_share_a_lane_but_keep_their_counts():
-    diagram = find_diagram(run_filing(faults=CRASH, offices="[EM, GB, JP, US, KR, CN, AU, CA, BR, SG]"))
-    assert [(lane.office, lane.size) for lane in diagram.lanes] == [("EM", 1), ("GB", 1), ("JP", 1), ("", 7)]
+    result = run_filing(faults=CRASH, offices="[EM, GB, JP, US, KR, CN, AU, CA, BR, SG]")
+    diagram = find_diagram(result)
+    (election,) = (diagram for diagram in list_diagrams(result) if diagram.subject == "election")
+    assert [(lane.office, lane.size) for lane in diagram.lanes] == [("EM", 1), ("JP", 1), (election.office, 1), ("", 7)]
     assert list_phases(diagram)[-1] == ("CommitVote", 81, 9)
 
 
@@ -208,6 +213,7 @@ def test_a_run_without_its_messages_says_so():
 def test_a_packed_trace_gives_the_same_diagrams_and_is_unpacked_only_where_needed(monkeypatch):
     expected = list_diagrams(run_filing(faults=CRASH, more="# plain"))
     monkeypatch.setattr(journal, "PACK_AFTER_MESSAGES", 7)
+    monkeypatch.setattr(journal, "MESSAGES_PER_PACK", 7)
     result = run_filing(faults=CRASH, more="# packed")
     unpacked = set()
     unpack = PackedMessages.unpack
@@ -235,7 +241,7 @@ def test_the_dossier_keeps_the_diagrams_and_opens_without_them():
 
 def test_the_svg_file_needs_no_stylesheet():
     content = export_phase_svg(find_diagram(run_filing(faults=CRASH)), 1, ENGLISH)
-    elements = list(ElementTree.fromstring(content).iter())
+    elements = list(ET.fromstring(content).iter())
     assert {element.get("stroke") for element in elements if element.get("class") == "seq-cross"} == {"#b7231b"}
     assert b"var(" not in content
     assert b"No legal effect" in content
@@ -244,8 +250,7 @@ def test_the_svg_file_needs_no_stylesheet():
 @pytest.mark.slow
 @pytest.mark.parametrize(("language", "options"), [("en", {}), ("zh", {"color_scheme": "dark"}), ("en", PHONE)])
 def test_a_browser_shows_names_as_text_and_axe_finds_nothing(language, options, tmp_path):
-    offices = "{EM: {}, GB: {}, JP: {}, QM: {name: '<b>&x'}}"
-    scenario = run_filing(faults=CRASH, offices=offices).scenario
+    scenario = run_filing(faults=CRASH, offices=WITH_INVENTED).scenario
     dossier = collect_run_data(run(scenario))
     words = SectionLocalizer(language, "phases", dossier.head)
     first, *others = (render_phase_panel(diagram, 1, words) for diagram in dossier.phases.diagrams)

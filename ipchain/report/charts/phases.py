@@ -116,8 +116,11 @@ class _Drawing:
             return self._words.get_office_name(lane.office)
         return self._words.say("phases.others", count=lane.size)
 
+    def _measure_offset(self, at_us: Micros) -> Micros:
+        return self._words.clock.measure(self._diagram.origin_us, at_us)
+
     def _format_offset(self, at_us: Micros) -> str:
-        offset_us = at_us - self._diagram.origin_us
+        offset_us = self._measure_offset(at_us)
         if offset_us >= MINUTE:
             return self._words.length(offset_us)
         return self._words.localize_units(f"{offset_us / SECOND:.{self._decimals}f} s")
@@ -126,8 +129,8 @@ class _Drawing:
         """Format when a phase began; if its messages were spread over a second or more, also when it ended."""
         if phase.last_us - phase.first_us < SECOND:
             return self._format_offset(phase.first_us)
-        first = self._format_wait(phase.first_us - self._diagram.origin_us)
-        last = self._format_wait(phase.last_us - self._diagram.origin_us)
+        first = self._format_wait(self._measure_offset(phase.first_us))
+        last = self._format_wait(self._measure_offset(phase.last_us))
         return self._words.say("phases.range", first=first, last=last)
 
     def _format_wait(self, length_us: Micros) -> str:

@@ -94,7 +94,7 @@ class PhaseGrouper:
                     last_us=last_us,
                     arrows=arrows,
                     is_nil=all(message.is_nil_vote for message in column),
-                    wait_us=first_us - last_sent_us if is_after_wait else 0,
+                    wait_us=self._run.clock.measure(last_sent_us, first_us) if is_after_wait else 0,
                     follows_healing=is_after_wait and not partitions and self.has_healed(last_sent_us, first_us),
                     down_in_wait=self._list_down_lanes(lanes, mid_wait_us, mid_wait_us) if is_after_wait else (),
                     down_lanes=self._list_down_lanes(lanes, first_us, last_us),

@@ -78,6 +78,7 @@ class PhaseDiagram(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `office` received the request, or became the leader of `round`.
     - `at_us` is when the request was due, or when the leader began to lead, as in `LeaderPeriod.since_us`.
     - Times in the drawing count from `origin_us`. `took_us` runs from there to the outcome, or to the end of the run.
+      Like `Phase.wait_us`, it includes the time that a dated run omits.
     - `height` is that of the block with the request; 0 if there is none.
     - `period_messages` were sent from `since_us` to `until_us`. If `is_excerpt`, that is only a part of the wait.
     - `is_exact` means that the trace ties each vote to the block. Otherwise the messages were selected by time.

@@ -76,7 +76,7 @@ def gather_phases(run: RunFacts, answer: Answer | None = None) -> PhaseData:
 
 def _rank_subjects(run: RunFacts, asked_step: str) -> list[_Request | _Election]:
     def measure_wait(timeline: RequestTimeline) -> Micros:
-        return _find_end_of_wait(run, timeline) - timeline.due_at
+        return run.clock.measure(timeline.due_at, _find_end_of_wait(run, timeline))
 
     timelines_by_step: dict[str, list[RequestTimeline]] = defaultdict(list)
     for reference, timeline in run.request_timings.iter_with_references():
@@ -181,7 +181,7 @@ class _DiagramBuilder:
             step=request.step,
             at_us=timeline.due_at,
             origin_us=timeline.due_at,
-            took_us=end_of_wait_us - timeline.due_at,
+            took_us=self._run.clock.measure(timeline.due_at, end_of_wait_us),
             height=block.event.height if block else 0,
             request_count=request.siblings + 1,
             since_us=period.since_us,
@@ -217,7 +217,7 @@ class _DiagramBuilder:
             round=self._model.strip_epoch(tenure.round),
             at_us=tenure.since,
             origin_us=origin_us,
-            took_us=tenure.since - origin_us,
+            took_us=self._run.clock.measure(origin_us, tenure.since),
             since_us=origin_us,
             until_us=until_us,
             period_messages=self._reader.count_messages(period.since_us, period.until_us),

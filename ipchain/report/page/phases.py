@@ -26,7 +26,10 @@ _ELECTION_KEYS: Final = {
 
 
 def render_phase_panel(diagram: PhaseDiagram, number: int | None, words: Localizer) -> Markup:
-    """Render one `figure.phases`. `number` is the step's number on the page; without one, its id is shown."""
+    """Render one `figure.phases`. `number` is the step's number on the page; without one, its id is shown.
+
+    `words` must have the run's clock and office names, as a `SectionLocalizer` with the run's header does.
+    """
     title = _format_title(diagram, number, words)
     caption = Markup("<b>{}</b> <span>{}</span>").format(
         escape_controls(title), escape_controls(_describe_outcome(diagram, words))
