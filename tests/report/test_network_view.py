@@ -40,6 +40,11 @@ def test_the_demo_lists_its_steps_among_the_events_of_the_network():
     assert listed[5] == "◇ 0:11 View change: EUIPO becomes the leader in view 1"
 
 
+def test_a_byzantine_behaviour_has_a_line_of_its_own():
+    assert 'turns Byzantine</span> <small class="done">it sends conflicting proposals' in render("under-load")
+    assert "拜占庭" in re.search(r'data-row="attack".*?<small', render("under-load", "zh"))[0]
+
+
 def test_the_demo_does_not_call_a_step_a_request():
     page = render_run_page(run_case("tour")[2], "en").decode()
     assert "6 of 6 steps succeeded" in page

@@ -7,7 +7,7 @@ requests from `LatencyData`, and the steps from `Story`.
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
-from itertools import groupby
+from itertools import chain, groupby, zip_longest
 from operator import attrgetter, itemgetter
 from typing import Final, Literal
 
@@ -26,10 +26,10 @@ from ipchain.report.data.leaders import list_leader_periods
 from ipchain.report.timeline.conditions import OfficeConditions
 from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.report.timeline.model import Timeline
-from ipchain.report.timeline.wording import describe_commit_rule
+from ipchain.report.timeline.wording import describe_commit_rule, say
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import Partition
-from ipchain.sentences.clauses import as_sentence
+from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.trace import BlockCommitted, CalendarJumped, Refounded
 
@@ -111,7 +111,7 @@ class NetworkData(Struct, frozen=True, kw_only=True):
     A dated run has no `chart`, which would omit the time between the dates.
     """
 
-    commit_rule: LocalizedText
+    caption: LocalizedText
     timeline: Timeline
     calendar: LegalCalendar
     jumps: dict[str, date]
@@ -126,8 +126,10 @@ def gather_network(run: RunFacts, timeline: Timeline | None) -> NetworkData | No
     rows = tuple(replace(row, states="") for row in timeline.rows if row.kind not in step_kinds)
     omitted = {kind: count for kind, count in timeline.omitted.items() if kind not in step_kinds}
     has_changed_members = any(row.kind == "membership" for row in rows)
+    commit_rule = describe_commit_rule(run.scenario, has_changed_members=has_changed_members)
+    time_zone = say("times-in-utc") if run.clock.is_dated else None
     return NetworkData(
-        commit_rule=as_sentence(describe_commit_rule(run.scenario, has_changed_members=has_changed_members)),
+        caption=as_sentence(join_clauses((commit_rule, time_zone))),
         timeline=replace(timeline, introduction=(), seats=(), rows=rows, omitted=omitted),
         calendar=run.calendar,
         jumps={event.step: date.fromisoformat(event.to) for _, event in run.list_events(CalendarJumped) if event.step},
@@ -213,10 +215,8 @@ def _assign_lanes(
     ]
     filing = [step.office for step in run.scenario.written_steps if step.office in run.profiles]
     # Take from the three lists in turn, so that none of them crowds out another.
-    ranked = sorted(
-        (pair for group in (leaders, faulty, filing) for pair in enumerate(dict.fromkeys(group))), key=itemgetter(0)
-    )
-    chosen = list(dict.fromkeys(office for _, office in ranked))[: MAX_LANES - 1]
+    in_turn = chain.from_iterable(zip_longest(*map(dict.fromkeys, (leaders, faulty, filing))))
+    chosen = list(dict.fromkeys(filter(None, in_turn)))[: MAX_LANES - 1]
     others = tuple(office for office in offices if office not in chosen)
     return [*((office,) for office in offices if office in chosen), others]
 

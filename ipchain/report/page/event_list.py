@@ -1,6 +1,5 @@
 """The rows of "What happened": a run's steps at the time they were due, among the timeline's rows on the network."""
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Final
@@ -30,7 +29,7 @@ _SIGNS: Final[Mapping[RowKind, str]] = {
     "recovery": "↻", "agreement": "↻", "election": "◇", "reelection": "◇",
 }  # fmt: skip
 _TONE_OF_OUTCOME: Final[Mapping[str, Tone]] = {"good": "done", "wait": "open", "stop": "refused"}
-_END_OF_CLAUSE: Final = re.compile("[;:] |[\N{FULLWIDTH SEMICOLON}\N{FULLWIDTH COLON}]")
+
 
 _SheetRows = Mapping[tuple[str, str], FirstSheetRow]
 
@@ -125,7 +124,8 @@ def _list_network_rows(source: NetworkSource, sheet_rows: _SheetRows, say: Secti
     has_chart = source.network is not None and source.network.chart is not None
 
     for event in source.network.timeline.rows if source.network else _list_fault_rows(source.story):
-        row = _convert_timeline_row(event, say)
+        is_byzantine = event.kind == "fault" and event.subject in byzantine_faults
+        row = _convert_timeline_row(event, say, is_byzantine=is_byzantine)
         if event.kind in ("election", "reelection"):
             row = replace(row, choice=elections.pop(event.at_us, None), is_minor=not event.count)
             if row.is_minor and row.choice is None and has_chart:
@@ -133,8 +133,7 @@ def _list_network_rows(source: NetworkSource, sheet_rows: _SheetRows, say: Secti
         elif event.kind == "fault":
             sheet_row = sheet_rows.get(("fault", event.subject))
             name = say.said(sheet_row.name if sheet_row else event.text)
-            sign = "!" if event.subject in byzantine_faults else row.sign
-            row = replace(row, subject=event.subject, name=name, sign=sign)
+            row = replace(row, subject=event.subject, name=name)
         yield row
 
 
@@ -190,16 +189,19 @@ def _list_fault_rows(story: Story) -> Iterator[TimelineRow]:
             yield TimelineRow(at_us=fault.began_us, kind="fault", states="", text=fault.say, subject=fault.id)
 
 
-def _convert_timeline_row(event: TimelineRow, say: SectionLocalizer) -> EventRow:
-    """Convert a row on the network. The explanation of a fault or recovery goes on a line of its own."""
+def _convert_timeline_row(event: TimelineRow, say: SectionLocalizer, *, is_byzantine: bool) -> EventRow:
+    """Convert a row on the network. Byzantine behaviour, and a remark on a fault or recovery, go on a second line."""
     text = say.said(event.text).rstrip(".。")
     detail = ""
-    if event.kind in ("fault", "agreement") and (clause_end := _END_OF_CLAUSE.search(text)):
-        text, detail = text[: clause_end.start()], text[clause_end.end() :]
+    colon = say("timeline.step", step="", outcome="")
+    if is_byzantine and colon in text:
+        text, _, detail = text.rpartition(colon)
+    elif event.kind in ("fault", "agreement"):
+        text, _, detail = text.partition(say("language.semicolon"))
     return EventRow(
         at_us=event.at_us,
         kind=event.kind,
-        sign=_SIGNS.get(event.kind, ""),
+        sign="!" if is_byzantine else _SIGNS.get(event.kind, ""),
         text=TextWithCaveats(text),
         detail=detail,
         is_essential=event.is_essential,

@@ -81,7 +81,7 @@ def render_network_source(source: NetworkSource, language: Language) -> Markup:
         "network_view.html.j2",
         say,
         source.names.language,
-        commit_rule=network.commit_rule if network else None,
+        caption=network.caption if network else None,
         chart=chart,
         legend=legend,
         sampling=_describe_sampling(source.latency, say) if chart else "",

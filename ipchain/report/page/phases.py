@@ -4,13 +4,11 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.names import SECOND, Micros
+from ipchain.report.charts.formatting import format_latency
 from ipchain.report.charts.phases import draw_phases, format_phase_name
 from ipchain.report.charts.stand_alone import export_standalone_svg
 from ipchain.report.data.phase_model import PhaseDiagram
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.amounts import format_readable_time
-from ipchain.sentences.clauses import round_duration
 from ipchain.sentences.visible_text import escape_controls
 
 STYLES: Final = ("charts/phases.css",)
@@ -76,7 +74,7 @@ def _describe_outcome(diagram: PhaseDiagram, words: Localizer) -> str:
         return words.say("phases.unsent")
 
     office = words.get_office_name(diagram.office)
-    length = _format_length(diagram.took_us, words)
+    length = format_latency(diagram.took_us, words)
     if diagram.outcome == "elected":
         return words.say("phases.elected", office=office, length=length, kind=format_phase_name(diagram.phases[0]))
 
@@ -121,9 +119,3 @@ def _describe_count(diagram: PhaseDiagram, words: Localizer) -> str:
         return words.say("phases.count", drawn=drawn, count=diagram.period_messages)
     since, until = words.time(diagram.since_us), words.time(diagram.until_us)
     return words.say("phases.count-in-excerpt", drawn=drawn, count=diagram.period_messages, since=since, until=until)
-
-
-def _format_length(length_us: Micros, words: Localizer) -> str:
-    """Format a duration to the millisecond below a second, and otherwise to two digits: `206 ms`, `4.4 s`."""
-    rounded_us = round(length_us, -3) if length_us < SECOND else round_duration(length_us)
-    return words.localize_units(format_readable_time(rounded_us or length_us))
