@@ -7,6 +7,7 @@ from xml.etree import ElementTree as ET
 
 import msgspec
 import pytest
+from markupsafe import Markup
 from msgspec.structs import replace
 from page_reader import PHONE, Reading, opened_browser, scenario_of, serious_findings
 from phase_oracle import TraceFacts, find_disagreements
@@ -143,14 +144,20 @@ def test_the_altered_messages_of_a_byzantine_leader_are_marked():
     diagram = find_diagram(run_filing("{protocol: pbft, first_leader: QM}", fault, offices=WITH_INVENTED))
     assert [lane.office for lane in diagram.lanes if lane.is_byzantine] == ["QM"]
     assert {arrow.sender for phase in diagram.phases for arrow in phase.arrows if arrow.is_altered} == {0}
+    assert "Red arrows are altered" in read_caption(diagram)
+
+
+@pytest.mark.slow
+def test_a_lost_relay_is_followed_by_the_one_that_reached_the_leader():
+    diagram = find_diagram(run_filing(faults="{at: 2 s, for: 3 s, partition: {isolate: JP}}"))
+    assert list_phases(diagram)[:3] == [("Relay", 3, 3), ("Relay", 1, 0), ("PrePrepare", 3, 0)]
 
 
 @pytest.mark.slow
 def test_many_offices_share_a_lane_but_keep_their_counts():
-    result = run_filing(faults=CRASH, offices="[EM, GB, JP, US, KR, CN, AU, CA, BR, SG]")
+    result = run_filing(faults="{at: 2 s, crash: leader}", offices="[AU, BR, CA, CN, EM, GB, JP, KR, SG, US]")
     diagram = find_diagram(result)
-    (election,) = (diagram for diagram in list_diagrams(result) if diagram.subject == "election")
-    assert [(lane.office, lane.size) for lane in diagram.lanes] == [("EM", 1), ("JP", 1), (election.office, 1), ("", 7)]
+    assert [(lane.office, lane.size) for lane in diagram.lanes] == [("AU", 1), ("BR", 1), ("JP", 1), ("", 7)]
     assert list_phases(diagram)[-1] == ("CommitVote", 81, 9)
 
 
@@ -200,7 +207,7 @@ def test_a_dated_step_waits_for_days():
         "faults: [{at: 2026-07-13, until: 2026-07-16, partition: {isolate: JP}}]\n"
     )
     diagram = find_diagram(run(scenario_of(text)))
-    assert "Committed after 3 days" in read_caption(diagram)
+    assert "Committed after 2 days 12 h" in read_caption(diagram)  # from noon to the third midnight
 
 
 def test_a_run_without_its_messages_says_so():
@@ -214,6 +221,7 @@ def test_a_packed_trace_gives_the_same_diagrams_and_is_unpacked_only_where_neede
     expected = list_diagrams(run_filing(faults=CRASH, more="# plain"))
     monkeypatch.setattr(journal, "PACK_AFTER_MESSAGES", 7)
     monkeypatch.setattr(journal, "MESSAGES_PER_PACK", 7)
+    monkeypatch.setattr(journal, "PACK_FIRST_AFTER_MESSAGES", 7)
     result = run_filing(faults=CRASH, more="# packed")
     unpacked = set()
     unpack = PackedMessages.unpack
@@ -253,13 +261,11 @@ def test_a_browser_shows_names_as_text_and_axe_finds_nothing(language, options, 
     scenario = run_filing(faults=CRASH, offices=WITH_INVENTED).scenario
     dossier = collect_run_data(run(scenario))
     words = SectionLocalizer(language, "phases", dossier.head)
-    first, *others = (render_phase_panel(diagram, 1, words) for diagram in dossier.phases.diagrams)
+    panels = Markup().join(render_phase_panel(diagram, 1, words) for diagram in dossier.phases.diagrams)
     header = PageHeader("Phases", "Phases", ["Phases"])
     path = tmp_path / "page.html"
     path.write_bytes(
-        render_framed_page(
-            words, "en", header, first=sum(others, first), sections=[], sheet_head="", made_by="", styles=STYLES
-        )
+        render_framed_page(words, "en", header, first=panels, sections=[], sheet_head="", made_by="", styles=STYLES)
     )
 
     with opened_browser() as browser, Reading(browser, path, **options) as reading:

@@ -140,11 +140,8 @@ class PhaseGrouper:
         return changes[index - 1][1] if index else ""
 
     def _list_down_lanes(self, lanes: LaneOffices, first_us: Micros, last_us: Micros) -> tuple[int, ...]:
-        return tuple(
-            index
-            for index, offices in enumerate(lanes)
-            if all(self._is_down_throughout(office, first_us, last_us) for office in offices)
-        )
+        down_offices = {office for office in self._run.profiles if self._is_down_throughout(office, first_us, last_us)}
+        return tuple(index for index, offices in enumerate(lanes) if down_offices.issuperset(offices))
 
     def _is_down_throughout(self, office: OfficeId, first_us: Micros, last_us: Micros) -> bool:
         # An office that crashes while it sends was not yet down, so look just before the first message.
@@ -178,6 +175,7 @@ def _number_exchanges(messages: Sequence[Message]) -> Iterator[int]:
         exchange = 0
         if family == "proposal":
             exchange = 1 + max(last_exchange_to[message.receiver] for message in copies)
+            proposals_to[sender].append((sent_us, exchange))
             for message in copies:
                 last_exchange_to[message.receiver] = exchange
                 if message.arrival_us is not None:

@@ -1,6 +1,6 @@
 """Chooses the steps and elections that get a message diagram, and selects the messages of each.
 
-A request shows its first relay, every election message, and the consensus messages of its block. Where the trace does
+A request shows its relay, every election message, and the consensus messages of its block. Where the trace does
 not tie a vote to a block, it shows all consensus messages that were sent while the request waited.
 """
 
@@ -102,10 +102,10 @@ def _rank_subjects(run: RunFacts, asked_step: str) -> list[_Request | _Election]
             case Limit(metric="time_to_final"):
                 failed += slowest
 
-    asked = [requests[asked_step]] if asked_step and asked_step in requests else []
+    subject_of_answer = [requests[asked_step]] if asked_step and asked_step in requests else []
     changes, first_election = _list_elections(run.leadership.tenures)
     ranked: list[_Request | _Election] = [
-        *failed, *asked, *changes[:_MAX_PREFERRED_ELECTIONS], *slowest, *steps, *changes, *first_election,
+        *failed, *subject_of_answer, *changes[:_MAX_PREFERRED_ELECTIONS], *slowest, *steps, *changes, *first_election,
         *_list_unsent_steps(run),
     ]  # fmt: skip
     return list({id(subject): subject for subject in ranked}.values())
@@ -271,20 +271,28 @@ def _is_vote_to_replace(vote: VoteCast, leader: LeaderTenure | None) -> bool:
     return vote.phase in {"timeout", "give-up"} or vote.choice == NIL_NAME
 
 
+def _select_relays(messages: Sequence[Message], office: OfficeId, proposer: OfficeId) -> list[Message]:
+    """Select the office's first relay to each peer, and the first that reached the proposer of the block."""
+    relays = [message for message in messages if message.sender == office and message.family == "entry"]
+    first_by_receiver = {relay.receiver: relay for relay in reversed(relays)}
+    at_proposer = [relay for relay in relays if relay.receiver == proposer and relay.arrival_us is not None]
+    return [*first_by_receiver.values(), *at_proposer[:1]]
+
+
 def _select_for_request(
     messages: Sequence[Message], office: OfficeId, block: _Block | None, *, by_vote: bool
 ) -> list[Message]:
-    """Select the office's first relay, the election messages, and the consensus messages that may be for the block."""
+    """Select the request's relays, the election messages, and the consensus messages that may be for the block."""
     batch = block.event.batch if block else None
     first_commit_us = min(block.committed_at.values()) if block else None
-    has_relay: set[OfficeId] = set()
+    relay_ids = set(map(id, _select_relays(messages, office, block.event.proposer if block else office)))
     has_proposal: set[OfficeId] = set()
 
     selected = []
     for message in messages:
         family = message.family
         if family == "entry":
-            is_selected = message.sender == office and message.receiver not in has_relay
+            is_selected = id(message) in relay_ids
         elif family == "election":
             is_selected = True
         elif family == "catch-up":
@@ -300,8 +308,6 @@ def _select_for_request(
 
         if is_selected:
             selected.append(message)
-        if is_selected and family == "entry":
-            has_relay.add(message.receiver)
         if family in {"proposal", "other"}:
-            has_proposal.add(message.receiver)
+            has_proposal |= {message.sender, message.receiver}
     return selected

@@ -77,8 +77,11 @@ def _describe_outcome(diagram: PhaseDiagram, words: Localizer) -> str:
 
     office = words.get_office_name(diagram.office)
     length = _format_length(diagram.took_us, words)
+    has_altered = any(arrow.is_altered for phase in diagram.phases for arrow in phase.arrows)
+    legend = words.say("phases.altered") if has_altered else ""
     if diagram.outcome == "elected":
-        return words.say("phases.elected", office=office, length=length, kind=format_phase_name(diagram.phases[0]))
+        kind = format_phase_name(diagram.phases[0])
+        return words.sentences(words.say("phases.elected", office=office, length=length, kind=kind), legend)
 
     sentences = []
     if diagram.subject == "slowest":
@@ -90,7 +93,7 @@ def _describe_outcome(diagram: PhaseDiagram, words: Localizer) -> str:
         sentences.append(words.say("phases.rolled-back"))
     if not diagram.phases:
         sentences.append(words.say("phases.no-messages"))
-    return words.sentences(*sentences)
+    return words.sentences(*sentences, legend)
 
 
 def _describe_fate(diagram: PhaseDiagram, office: str, length: str, words: Localizer) -> str:
