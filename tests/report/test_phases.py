@@ -218,11 +218,11 @@ def test_a_run_without_its_messages_says_so():
 
 @pytest.mark.slow
 def test_a_packed_trace_gives_the_same_diagrams_and_is_unpacked_only_where_needed(monkeypatch):
-    expected = list_diagrams(run_filing(faults=CRASH, more="# plain"))
+    expected = list_diagrams(run_filing())
     monkeypatch.setattr(journal, "PACK_AFTER_MESSAGES", 7)
     monkeypatch.setattr(journal, "MESSAGES_PER_PACK", 7)
     monkeypatch.setattr(journal, "PACK_FIRST_AFTER_MESSAGES", 7)
-    result = run_filing(faults=CRASH, more="# packed")
+    result = run_filing(more="# packed, so not the cached run")
     unpacked = set()
     unpack = PackedMessages.unpack
     monkeypatch.setattr(PackedMessages, "unpack", lambda packed: unpacked.add(id(packed)) or unpack(packed))
@@ -256,7 +256,9 @@ def test_the_svg_file_needs_no_stylesheet():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("language", "options"), [("en", {}), ("zh", {"color_scheme": "dark"}), ("en", PHONE)])
+@pytest.mark.parametrize(
+    ("language", "options"), [("en", {}), ("zh", {"color_scheme": "dark"}), ("en", {"viewport": PHONE})]
+)
 def test_a_browser_shows_names_as_text_and_axe_finds_nothing(language, options, tmp_path):
     scenario = run_filing(faults=CRASH, offices=WITH_INVENTED).scenario
     dossier = collect_run_data(run(scenario))
