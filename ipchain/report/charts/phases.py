@@ -1,6 +1,6 @@
 """The message diagram of a request or an election: a lane for each office, and a column for each phase.
 
-Columns show the order of the phases, not proportional time. The styles are in `phases.css`.
+Columns show the order of the phases, not proportional time. The styles are in `phase_panel.css`.
 """
 
 from collections.abc import Iterator, Sequence

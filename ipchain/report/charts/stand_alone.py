@@ -15,7 +15,7 @@ from markupsafe import Markup
 from ipchain.errors import InvariantViolation
 from ipchain.report.charts.svg import element, rect, text, wrap_to_fit
 
-_STYLESHEETS: Final = ("style.css", "phases.css")
+_STYLESHEETS: Final = ("style.css", "phase_panel.css")
 _MARGIN: Final = 12
 _LINE_HEIGHT: Final = 17
 _MIN_WIDTH: Final = 420

@@ -120,7 +120,7 @@ class PhaseGrouper:
         times = [reached_at[office] for office in offices if office in reached_at]
         reached_us = max(times, default=None)
         if len(offices) > 1:
-            return Lane(office="", size=len(offices), reached=len(times), reached_us=reached_us)
+            return Lane(office=OfficeId(""), size=len(offices), reached=len(times), reached_us=reached_us)
 
         (office,) = offices
         is_byzantine = office in byzantine_offices
@@ -155,8 +155,9 @@ def _split_into_columns(messages: Sequence[Message], fault_edges: Sequence[Micro
     stages = [bisect_right(fault_edges, message.sent_us) for message in messages]
     exchanges = list(_number_exchanges(messages))
     splits: tuple[Iterable[Hashable], ...] = (zip(stages, exchanges, strict=True), stages, [0] * len(messages))
+    columns: dict[Hashable, list[Message]] = defaultdict(list)
     for split in splits:
-        columns: dict[Hashable, list[Message]] = defaultdict(list)
+        columns.clear()
         for key, message in zip(split, messages, strict=True):
             columns[key, message.kind, message.is_nil_vote].append(message)
         if len(columns) <= MAX_PHASES:

@@ -13,7 +13,7 @@ from ipchain.sentences.amounts import format_readable_time
 from ipchain.sentences.clauses import round_duration
 from ipchain.sentences.visible_text import escape_controls
 
-STYLES: Final = ("charts/phases.css",)
+STYLES: Final = ("charts/phase_panel.css",)
 """What a page with these panels adds to its stylesheet."""
 
 _ELECTION_KEYS: Final = {
