@@ -218,11 +218,12 @@ def test_a_run_without_its_messages_says_so():
 
 @pytest.mark.slow
 def test_a_packed_trace_gives_the_same_diagrams_and_is_unpacked_only_where_needed(monkeypatch):
-    expected = list_diagrams(run_filing())
+    offices = "[EM, GB, JP, US, KR, SG, IN]"
+    expected = list_diagrams(run_filing(faults=CRASH, offices=offices))
     monkeypatch.setattr(journal, "PACK_AFTER_MESSAGES", 7)
     monkeypatch.setattr(journal, "MESSAGES_PER_PACK", 7)
     monkeypatch.setattr(journal, "PACK_FIRST_AFTER_MESSAGES", 7)
-    result = run_filing(more="# packed, so not the cached run")
+    result = run_filing(faults=CRASH, offices=offices, more="# packed, so not the cached run")
     unpacked = set()
     unpack = PackedMessages.unpack
     monkeypatch.setattr(PackedMessages, "unpack", lambda packed: unpacked.add(id(packed)) or unpack(packed))
