@@ -74,13 +74,9 @@ def _describe_outcome(diagram: PhaseDiagram, words: Localizer) -> str:
         return words.say("phases.unsent")
 
     office = words.get_office_name(diagram.office)
-<<<<<<< HEAD
     length = format_latency(diagram.took_us, words)
-=======
-    length = _format_length(diagram.took_us, words)
     has_altered = any(arrow.is_altered for phase in diagram.phases for arrow in phase.arrows)
     legend = words.say("phases.altered") if has_altered else ""
->>>>>>> phases
     if diagram.outcome == "elected":
         kind = format_phase_name(diagram.phases[0])
         return words.sentences(words.say("phases.elected", office=office, length=length, kind=kind), legend)
