@@ -218,18 +218,21 @@ def test_a_run_without_its_messages_says_so():
 
 @pytest.mark.slow
 def test_a_packed_trace_gives_the_same_diagrams_and_is_unpacked_only_where_needed(monkeypatch):
-    offices = "[EM, GB, JP, US, KR, SG, IN]"
-    expected = list_diagrams(run_filing(faults=CRASH, offices=offices))
+    expected = list_diagrams(run_filing(faults=CRASH))
     monkeypatch.setattr(journal, "PACK_AFTER_MESSAGES", 7)
     monkeypatch.setattr(journal, "MESSAGES_PER_PACK", 7)
     monkeypatch.setattr(journal, "PACK_FIRST_AFTER_MESSAGES", 7)
-    result = run_filing(faults=CRASH, offices=offices, more="# packed, so not the cached run")
+    result = run_filing(faults=CRASH, more="# packed, so not the cached run")
     unpacked = set()
     unpack = PackedMessages.unpack
     monkeypatch.setattr(PackedMessages, "unpack", lambda packed: unpacked.add(id(packed)) or unpack(packed))
 
     assert list_diagrams(result) == expected
-    assert 0 < len(unpacked) < len(result.trace.only(PackedMessages))
+
+    unpacked.clear()
+    mostly_heartbeats = run_filing("raft", more="# packed")
+    list_diagrams(mostly_heartbeats)
+    assert 0 < len(unpacked) < len(mostly_heartbeats.trace.only(PackedMessages)) / 2
 
 
 def test_of_too_many_messages_the_last_are_shown_with_their_period(monkeypatch):
