@@ -1,0 +1,255 @@
+"""Reads the messages of a short period from a trace, each with its fate and the vote that it carries.
+
+The trace is indexed once. After that, the cost of a period is bounded, however long the run is.
+"""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Sequence
+from functools import lru_cache, partial
+from itertools import pairwise
+from operator import itemgetter
+from typing import Final, NamedTuple, TypeVar, cast
+
+from ipchain.consensus.tendermint.algorithm import NIL_NAME
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.names import MILLISECOND, Micros, OfficeId
+from ipchain.report.charts.message_families import get_family_id
+from ipchain.report.data.messages import ARRIVED, MessageLog, may_delay_delivery
+from ipchain.trace import NEVER, Event, Lost, Sent, VoteCast
+from ipchain.trace.events import Lied
+from ipchain.trace.packed_messages import PackedMessages
+
+MAX_PERIOD_MESSAGES: Final = 60_000
+"""The most messages to read for one diagram. A view change and a round of PBFT among 115 offices fit."""
+
+_HANDLING_US: Final = 20 * MILLISECOND
+"""How long after an event a live or busy office may send the message that belongs to it."""
+
+_KIND_BY_VOTE_PHASE: Final = {
+    "pre-prepare": "PrePrepare",
+    "prepare": "Prepare",
+    "commit": "CommitVote",
+    "proposal": "Proposal",
+    "prevote": "Prevote",
+    "precommit": "Precommit",
+}
+"""`Sent` names no block. A message of these kinds follows a `VoteCast` that does."""
+
+VOTE_KINDS: Final = frozenset(_KIND_BY_VOTE_PHASE.values())
+
+_NEW_VIEW_KINDS: Final = frozenset({"NewView", "NewViewInBrief"})
+"""They carry the proposals of an earlier view, for which no `PrePrepare` is sent."""
+
+_READ_EVENTS: Final = frozenset({Sent, Lost, VoteCast, Lied})
+_CACHED_SEGMENTS: Final = 6
+
+_get_time: Final = itemgetter(0)
+_Event = TypeVar("_Event")
+_Record = tuple[Micros, Sent | Lost | VoteCast | Lied]
+
+
+class Message(NamedTuple):
+    """One copy of a message. `arrival_us` is None if it was lost, and `vote` if the trace ties it to no vote."""
+
+    sent_us: Micros
+    sender: OfficeId
+    receiver: OfficeId
+    kind: str
+    arrival_us: Micros | None
+    vote: VoteCast | None
+    is_altered: bool
+
+    @property
+    def is_nil_vote(self) -> bool:
+        """Whether it is a vote for no block, by which Tendermint leaves a round."""
+        return self.vote is not None and self.vote.choice == NIL_NAME
+
+    @property
+    def family(self) -> str:
+        """The id of its `MessageFamily`."""
+        return "election" if self.is_nil_vote else get_family_id(self.kind)
+
+
+class Period(NamedTuple):
+    """The messages sent from `since_us` to `until_us`, both inclusive.
+
+    `messages` lacks heartbeats, and what was still in flight at the end of the run.
+    """
+
+    since_us: Micros
+    until_us: Micros
+    messages: Sequence[Message]
+
+
+def slice_by_time(
+    records: Sequence[tuple[Micros, _Event]], since_us: Micros, until_us: Micros
+) -> Sequence[tuple[Micros, _Event]]:
+    """Return the records from `since_us` to `until_us`, both inclusive."""
+    return records[bisect_left(records, since_us, key=_get_time) : bisect_right(records, until_us, key=_get_time)]
+
+
+class MessageReader:
+    """An index of a run's messages and votes."""
+
+    def __init__(self, run: RunFacts) -> None:
+        self._run = run
+        self._offices = tuple(run.profiles)
+        self._may_wait = may_delay_delivery(run)
+        self.handling_us = _HANDLING_US if self._may_wait else 0
+        self.votes = cast("list[tuple[Micros, VoteCast]]", run.trace.only(VoteCast))
+
+        # A segment is a `PackedMessages` with the other events of its time, or a stretch that is not packed.
+        records = run.trace.compact
+        bounds = {0, len(records)}
+        self._arrival_peaks: list[tuple[Micros, Micros]] = []
+        """Each arrival time that is later than all before it, and when that message or its segment was sent."""
+        last_arrival_us = NEVER
+        for index, (now, event) in enumerate(records):
+            if type(event) is PackedMessages:
+                bounds |= {index, index + 1 + len(event.positions)}
+                arrival_us = event.last_arrival_us
+            elif type(event) is Sent:
+                arrival_us = max(event.arrivals, default=NEVER)
+            else:
+                continue
+            if arrival_us > last_arrival_us:
+                last_arrival_us = arrival_us
+                self._arrival_peaks.append((arrival_us, now))
+
+        self._segments = list(pairwise(sorted(bounds)))
+        self._segment_times = [records[start][0] for start, _ in self._segments]
+        self._read_segment = lru_cache(maxsize=_CACHED_SEGMENTS)(partial(_read_segment, records))
+
+    @property
+    def is_recorded(self) -> bool:
+        """Whether the run kept the messages that it sent."""
+        trace = self._run.trace
+        return not trace.counts or any(isinstance(event, Sent | PackedMessages) for _, event in trace.compact)
+
+    def read_period(self, since_us: Micros, until_us: Micros, *, prefers_end: bool) -> Period:
+        """Read the messages of a period. If there are too many, read only its end or only its beginning."""
+        limit_us = _find_time_of_limit(self._iter_records(since_us, until_us, is_backwards=prefers_end))
+        if limit_us is not None and prefers_end:
+            since_us = limit_us
+        elif limit_us is not None:
+            until_us = limit_us
+        return Period(since_us, until_us, list(self._iter_messages(since_us, until_us)))
+
+    def count_messages(self, since_us: Micros, until_us: Micros) -> int:
+        """Count all messages that were sent in a period, once per receiver."""
+        events = (event for _, event in self._iter_records(since_us, until_us))
+        return sum(len(event.receivers) for event in events if isinstance(event, Sent))
+
+    def are_votes_matched(self, period: Period, batch: str) -> bool:
+        """Return whether each honest vote for the batch has its messages. One that waited in a send queue has none."""
+        matched = set()
+        for message in period.messages:
+            if message.vote is not None and message.vote.choice == batch:
+                matched.add((message.sender, message.kind))
+            elif message.kind in _NEW_VIEW_KINDS:
+                matched.add((message.sender, "PrePrepare"))
+
+        voters = {
+            (vote.office, _KIND_BY_VOTE_PHASE.get(vote.phase))
+            for _, vote in slice_by_time(self.votes, period.since_us, period.until_us)
+            if vote.choice == batch and vote.office not in self._run.byzantine_offices
+        }
+        return bool(voters) and voters <= matched
+
+    def _iter_messages(self, since_us: Micros, until_us: Micros) -> Iterator[Message]:
+        log = self._log_messages_in_flight(since_us)
+        first_row = len(log.rows)
+        annotator = _Annotator(self.handling_us)
+        last_arrival_us = until_us
+        for now, event in self._iter_records(since_us, until_us):
+            if isinstance(event, Sent | Lost):
+                if get_family_id(event.kind) == "heartbeat":
+                    continue
+                log.observe(now, event)
+            if isinstance(event, Sent):
+                last_arrival_us = max((last_arrival_us, *event.arrivals))
+            annotator.observe(now, event)
+
+        # A message can be lost after the period. Later messages are logged too, so that their losses stay theirs.
+        for now, event in self._iter_records(until_us + 1, last_arrival_us + self.handling_us):
+            if isinstance(event, Sent | Lost) and event.kind in log.kinds:
+                log.observe(now, event)
+
+        kinds = tuple(log.kinds)
+        for row, (vote, is_altered) in zip(log.rows[first_row:], annotator.annotations, strict=False):
+            sent_us, sender, receiver, kind, took_us, fate = row
+            arrival_us = sent_us + took_us if fate == ARRIVED else None
+            if arrival_us is None or arrival_us <= self._run.end_us:
+                route = (self._offices[sender], self._offices[receiver])
+                yield Message(sent_us, *route, kinds[kind], arrival_us, vote, is_altered)
+
+    def _log_messages_in_flight(self, at_us: Micros) -> MessageLog:
+        """Begin a log with what is in flight at this time, so that its losses are not blamed on later messages."""
+        office_indices = {office: index for index, office in enumerate(self._offices)}
+        log = MessageLog(office_indices, may_wait=self._may_wait, is_partial=True)
+        index = bisect_left(self._arrival_peaks, at_us, key=_get_time)
+        first_sent_us = self._arrival_peaks[index][1] if index < len(self._arrival_peaks) else at_us
+        for now, event in self._iter_records(first_sent_us, at_us - 1):
+            if isinstance(event, Lost) or (isinstance(event, Sent) and max(event.arrivals, default=NEVER) >= at_us):
+                log.observe(now, event)
+        return log
+
+    def _iter_records(self, since_us: Micros, until_us: Micros, *, is_backwards: bool = False) -> Iterator[_Record]:
+        first_index = max(0, bisect_left(self._segment_times, since_us) - 1)
+        segments = self._segments[first_index : bisect_right(self._segment_times, until_us)]
+        for start, stop in reversed(segments) if is_backwards else segments:
+            records = slice_by_time(self._read_segment(start, stop), since_us, until_us)
+            yield from reversed(records) if is_backwards else records
+
+
+def _read_segment(compact_records: Sequence[tuple[Micros, Event]], start: int, stop: int) -> list[_Record]:
+    """Return the messages, votes and Byzantine acts of one segment, in their original order."""
+    records = compact_records[start:stop]
+    _, first_event = records[0]
+    if isinstance(first_event, PackedMessages):
+        records = first_event.interleave(first_event.unpack(), records[1:])
+    return cast("list[_Record]", [record for record in records if type(record[1]) in _READ_EVENTS])
+
+
+def _find_time_of_limit(records: Iterator[_Record]) -> Micros | None:
+    """Find the time at which the messages exceed `MAX_PERIOD_MESSAGES`. None if they never do."""
+    count = 0
+    for now, event in records:
+        if isinstance(event, Sent):
+            count += len(event.receivers)
+        if count > MAX_PERIOD_MESSAGES:
+            return now
+    return None
+
+
+class _Annotator:
+    """Notes for each copy of a message which vote it carries, and whether a Byzantine sender altered it.
+
+    Both follow from the event just before it. A vote goes to each receiver once, so a retransmission has none.
+    """
+
+    def __init__(self, max_age_us: Micros) -> None:
+        self.annotations: list[tuple[VoteCast | None, bool]] = []
+        self._max_age_us = max_age_us
+        self._last_votes: dict[tuple[OfficeId, str], tuple[Micros, VoteCast, set[OfficeId]]] = {}
+        """By office and kind of message: the time, the vote, and the offices that it has been sent to."""
+        self._altered_at: dict[tuple[OfficeId, OfficeId, str], Micros] = {}
+
+    def observe(self, now: Micros, event: Sent | Lost | VoteCast | Lied) -> None:
+        """Remember a vote or a Byzantine act, or annotate a message."""
+        if isinstance(event, VoteCast) and event.phase in _KIND_BY_VOTE_PHASE:
+            self._last_votes[event.office, _KIND_BY_VOTE_PHASE[event.phase]] = (now, event, set())
+        elif isinstance(event, Lied):
+            self._altered_at |= {(event.office, receiver, event.kind): now for receiver in event.to}
+        elif isinstance(event, Sent):
+            self._annotate(now, event)
+
+    def _annotate(self, now: Micros, message: Sent) -> None:
+        voted_us, vote, informed = self._last_votes.get((message.sender, message.kind), (now, None, set()))
+        is_vote_fresh = now - voted_us <= self._max_age_us
+        for receiver in message.receivers:
+            carries_vote = is_vote_fresh and receiver not in informed
+            altered_us = self._altered_at.get((message.sender, receiver, message.kind))
+            is_altered = altered_us is not None and now - altered_us <= self._max_age_us
+            self.annotations.append((vote if carries_vote else None, is_altered))
+        informed.update(message.receivers)
