@@ -28,6 +28,7 @@ from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.title_places import Tone, list_title_locations
 from ipchain.report.data.transactions import TransactionsData, gather_transactions
+from ipchain.report.measure_tiles import MeasureTile, build_measure_tiles
 from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import Summary
 from ipchain.run_clock import CONTINUOUS, RunClock
@@ -143,6 +144,7 @@ class LedgersData(Struct, frozen=True, kw_only=True):
     first_sheet: FirstSheet | None = None
     file: str = ""
     transactions: TransactionsData | None = None
+    tiles: tuple[MeasureTile, ...] = ()
 
     @property
     def clock(self) -> RunClock:
@@ -194,6 +196,7 @@ def collect_ledgers_data(
         diagram=diagram,
         must_hold=gather_must_hold(run, summary),
         transactions=gather_transactions(run.result),
+        tiles=build_measure_tiles(run),
     )
     return add_first_sheet(data, run)
 

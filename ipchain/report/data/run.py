@@ -31,6 +31,7 @@ from ipchain.report.data.scorecard import Indicator, ScorecardInputs, gather_sco
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.throughput import ThroughputData, gather_throughput
 from ipchain.report.data.transactions import TransactionsData, gather_transactions
+from ipchain.report.measure_tiles import MeasureTile, build_measure_tiles
 from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import Summary, collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -92,6 +93,7 @@ class RunData(Struct, frozen=True, kw_only=True):
     reproduce: ReproductionData
     diagram: Diagram | None = None
     transactions: TransactionsData | None = None
+    tiles: tuple[MeasureTile, ...] = ()
 
 
 @gc_paused()
@@ -143,4 +145,5 @@ def collect_run_data(
         reproduce=gather_reproduction_data(result, summary),
         diagram=diagram,
         transactions=gather_transactions(result),
+        tiles=build_measure_tiles(run),
     )

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib.resources import files
-from typing import Final, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 from jinja2 import Environment, FileSystemBytecodeCache, PackageLoader, StrictUndefined
 from jinja2.bccache import Bucket
@@ -22,7 +22,7 @@ from msgspec import Struct
 from ipchain.answers.layout import QuestionLayout
 from ipchain.report.data.first_sheet import FirstSheetRow
 from ipchain.report.data.localized import wrap_author_text
-from ipchain.report.document.blocks import Block, SectionFinding, TextWithCaveats, build_badge
+from ipchain.report.document.blocks import Block, Content, SectionFinding, TextWithCaveats, build_badge
 from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page import glossary
 from ipchain.report.page.words import Localizer
@@ -45,13 +45,28 @@ class HeaderQuestion(NamedTuple):
     cited_rows: Sequence[FirstSheetRow]
 
 
+VerdictTone = Literal["holds", "failed", "undecided"]
+
+
+class VerdictBar(Struct, frozen=True):
+    """The first line of a page: the verdict as a stamp, the counts behind it, and what was run.
+
+    The page's notice that it has no legal effect follows `identity`.
+    """
+
+    tone: VerdictTone
+    label: str
+    counts: Content = ""
+    identity: str = ""
+
+
 class PageHeader(Struct, frozen=True):
     """The header of a page: what a reader sees first.
 
     `tab` is the title of the browser's tab, and `question` the author's title. `answer` is followed by the run's
     questions, `asked`. `lines` and `side_lines` are pairs of label and text; `side_lines` are shown with the run's
     story, above the collapsed `minor_notes`. `is_alarm` means that the register has failed. `banner` replaces the
-    notice that the run is simulated.
+    notice that the run is simulated. A page with a `verdict` begins with that bar.
     """
 
     tab: str
@@ -63,6 +78,7 @@ class PageHeader(Struct, frozen=True):
     asked: Sequence[HeaderQuestion] = ()
     side_lines: Sequence[tuple[str, str]] = ()
     minor_notes: Sequence[str] = ()
+    verdict: VerdictBar | None = None
 
 
 class PageSection(Struct, frozen=True):
