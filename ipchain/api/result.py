@@ -571,13 +571,13 @@ class Result:
 
     # ---- reports and files -------------------------------------------------------------------------
 
-    def report(self, lang: str = "", *, reader: Reader = "member") -> Page:
+    def report(self, lang: str = "", *, reader: Reader | None = None) -> Page:
         """Render the run's HTML report. Nothing is written until you call `save` on it.
 
         Args:
             lang: `"en"` or `"zh"`. If empty, it is the scenario's language.
             reader: The audience, which decides the sections and their order: `"member"` of a working group,
-                `"researcher"` or `"engineer"`.
+                `"researcher"` or `"engineer"`. With `None`, it is the report that `ipchain run` writes.
 
         Raises:
             UsageError: The language is unknown.

@@ -11,7 +11,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.page.sections import Reader
-from ipchain.report.rewrite import DEFAULT_READER, regenerate_report
+from ipchain.report.rewrite import regenerate_report
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import escape_controls
@@ -25,7 +25,7 @@ def report(
     /,
     *,
     lang: Lang = "",
-    reader: Annotated[Reader, flag("--for", help="The audience: member, researcher or engineer.")] = DEFAULT_READER,
+    reader: Annotated[Reader | None, flag("--for", help="The audience: member, researcher or engineer.")] = None,
     output: Annotated[Path | None, flag("--output", "-o", help="Write the HTML report to this file.")] = None,
     open_it: Open = False,
     runs: RunsFolder = DEFAULT_RUNS,

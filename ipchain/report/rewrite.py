@@ -4,7 +4,6 @@ Such a report gets its own file name beside the original.
 """
 
 from pathlib import Path
-from typing import Final
 
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.advice.advice import Advice
@@ -24,12 +23,10 @@ from ipchain.report.result_folder import ResultFolder
 from ipchain.sentences.catalogue import Language
 from ipchain.version import code_sha256
 
-DEFAULT_READER: Final[Reader] = "member"
-
 _PageData = ComparisonPageData | ledgers.LedgersData | RunData
 
 
-def regenerate_report(path: Path, language: Language | None, reader: Reader, into: Path | None) -> Path:
+def regenerate_report(path: Path, language: Language | None, reader: Reader | None, into: Path | None) -> Path:
     """Write the report of the folder `path`, and return the report's path. `language` defaults to the original's.
 
     For a run with several ledgers, each ledger's report is written too. If `into` names another destination, only the
@@ -40,7 +37,7 @@ def regenerate_report(path: Path, language: Language | None, reader: Reader, int
     if is_comparison(path):
         data_file = COMPARISON_PAGE_DATA_FILE
         data = folder.json(data_file, ComparisonPageData)
-        reader = DEFAULT_READER
+        reader = None
     elif (path / ledgers.FILE).is_file():
         data_file = ledgers.FILE
         data = folder.json(data_file, ledgers.LedgersData)
@@ -88,11 +85,11 @@ def regenerate_report(path: Path, language: Language | None, reader: Reader, int
     return destination
 
 
-def _choose_page_name(language: Language, original_language: Language, reader: Reader) -> str:
-    """Choose the name `report[.LANGUAGE][.READER].html`, which states only what differs from the original report."""
+def _choose_page_name(language: Language, original_language: Language, reader: Reader | None) -> str:
+    """Choose the name `report[.LANGUAGE][.READER].html`, which omits the original's language and a member."""
     components = ["report"]
     if language != original_language:
         components.append(language)
-    if reader != DEFAULT_READER:
+    if reader is not None and reader != "member":
         components.append(reader)
     return ".".join((*components, "html"))

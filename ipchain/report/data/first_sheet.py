@@ -1,5 +1,6 @@
-"""Collects data for the first sheet of a run's report: the scenario's story as rows, and each answer in short form."""
+"""Collects data for the first sheet of a run's report: the scenario's story as rows, and the answers' sources."""
 
+from collections.abc import Iterator
 from typing import Annotated, Final
 
 from msgspec import Meta, Struct
@@ -7,14 +8,13 @@ from msgspec import Meta, Struct
 from ipchain.answers.model import Answer, Tone
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row, RowKind, list_rows_of_run
-from ipchain.answers.short import shorten_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.sentence import Section, Sentence
+from ipchain.sentences.sentence import Section, Sentence, iter_clauses
 
 MAX_FIRST_SHEET_ROWS: Final = 20
 """The limit for the visible rows, and also for the rows in the collapsed section below them."""
@@ -45,7 +45,7 @@ class FirstSheet(Struct, frozen=True, kw_only=True):
     rows: tuple[FirstSheetRow, ...]
     others: tuple[FirstSheetRow, ...]
     left_out: int
-    shorts: Annotated[tuple[LocalizedText, ...], Meta(description="the word, name or day that each answer comes to")]
+    sources: Annotated[LocalizedText | None, Meta(description="what the main grounds of the answers cite")] = None
 
 
 def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
@@ -67,8 +67,30 @@ def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
         rows=tuple(_convert_row(run, row) for row in all_rows if (row.kind, row.switch) in visible_keys),
         others=tuple(_convert_row(run, row) for row in collapsed_rows),
         left_out=len(all_rows) - len(visible_rows) - len(collapsed_rows),
-        shorts=tuple(shorten_answer(reply_to(run, question).answer).headline for question in list_questions(scenario)),
+        sources=_list_sources(run, answer),
     )
+
+
+def _list_sources(run: RunFacts, answer: Answer | None) -> LocalizedText | None:
+    """List the citations in the main grounds of the answers, each once. None if they cite nothing."""
+    citations: list[Sentence] = []
+    for question, answered in zip(list_questions(run.scenario), answer.questions if answer else (), strict=False):
+        grounds = reply_to(run, question).grounds
+        main_grounds = tuple(ground for index, ground in enumerate(grounds) if index in answered.main_grounds)
+        citations += _find_citations(main_grounds)
+    return as_sentence(join_clauses(dict.fromkeys(citations))) if citations else None
+
+
+def _find_citations(fact: object) -> Iterator[Sentence]:
+    """Yield the citations in a clause, with their qualifications, such as "inferred from"."""
+    if isinstance(fact, Sentence) and fact.section == "citation" and fact.key != "all":
+        if any(clause.key in {"provision", "statute"} for clause in iter_clauses(fact)):
+            yield fact
+    elif isinstance(fact, Sentence):
+        yield from _find_citations(tuple(fact.arguments.values()))
+    elif isinstance(fact, tuple):
+        for element in fact:
+            yield from _find_citations(element)
 
 
 def _find_decisive_ids(answer: Answer | None) -> set[str]:

@@ -4,8 +4,11 @@ from functools import partial
 from typing import Annotated
 
 from msgspec import Meta, Struct
+from msgspec.structs import replace
 
+from ipchain.checkers.verdict import Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.data.failed_limit import FailedLimit, describe_failed_limit
 from ipchain.report.data.localized import localize_sentence, wrap_author_text
 from ipchain.report.summary import CheckVerdictName, Counts, Evidence, Judged, RunVerdictName, Summary
 from ipchain.scenario.completing.requirements import describe_guarantee
@@ -34,6 +37,7 @@ class CheckData(Struct, frozen=True, kw_only=True):
     workstream: str
     evidence: tuple[Evidence, ...]
     term: Annotated[str, Meta(description="name of a built-in check; empty for others and before version 0.5.0")] = ""
+    failed_limit: FailedLimit | None = None
 
     @property
     def printed_name(self) -> str:
@@ -72,14 +76,19 @@ def gather_must_hold(run: RunFacts, summary: Summary) -> ChecksData:
             return wrap_author_text(check.required)
         return run.names.build_localized_text(partial(requirement, expectation))
 
+    def build_check(check: Judged, verdict: Verdict) -> CheckData:
+        data = _build_check(
+            check, describe_requirement(check), localize_sentence(verdict.observed), strict=summary.strict
+        )
+        if check.built_in:
+            return data
+        return replace(data, failed_limit=describe_failed_limit(run, expectations[check.id], verdict))
+
     return ChecksData(
         verdict=summary.verdict,
         strict=summary.strict,
         counts=summary.expectations,
-        checks=tuple(
-            _build_check(check, describe_requirement(check), localize_sentence(verdict.observed), strict=summary.strict)
-            for check, verdict in zip(summary.checks, run.result.verdicts, strict=True)
-        ),
+        checks=tuple(build_check(*pair) for pair in zip(summary.checks, run.result.verdicts, strict=True)),
     )
 
 

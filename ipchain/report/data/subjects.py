@@ -12,7 +12,7 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.answers.effects import name_verdict
+from ipchain.answers.effects import name_headline_verdict
 from ipchain.answers.holder_names import name_holder
 from ipchain.answers.owners import describe_owners
 from ipchain.answers.replies import reply_to
@@ -286,7 +286,7 @@ class SubjectChooser:
         """Say whether the step has legal effect at each office: since when, or why not."""
         answers = {}
         for effect in self._run_as_of.legal_effects.get(step.id, ()):
-            verdict = name_verdict(effect)
+            verdict = name_headline_verdict(self._run_as_of, effect)
             if verdict == "in-effect" and effect.since and self._tracks.is_calendar:
                 text = say("since", day=self._format_day(effect.since))
             else:

@@ -47,9 +47,14 @@ def _rank_by_violation_time(check: CheckData) -> tuple[bool, int]:
     return check.first_bad_us is None, check.first_bad_us or 0
 
 
-def _find_first_violation(results: ChecksData) -> CheckData | None:
+def find_first_failed_check(results: ChecksData) -> CheckData | None:
+    """Find the required check that failed first."""
     failed_checks = [check for check in results.checks if check.needed and check.verdict == "does-not-hold"]
-    return min(failed_checks or list_broken_guarantees(results), key=_rank_by_violation_time, default=None)
+    return min(failed_checks, key=_rank_by_violation_time, default=None)
+
+
+def _find_first_violation(results: ChecksData) -> CheckData | None:
+    return find_first_failed_check(results) or next(iter(list_broken_guarantees(results)), None)
 
 
 def _describe_violation(run: RunData, check: CheckData, say: SectionLocalizer) -> Iterator[Block]:

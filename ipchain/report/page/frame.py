@@ -18,9 +18,9 @@ from jinja2 import Environment, FileSystemBytecodeCache, PackageLoader, StrictUn
 from jinja2.bccache import Bucket
 from markupsafe import Markup
 from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.answers.layout import QuestionLayout
-from ipchain.report.data.first_sheet import FirstSheetRow
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import Block, Content, SectionFinding, TextWithCaveats, build_badge
 from ipchain.report.document.html import HtmlRenderer
@@ -35,14 +35,11 @@ SCRIPTS: Final = ("page/assets/page.js",)
 
 
 class HeaderQuestion(NamedTuple):
-    """A question of a run, as the header shows it. `short` is the opening of its answer.
-
-    `cited_rows` are the rows of the steps that the answer cites; they follow its grounds.
-    """
+    """A question with its answer, as the header shows it."""
 
     layout: QuestionLayout
-    short: str
-    cited_rows: Sequence[FirstSheetRow]
+    short: str = ""
+    cited_rows: Sequence[object] = ()
 
 
 VerdictTone = Literal["holds", "failed", "undecided"]
@@ -63,10 +60,9 @@ class VerdictBar(Struct, frozen=True):
 class PageHeader(Struct, frozen=True):
     """The header of a page: what a reader sees first.
 
-    `tab` is the title of the browser's tab, and `question` the author's title. `answer` is followed by the run's
-    questions, `asked`. `lines` and `side_lines` are pairs of label and text; `side_lines` are shown with the run's
-    story, above the collapsed `minor_notes`. `is_alarm` means that the register has failed. `banner` replaces the
-    notice that the run is simulated. A page with a `verdict` begins with that bar.
+    `tab` is the title of the browser's tab, and `question` the author's title. `answer` is followed by the questions
+    in `asked`, by `lines`, which are pairs of label and text, and by `summary`. `is_alarm` means that the register has
+    failed. `banner` replaces the notice that the run is simulated. A page with a `verdict` begins with that bar.
     """
 
     tab: str
@@ -76,9 +72,8 @@ class PageHeader(Struct, frozen=True):
     is_alarm: bool = False
     banner: str = ""
     asked: Sequence[HeaderQuestion] = ()
-    side_lines: Sequence[tuple[str, str]] = ()
-    minor_notes: Sequence[str] = ()
     verdict: VerdictBar | None = None
+    summary: Markup = Markup()
 
 
 class PageSection(Struct, frozen=True):
@@ -89,6 +84,12 @@ class PageSection(Struct, frozen=True):
     blocks: Iterable[Block]
     is_open: bool = False
     on_paper: bool = True
+
+
+def list_non_empty_sections(sections: Iterable[PageSection]) -> list[PageSection]:
+    """Build the blocks of each section, and list the sections that have any."""
+    built_sections = (replace(section, blocks=list(section.blocks)) for section in sections)
+    return [section for section in built_sections if section.blocks]
 
 
 def render_framed_page(
@@ -112,17 +113,17 @@ def render_framed_page(
     printed sheet. `styles` and `scripts` are paths below `report/`. The glossary has the terms of governance only if
     the page `concerns_voting`.
     """
-    section_blocks = [(section, list(section.blocks)) for section in sections]
-    non_empty_sections = [(section, blocks) for section, blocks in section_blocks if blocks]
-    html = HtmlRenderer(words.language, authors_language, {section.id for section, _ in non_empty_sections})
+    non_empty_sections = list_non_empty_sections(sections)
+    html = HtmlRenderer(words.language, authors_language, {section.id for section in non_empty_sections})
 
-    def render_section(section: PageSection, blocks: Sequence[Block]) -> tuple[PageSection, Markup, Markup]:
+    def render_section(section: PageSection) -> tuple[PageSection, Markup, Markup]:
         """Return the section with the HTML of its findings, joined into one, and of its body."""
+        blocks = list(section.blocks)
         finding = words.sentences(*(block.text for block in blocks if isinstance(block, SectionFinding)))
         body = [block for block in blocks if not isinstance(block, SectionFinding)]
         return section, html.render(SectionFinding(finding)), html.render(*body)
 
-    rendered_sections = [render_section(section, blocks) for section, blocks in non_empty_sections]
+    rendered_sections = [render_section(section) for section in non_empty_sections]
     header = render_template("header.html.j2", words, authors_language, top=top)
     if with_glossary:
         bodies = [body for _, _, body in rendered_sections]
@@ -132,7 +133,7 @@ def render_framed_page(
             glossary.build_glossary(plain_text, words.language, concerns_voting=concerns_voting),
         ]
         glossary_section = PageSection("glossary", words.say("glossary.title"), blocks, on_paper=False)
-        rendered_sections.append(render_section(glossary_section, blocks))
+        rendered_sections.append(render_section(glossary_section))
 
     style = _build_stylesheet((*STYLES, *styles), top.banner or words.say("page.simulated"), sheet_head)
     script = _read_assets((*SCRIPTS, *scripts))

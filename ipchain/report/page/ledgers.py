@@ -7,7 +7,7 @@ from urllib.parse import quote
 
 from markupsafe import Markup
 
-from ipchain.answers.model import StepLine
+from ipchain.answers.model import Answer, StepLine
 from ipchain.report.charts.lanes import LaneCaptions, lay_out_lanes
 from ipchain.report.data.ledgers import FOLDER, LedgersData
 from ipchain.report.document.blocks import (
@@ -25,18 +25,11 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.folder import PAGE
 from ipchain.report.link_summary import LinkMeasured
-from ipchain.report.page import diagram, follows, must_hold, picture, registry, reproduce, transactions
-from ipchain.report.page.frame import PageSection, render_framed_page, render_template
+from ipchain.report.page import diagram, follows, must_hold, overview, picture, registry, reproduce, transactions
+from ipchain.report.page.frame import PageSection, list_non_empty_sections, render_framed_page, render_template
+from ipchain.report.page.overview import RunOverview
 from ipchain.report.page.scenes import PictureSource
 from ipchain.report.page.sections import Reader
-from ipchain.report.page.verdict import (
-    add_check_warning,
-    add_law_warning,
-    build_answer_header,
-    choose_banner,
-    render_story,
-    translate_territorial_note,
-)
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
 
@@ -44,7 +37,7 @@ _TONES: Final = {"done": "good", "doubt": "wait", "refused": "stop", "open": "wa
 
 
 def render_ledgers_page(
-    data: LedgersData, language: Language, reader: Reader = "member", beside: str | None = PAGE
+    data: LedgersData, language: Language, reader: Reader | None = None, beside: str | None = PAGE
 ) -> bytes:
     """Render the page in UTF-8. `beside` is the file name of each ledger's own page, or None if there are none."""
     say = SectionLocalizer(language, "ledgers")
@@ -53,36 +46,46 @@ def render_ledgers_page(
     answer = summary.answer
     assert answer is not None
 
-    header = build_answer_header(
-        answer,
-        data.first_sheet,
-        summary.title,
-        origin.scenario,
-        say,
-        translate_territorial_note(summary.note, say),
-        choose_banner(summary.note, say),
-    )
-    header = add_check_warning(header, data.must_hold, say)
-    if data.steps:
-        header = add_law_warning(header, say)
-    first_screen = render_story(header, data.first_sheet, say, data.authors_language)
-    if data.picture and data.named and data.story:
-        first_screen = (
-            picture.render_picture(PictureSource(data.picture, data.named, data.story, answer), language) + first_screen
-        )
-
+    run_overview = _build_overview(data, answer, say)
+    sections = list_non_empty_sections(_build_sections(data, answer.steps, reader, beside, say))
+    measures = overview.render_measures(run_overview, {section.id for section in sections}, say)
     return render_framed_page(
         say,
         data.authors_language,
-        header,
-        first=first_screen + _render_lanes(data, say),
-        sections=_build_sections(data, answer.steps, reader, beside, say),
+        overview.build_header(run_overview, say),
+        first=measures + overview.render_grounds(run_overview, say) + _render_lanes(data, say),
+        sections=sections,
         sheet_head=f"{origin.scenario} · {origin.seed} · {summary.trace_sha256[:16]}",
         made_by=say("page.made-by", version=origin.ipchain),
         version=origin.ipchain,
-        styles=(*picture.STYLES, "page/assets/ledgers.css"),
+        styles=(*picture.STYLES, *overview.STYLES, "page/assets/ledgers.css"),
         scripts=() if data.picture is None else picture.SCRIPTS,
         with_glossary=reader != "engineer",
+    )
+
+
+def _build_overview(data: LedgersData, answer: Answer, say: SectionLocalizer) -> RunOverview:
+    summary = data.summary
+    picture_html = Markup()
+    if data.picture and data.named and data.story:
+        picture_html = picture.render_picture(PictureSource(data.picture, data.named, data.story, answer), say.language)
+
+    protocols = dict.fromkeys(say.word("consensus-name", ledger.model) for ledger in summary.ledgers)
+    ledgers = say("overview.ledgers", count=len(summary.ledgers), protocols=say.join_list(protocols))
+    return RunOverview(
+        title=summary.title,
+        scenario=summary.made_from.scenario,
+        setup=say("overview.setup", protocol=ledgers, count=len(summary.offices)),
+        seed=summary.made_from.seed,
+        authors_language=data.authors_language,
+        note=summary.note,
+        is_live=summary.live is not None,
+        results=data.must_hold,
+        answer=answer,
+        sheet=data.first_sheet,
+        tiles=data.tiles,
+        states_law=bool(data.steps),
+        picture=picture_html,
     )
 
 
@@ -100,7 +103,11 @@ def _render_lanes(data: LedgersData, say: SectionLocalizer) -> Markup:
 
 
 def _build_sections(
-    data: LedgersData, step_lines: Sequence[StepLine], reader: Reader, ledger_page: str | None, say: SectionLocalizer
+    data: LedgersData,
+    step_lines: Sequence[StepLine],
+    reader: Reader | None,
+    ledger_page: str | None,
+    say: SectionLocalizer,
 ) -> tuple[PageSection, ...]:
     """Build the sections. Every reader gets the same ones, but different ones start open."""
     summary = data.summary

@@ -6,57 +6,104 @@ from markupsafe import Markup
 
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import SectionFinding
-from ipchain.report.page import diagram, failure_summary, picture, verdict
-from ipchain.report.page.frame import PageHeader, PageSection, render_framed_page
+from ipchain.report.page import diagram, failure_summary, overview, picture
+from ipchain.report.page.frame import PageSection, list_non_empty_sections, render_framed_page
+from ipchain.report.page.legal_caveats import describe_skipped_examination, states_law
+from ipchain.report.page.overview import RunOverview
 from ipchain.report.page.scenes import PictureSource
-from ipchain.report.page.sections import SECTIONS_FOR, Reader, build_section_blocks, choose_sections
+from ipchain.report.page.sections import Reader, build_section_blocks, choose_sections
 from ipchain.report.page.writer import SectionLocalizer
+from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 from ipchain.sentences.catalogue import Language
 
 _SINGLE_LEDGER_SECTIONS = frozenset({"story", "legal", "rights"})
 """The sections that assume a single ledger. After a fork, they begin with a warning."""
 
 
-def render_run_page(run: RunData, language: Language, reader: Reader = "member") -> bytes:
-    """Render the page in UTF-8. Every reader gets the same first screen; `SECTIONS_FOR` says what follows."""
-    say = SectionLocalizer(language, "page")
+def render_run_page(run: RunData, language: Language, reader: Reader | None = None) -> bytes:
+    """Render the page in UTF-8. The reader decides the collapsed sections; None is anyone."""
     head = run.head
-    header = verdict.build_header(run, SectionLocalizer(language, "verdict", head))
-    other_readers = "" if reader == "researcher" else say("other-readers")
+    say = SectionLocalizer(language, "page", head)
+    run_overview = _build_overview(run, say)
+    sections = list_non_empty_sections(_build_sections(run, language, reader))
+    section_ids = {section.id for section in sections}
+
+    network = Markup()
+    grounds = overview.render_grounds(run_overview, say)
+    body = grounds + network if _puts_law_first(run, reader) else network + grounds
 
     scripts: list[str] = []
     if run.picture is not None:
         scripts.extend(picture.SCRIPTS)
-    if "space-time" in SECTIONS_FOR[reader] and run.messages is not None:
+    if "space-time" in section_ids:
         scripts.append("page/assets/space_time.js")
 
+    other_readers = "" if reader == "researcher" else say("other-readers")
     return render_framed_page(
         say,
         head.language,
-        header,
-        first=_render_first_screen(run, header, language),
-        sections=_build_sections(run, language, reader),
+        overview.build_header(run_overview, say),
+        first=overview.render_measures(run_overview, section_ids, say) + body,
+        sections=sections,
         sheet_head=f"{head.scenario} · {head.seed} · {head.trace_sha256[:16]}",
         made_by=say.sentences(say("made-by", version=head.ipchain), other_readers),
         version=head.ipchain,
-        styles=picture.STYLES,
+        styles=(*picture.STYLES, *overview.STYLES),
         scripts=tuple(scripts),
         with_glossary=reader != "engineer",
         concerns_voting="governance" in choose_sections(run, reader),
     )
 
 
-def _render_first_screen(run: RunData, header: PageHeader, language: Language) -> Markup:
-    """Render what follows the header: the picture, and the steps and faults."""
+def _build_overview(run: RunData, say: SectionLocalizer) -> RunOverview:
+    head = run.head
     picture_html = Markup()
     if run.picture is not None:
-        picture_html = picture.render_picture(PictureSource(run.picture, run.head, run.story, run.answer), language)
+        picture_html = picture.render_picture(PictureSource(run.picture, head, run.story, run.answer), say.language)
 
-    say = SectionLocalizer(language, "verdict", run.head)
-    return picture_html + verdict.render_story(header, run.first_sheet, say, run.head.language)
+    examination_note = describe_skipped_examination(run, say)
+    return RunOverview(
+        title=head.title,
+        scenario=head.scenario,
+        setup=say("overview.setup", protocol=say.word("consensus-name", head.model), count=len(head.offices)),
+        seed=head.seed,
+        authors_language=head.language,
+        note=run.note,
+        is_live=head.live is not None,
+        results=run.must_hold,
+        answer=run.answer,
+        sheet=run.first_sheet,
+        tiles=run.tiles,
+        states_law=states_law(run),
+        picture=picture_html,
+        notices=tuple(_list_notices(run, say)),
+        law_notes=(examination_note,) if examination_note else (),
+    )
 
 
-def _build_sections(run: RunData, language: Language, reader: Reader) -> Iterator[PageSection]:
+def _list_notices(run: RunData, say: SectionLocalizer) -> Iterator[str]:
+    """Yield the run's own notices, then say if it ended early or was judged in strict mode."""
+    head = run.head
+    yield from map(say.said, head.notices)
+    if head.ended != "completed":
+        yield say(f"verdict.{head.ended}", time=say.time(head.ended_at_us), planned=say.time(head.duration_us))
+    if run.must_hold.strict:
+        yield say("verdict.strict")
+
+
+def _puts_law_first(run: RunData, reader: Reader | None) -> bool:
+    """Return whether the legal picture precedes the network: for a member, or if only the law is in question."""
+    if reader == "member":
+        return True
+    if run.story.faults or run.story.background:
+        return False
+    questions = run.answer.questions if run.answer else ()
+    if not questions:
+        return states_law(run)
+    return any(question.kind in LEGAL_QUESTION_KINDS for question in questions)
+
+
+def _build_sections(run: RunData, language: Language, reader: Reader | None) -> Iterator[PageSection]:
     is_split = run.answer is not None and run.answer.register == "split"
     yield failure_summary.build_section(run, language)
     yield diagram.build_section(

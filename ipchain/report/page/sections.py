@@ -136,13 +136,30 @@ SECTIONS_FOR: Final[Mapping[Reader, Mapping[str, Start]]] = {
     },
 }
 
+DEFAULT_SECTIONS: Final[Mapping[str, Start]] = {
+    "story": "closed",
+    "legal": "closed",
+    "rights": "closed",
+    "must-hold": "closed",
+    "governance": "closed",
+    "power": "screen",
+    "interop": "screen",
+    "latency": "screen",
+    "throughput": "screen",
+    "costs": "screen",
+    "measured": "screen",
+    "setting": "closed",
+    "reproduce": "closed",
+}
+"""The sections of a page for no particular reader: those of a member, and those that explain the measures."""
+
 _VOTING_KINDS: Final = frozenset({"decision", "power"})
 """The kinds of check and of question that concern voting."""
 
 
-def choose_sections(run: RunData, reader: Reader) -> Mapping[str, Start]:
+def choose_sections(run: RunData, reader: Reader | None) -> Mapping[str, Start]:
     """Choose a reader's sections. Only a researcher gets the voting rules of a run that never uses them."""
-    sections = dict(SECTIONS_FOR[reader])
+    sections = dict(DEFAULT_SECTIONS if reader is None else SECTIONS_FOR[reader])
     if reader == "researcher" or _concerns_voting(run):
         return sections
 
@@ -153,7 +170,7 @@ def choose_sections(run: RunData, reader: Reader) -> Mapping[str, Start]:
     return sections
 
 
-def build_section_blocks(name: str, run: RunData, say: SectionLocalizer, reader: Reader) -> list[Block]:
+def build_section_blocks(name: str, run: RunData, say: SectionLocalizer, reader: Reader | None) -> list[Block]:
     """Build a section. Of interoperability a member gets only the outcomes, and nothing if the run has none."""
     if name != "interop" or reader != "member":
         return list(SECTIONS[name](run, say))
