@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import SectionFinding
-from ipchain.report.page import diagram, failure_summary, overview, picture
+from ipchain.report.page import diagram, failure_summary, network_view, overview, picture
 from ipchain.report.page.frame import PageSection, list_non_empty_sections, render_framed_page
 from ipchain.report.page.legal_caveats import describe_skipped_examination, states_law
 from ipchain.report.page.overview import RunOverview
@@ -28,7 +28,7 @@ def render_run_page(run: RunData, language: Language, reader: Reader | None = No
     sections = list_non_empty_sections(_build_sections(run, language, reader))
     section_ids = {section.id for section in sections}
 
-    network = Markup()
+    network = network_view.render_network_view(run, language)
     grounds = overview.render_grounds(run_overview, say)
     body = grounds + network if _puts_law_first(run, reader) else network + grounds
 
@@ -48,7 +48,7 @@ def render_run_page(run: RunData, language: Language, reader: Reader | None = No
         sheet_head=f"{head.scenario} · {head.seed} · {head.trace_sha256[:16]}",
         made_by=say.sentences(say("made-by", version=head.ipchain), other_readers),
         version=head.ipchain,
-        styles=(*picture.STYLES, *overview.STYLES),
+        styles=(*picture.STYLES, *overview.STYLES, *network_view.STYLES),
         scripts=tuple(scripts),
         with_glossary=reader != "engineer",
         concerns_voting="governance" in choose_sections(run, reader),
