@@ -30,7 +30,7 @@ from ipchain.sentences.catalogue import Language, get_language_tag
 from ipchain.sentences.visible_text import escape_controls
 
 # The assets of a report's first screen.
-STYLES: Final = ("page/assets/picture.css", "page/assets/story.css")
+STYLES: Final = ("page/assets/picture.css",)
 SCRIPTS: Final = ("page/assets/picture.js", "page/assets/story.js")
 
 _MAX_LABEL_WIDTH: Final = 170
