@@ -82,7 +82,7 @@ def dossier(name):
 
 
 @cache
-def html(name, language="en", reader="member"):
+def html(name, language="en", reader=None):
     return render_run_page(dossier(name), language, reader)
 
 
@@ -97,11 +97,21 @@ class _Tree(HTMLParser):
         self.builder.start(tag, dict(attrs))
 
 
-def section_of(run_data, name, language="en", reader="member"):
+def section_of(run_data, name, language="en", reader=None):
     """A section of the reader's page as an element of ElementTree; None if the page has no such section."""
     page = render_run_page(run_data, language, reader).decode()
     found = re.search(rf'<section id="{name}".*?</section>', page, re.DOTALL)
     return found and _Tree(found[0]).builder.close()
+
+
+def read_body(page):
+    """The body of a rendered page as an element of ElementTree, without its scripts and inputs."""
+    body = re.search(r"<body.*</body>", page.decode(), re.DOTALL)[0]
+    return _Tree(re.sub(r"<input[^>]*>|<script.*?</script>", "", body, flags=re.DOTALL)).builder.close()
+
+
+def read_page(run_data, language="en", reader=None):
+    return read_body(render_run_page(run_data, language, reader))
 
 
 def text_of(element):

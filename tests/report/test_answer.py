@@ -12,6 +12,7 @@ from xml.etree import ElementTree as ET
 import msgspec
 import pytest
 from answer_oracle import falsehoods
+from page_reader import read_page, texts
 from results import MAKING, NASTY
 from test_terminal import spoken
 from wording import with_grounds, wording
@@ -24,13 +25,11 @@ from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.data.run import FILE, RunData
+from ipchain.report.data.run import FILE, RunData, collect_run_data
 from ipchain.report.data.stored import backfill_run_data
 from ipchain.report.github import list_annotations
 from ipchain.report.junit import JUnitSuite, format_junit
 from ipchain.report.markdown import format_run_markdown, format_runs_markdown, list_opening_lines
-from ipchain.report.page.verdict import build_answer_header
-from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import collect_run_inputs, summarise
@@ -387,9 +386,10 @@ def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
     old = msgspec.structs.replace(
         summary.answer, questions=(), sentences=(make_literal_clause("All agree.").localize(),)
     )
-    top = build_answer_header(old, None, "title", "story", SectionLocalizer("en", "verdict"), ())
+    page = read_page(msgspec.structs.replace(collect_run_data(played(FILED + SELLS)), answer=old))
 
-    assert (top.answer, top.asked, top.side_lines[0]) == (("All agree.",), [], ("In law", old.law.en))
+    assert texts(page, ".//header/p[@class='answer headline']") == ["All agree."]
+    assert texts(page, ".//div[@class='reasons']/p")[0] == old.law.en
     assert list(list_opening_lines(old)) == [(True, "All agree."), (False, f"Law: {old.law.en}")]
 
 

@@ -9,6 +9,7 @@ import pytest
 from page_reader import dossier
 
 import ipchain.report
+from ipchain.answers.model import RegisterState
 from ipchain.experiment.advice.advice import Reason
 from ipchain.experiment.runner import Ended
 from ipchain.experiment.transports import Transport
@@ -51,6 +52,7 @@ NOT_OF_THE_PAGE += ("law-questions.", "law-statements.", "law-values.", "law-rep
 NOT_OF_THE_PAGE += ("law-grounds.", "law-effects.", "law-refusals.")
 NOT_OF_THE_PAGE += ("workbench", "rows.", "short.", "settings.", "timeline", "measures.", "run-summary.")
 NOT_OF_THE_PAGE += ("verification.", "ask.", "but-for.", "what-changed.", "asking.", "rerun.", "summaries.")
+NOT_OF_THE_PAGE += ("tile-value.", "tile-label.")  # see test_measure_tiles.py
 PAGE_KEYS = {key for key in load_catalogue("en") if not key.startswith(NOT_OF_THE_PAGE)}
 SECTIONS_OF_WORDS = {key.partition(".")[0] for key in PAGE_KEYS}
 KEY = re.compile(rf"({'|'.join(sorted(SECTIONS_OF_WORDS))})\.[a-z0-9_-]*[a-z0-9]")
@@ -119,12 +121,18 @@ CLOSED_LISTS = {
     "ledgers.{}": [part.replace(" ", "-") for part in JOURNEY_STAGES],
     "follows.{}": get_args(FitTest),
     "verdict.{}": [*get_args(RunVerdictName), *(set(get_args(Ended)) - {"completed"})],
+    "verdict.ledger-{}": set(get_args(RegisterState)) - {"whole"},
+    "failed-limit.{}": ["was", "was-at-least"],
     "page.live-{}": set(get_args(Transport)) - {"simulated"},
     "picture.{}": [
         *CONDITIONS,
         *(key for *_, key in scenes.LOOKS_BY_CODE.values() if "." not in key),
     ],
-    "picture.binds-{}": (*get_args(Standing), *filter(None, get_args(Validity)), "not-created"),
+    "picture.binds-{}": [
+        *get_args(Standing),
+        *filter(None, get_args(Validity)),
+        *("not-created", "with-notice", "lost-for-lack-of-notice", "outranked", "not-exclusive", "never-protected"),
+    ],
     "picture.is-{}": ["yes", "no", "until", "not-yet", "if-renewed", "unknown"],
     "picture.key-{}": [*get_args(KeyEvent), "new"],
     "advice.{}": ["fits", "out", "register-fits", "decisions-fit", "central-fails", "central-misplaced"],
@@ -164,6 +172,7 @@ OF_VERBS = ("rights.did-{}", "rights.did-{}-classes", "rights.asked-{}", "story.
 SECTION_OF = {
     **dict.fromkeys(("page/scenes", "page/bars", "data/subjects"), "picture"),
     "page/render": "page",
+    "data/failed_limit": "failed-limit",
     "page/transactions": "interop",
     "page/must_hold": "must-hold",
     "data/first_sheet": "first-sheet",

@@ -228,6 +228,7 @@ def render_grounds(run: RunOverview, say: SectionLocalizer) -> Markup:
             (question, _list_cited_rows(run, index, question)) for index, question in enumerate(layout.questions)
         ],
         law_notes=run.law_notes,
+        sheet=run.sheet,
     )
 
 

@@ -1,0 +1,159 @@
+"""The top of a run's page: verdict bar, headline, measures, and the order of what follows."""
+
+import re
+from functools import cache
+
+import pytest
+from msgspec.structs import replace
+from page_reader import dossier, read_body, read_page, text_of, texts
+
+import ipchain
+from ipchain.experiment.runner import run
+from ipchain.report.data.run import collect_run_data
+from ipchain.report.page.render import render_run_page
+from ipchain.scenario.loader import load
+
+pytestmark = pytest.mark.slow
+
+SALE = """\
+ipchain: 1
+title: Does the sale commit in time?
+duration: 30 s
+offices: [EM, GB, JP, US]
+consensus: pbft
+parties: [Ann, Bob]
+steps:
+  - {id: filing, at: 2 s, register: {right: nova, kind: trade-mark, words: NOVA, at_office: JP, owner: Ann}}
+  - {id: sale, at: 8 s, assign: {right: nova, at_office: JP, from: Ann, to: Bob}}
+ask: {owner: nova}
+"""
+PARTITION = "faults: [{at: 6 s, for: 9 s, partition: [[EM, GB], [JP, US]]}]\n"
+OUTAGE = "faults: [{at: 6 s, crash: [EM, GB]}]\n"
+LIMIT = "expect: [{id: fast, limit: {metric: commit_latency, stat: max, below: 5 s}}]\n"
+WRONG_OWNER = "expect: [{id: ann-owns, at_end: {right: nova, owner: Ann}}]\n"
+
+
+@cache
+def run_sale(extra_yaml=""):
+    return collect_run_data(run(ipchain.load(SALE + extra_yaml).value))
+
+
+@cache
+def run_shipped(name):
+    return collect_run_data(run(load(name)))
+
+
+def read_class(page, name):
+    return [text_of(element) for element in page.iter() if name in (element.get("class") or "").split()]
+
+
+def read_tab(data):
+    return re.search(r"<title>([^<]*)", render_run_page(data, "en").decode())[1]
+
+
+def list_parts(data, reader=None):
+    page = render_run_page(data, "en", reader).decode()
+    return re.findall(r'class="(verdict-bar|measures|network-view|grounds)[" ]', page)
+
+
+def test_the_demo_opens_with_its_verdict_its_answer_and_the_sources():
+    data = run_shipped("tour")
+    page = read_page(data)
+    assert read_class(page, "verdict-bar")[0].splitlines() == [
+        "Holds",
+        "6 of 6 expectations hold. 12 invariants hold, and 2 had nothing to check.",
+        "tour · PBFT, 4 offices · seed 1 · Simulated. No legal effect. Not a statement by any office.",
+    ]
+    assert "third parties with notice" in text_of(page.find("header"))
+    assert read_class(page, "sources")[0].startswith("Trade Marks Act 1994 s. 25(3); EUTMR Art. 27(1).")
+    assert not read_tab(data).startswith("✕")
+
+
+def test_the_demo_states_the_law_once_and_calls_no_step_a_request():
+    page = read_page(run_shipped("tour"))
+    picture = text_of(page.find(".//section[@id='picture']"))
+    assert "only those with notice" in read_class(page, "says")
+    assert "only the parties" not in picture
+    assert "valid between the parties" not in picture
+    assert "request" not in text_of(page.find(".//section[@id='story']/details/summary"))
+
+
+def test_a_failed_limit_takes_the_headline_the_tab_and_its_tile_and_the_answer_follows():
+    data = run_sale(PARTITION + LIMIT)
+    page = read_page(data)
+    (headline,) = read_class(page, "headline")
+    assert re.fullmatch(r"The maximum of the commit latency was [\d.]+ s, but must be below 5 s\.", headline)
+    assert read_tab(data).startswith(f"✕ Failed: {headline}")
+    assert read_class(page, "explanation") == [
+        "1 of 2 requests took longer than 5 s: 1 waited during the network partition. fast, line 12"
+    ]
+    assert read_class(page, "other-answer")[0].endswith("Bob owns NOVA, both on the ledger and in law.")
+
+    tile = page.find(".//li[@data-measure='time_to_final']/a")
+    assert "limit failed" in text_of(tile)
+    assert page.find(f".//tr[@id='{tile.get('href')[1:]}']").get("data-tone") == "does-not-hold"
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_any_other_failed_check_gives_its_requirement_and_what_was_observed(language):
+    data = run_sale(WRONG_OWNER)
+    (check,) = data.must_hold.expectations
+    page = read_page(data, language)
+    assert read_class(page, "headline")[0].endswith(check.required.in_language(language))
+    assert check.observed.in_language(language) in read_class(page, "explanation")[0]
+
+
+def test_a_failed_optional_check_leaves_the_headline_to_the_answer():
+    page = read_page(run_sale(WRONG_OWNER.replace("}}]", "}, severity: should}]")))
+    assert read_class(page, "stamp") == ["Holds"]
+    assert read_class(page, "counts")[0].startswith("1 of 1 expectation fails. Of those not met, 1 is optional.")
+    assert read_class(page, "headline") == ["Bob owns NOVA, both on the ledger and in law."]
+
+
+@pytest.mark.parametrize(
+    ("collect", "stamp"),
+    [
+        (lambda: run_shipped("lying-office"), "Split"),
+        (lambda: run_sale(OUTAGE), "Stalled"),
+        (lambda: dossier("untested"), "Not tested"),
+    ],
+)
+def test_a_run_that_did_not_simply_hold_says_so_in_the_bar_and_the_tab(collect, stamp):
+    assert read_class(read_page(collect()), "stamp") == [stamp]
+    assert read_tab(collect()).removeprefix("✕ ").startswith(f"{stamp}: ")
+
+
+def test_a_failed_ledger_precedes_the_check_that_it_failed():
+    data = run_sale(OUTAGE + LIMIT)
+    page = read_page(data)
+    assert read_class(page, "headline") == [data.answer.sentences[0].en]
+    assert read_class(page, "explanation")[-1].endswith("at least 22 s, but must be below 5 s. fast, line 12")
+
+
+def test_the_law_comes_first_without_faults_or_load_and_for_a_member():
+    network_first = ["verdict-bar", "measures", "network-view", "grounds"]
+    law_first = ["verdict-bar", "measures", "grounds", "network-view"]
+    assert list_parts(run_sale(PARTITION + LIMIT)) == network_first
+    assert list_parts(run_sale(PARTITION + LIMIT), "member") == law_first
+    assert list_parts(run_sale()) == law_first
+
+
+@pytest.mark.parametrize("reader", [None, "member", "engineer"])
+def test_every_link_of_the_overview_has_its_target(reader):
+    page = read_page(run_shipped("tour"), reader=reader)
+    links = [*page.iterfind("header//a"), *page.iterfind(".//div[@class='measures']//a")]
+    assert {link.get("href")[1:] for link in links} <= {element.get("id") for element in page.iter()}
+
+
+def test_a_run_without_an_answer_or_tiles_has_its_title_under_the_verdict():
+    data = replace(run_sale(), answer=None, first_sheet=None, picture=None, tiles=())
+    page = read_page(data)
+    assert (read_class(page, "stamp"), texts(page, ".//h1")) == (["Holds"], ["Does the sale commit in time?"])
+    assert read_class(page, "headline") == read_class(page, "measures") == []
+
+
+def test_several_ledgers_get_the_verdict_and_the_measures_of_each():
+    page = read_body(ipchain.run("stolen-signers").report().html.encode())
+    assert read_class(page, "stamp") == ["Broken"]
+    assert "1 expects a violation, which occurred." in read_class(page, "counts")[0]
+    assert [tile.get("data-ledger") for tile in page.iterfind(".//li[@data-measure='requests']")] == ["west", "east"]
