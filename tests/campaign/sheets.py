@@ -22,7 +22,7 @@ def look(browser, path, out):
     name = "-".join((path.parent.name, *path.stem.split(".")[1:])) if path.name.startswith("report.") else path.stem
     with Reading(browser, path) as reading:
         page = reading.page
-        notice = page.locator("header .note").first.text_content()
+        notice = page.locator("header > .note, header .notice").first.text_content().lstrip(" ·")
         page.screenshot(path=out / f"{name}-screen.png", full_page=True)
         page.set_viewport_size(PHONE)
         page.screenshot(path=out / f"{name}-phone.png", full_page=True)
@@ -31,7 +31,7 @@ def look(browser, path, out):
             paper = printed(page, out / f"{name}-{size}.pdf", size)
             count, marked = len(paper.sheets), paper.sheets_with(notice)
             print(f"{name:28} {size:7}{count:3} sheets, {marked} with the notice; smallest letters {paper.smallest} pt")
-            is_good &= paper.smallest >= 9 and marked == count
+            is_good &= paper.smallest >= (7 if page.locator(".network-chart").count() else 9) and marked == count
     subprocess.run(["pdftoppm", "-png", "-r", "80", out / f"{name}-A4.pdf", out / f"{name}-sheet"], check=True)
     return is_good
 

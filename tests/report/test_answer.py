@@ -12,7 +12,7 @@ from xml.etree import ElementTree as ET
 import msgspec
 import pytest
 from answer_oracle import falsehoods
-from page_reader import read_page, texts
+from page_reader import read_body, read_page, text_of
 from results import MAKING, NASTY
 from test_terminal import spoken
 from wording import with_grounds, wording
@@ -310,10 +310,8 @@ EXPLAINED = (
 
 
 def written(result, language):
-    """What each writer makes of a run, as plain text. The last four write English only."""
+    """What each writer but the page makes of a run, as plain text. The last four write English only."""
     summary = reading_of(result)[0]
-    page = result.report(language).html.partition("<header>")[2].partition("</header>")[0]
-    yield unescape(re.sub("<[^>]*>", "", page))
     yield format_run_markdown(summary, "x", language).partition("##")[0].replace("\\", "")
     if language == "en":
         yield ET.fromstring(format_junit([JUnitSuite(summary, "x")]))[0].find("system-out").text
@@ -354,6 +352,16 @@ def test_every_writer_tells_question_answer_grounds_and_causes_once_and_in_this_
         assert places == sorted(places), text
         assert text.count(result.answer.law.in_language(language)) == 1
 
+    # The page gives all answers first, and their grounds beside its picture.
+    page = read_body(result.report(language).html.encode())
+    header = text_of(page.find("header"))
+    reasons = text_of(page.find(".//div[@class='reasons']"))
+    question, answer, _, *explanation, second_question = texts
+    assert header.index(question) < header.index(answer) < header.index(second_question)
+    places = list(map(reasons.index, (question, *explanation)))
+    assert places == sorted(places), reasons
+    assert (header + reasons).count(result.answer.law.in_language(language)) == 1
+
 
 @pytest.mark.slow
 def test_all_but_the_main_grounds_are_collapsed_on_the_page_and_in_markdown():
@@ -361,11 +369,11 @@ def test_all_but_the_main_grounds_are_collapsed_on_the_page_and_in_markdown():
     question = result.answer.questions[0]
     grounds = [ground.en for ground in question.because]
     is_main = [position in question.main_grounds for position in range(len(grounds))]
-    header = unescape(result.report().html.partition("</header>")[0])
+    reasons = unescape(result.report().html.partition('<div class="reasons">')[2])
 
     assert is_main[0]
     assert not all(is_main)
-    for text in (header, format_run_markdown(reading_of(result)[0], "x").replace("\\", "")):
+    for text in (reasons, format_run_markdown(reading_of(result)[0], "x").replace("\\", "")):
         before, folded = text.partition("</details>")[0].split("<details>")
         assert [ground in before for ground in grounds] == is_main
         assert [ground not in folded for ground in grounds] == is_main
@@ -388,8 +396,8 @@ def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
     )
     page = read_page(msgspec.structs.replace(collect_run_data(played(FILED + SELLS)), answer=old))
 
-    assert texts(page, ".//header/p[@class='answer headline']") == ["All agree."]
-    assert texts(page, ".//div[@class='reasons']/p")[0] == old.law.en
+    assert text_of(page.find(".//header/p[@class='answer headline']")) == "All agree."
+    assert text_of(page.find(".//div[@class='reasons']/p")) == old.law.en
     assert list(list_opening_lines(old)) == [(True, "All agree."), (False, f"Law: {old.law.en}")]
 
 

@@ -39,14 +39,14 @@ def vouched(run, content, **changes):
 @pytest.mark.slow
 def test_without_a_wish_the_same_bytes_come_again(run):
     before = (run / "report.html").read_bytes()
-    assert regenerate_report(run, None, "member", None) == run / "report.html"
+    assert regenerate_report(run, None, None, None) == run / "report.html"
     assert (run / "report.html").read_bytes() == before
 
 
 @pytest.mark.slow
 def test_another_language_and_another_reader_get_files_of_their_own(run):
     before = (run / "report.html").read_bytes()
-    assert regenerate_report(run, "zh", "member", None).name == "report.zh.html"
+    assert regenerate_report(run, "zh", None, None).name == "report.zh.html"
     assert regenerate_report(run, "en", "engineer", None).name == "report.engineer.html"
     assert regenerate_report(run, "zh", "researcher", None).name == "report.zh.researcher.html"
     assert (run / "report.html").read_bytes() == before
@@ -57,7 +57,7 @@ def test_nothing_but_the_dossier_and_what_vouches_for_it_is_needed(run, tmp_path
     (tmp_path / "alone/data").mkdir(parents=True)
     shutil.copy(run / FILE, tmp_path / "alone" / FILE)
     shutil.copy(run / "provenance.json", tmp_path / "alone")
-    written = regenerate_report(tmp_path / "alone", None, "member", None)
+    written = regenerate_report(tmp_path / "alone", None, None, None)
     assert written.read_bytes() == (run / "report.html").read_bytes()
 
 
@@ -66,8 +66,8 @@ def test_a_run_in_chinese_keeps_its_chinese_page(tmp_path):
     run = write_run_folder(result(), tmp_path, MAKING, keep_trace=False, language="zh").folder
     before = (run / "report.html").read_bytes()
     assert b'lang="zh-Hans"' in before
-    assert regenerate_report(run, None, "member", None).name == "report.html"
-    assert regenerate_report(run, "en", "member", None).name == "report.en.html"
+    assert regenerate_report(run, None, None, None).name == "report.html"
+    assert regenerate_report(run, "en", None, None).name == "report.en.html"
     assert (run / "report.html").read_bytes() == before
 
 
@@ -84,29 +84,29 @@ def test_a_scenario_chooses_the_language_of_its_page_where_there_is_one(tmp_path
 
 def test_a_folder_that_is_not_there_or_is_no_run_is_explained(tmp_path):
     with pytest.raises(UsageError, match="there is no run folder"):
-        regenerate_report(tmp_path / "nowhere", None, "member", None)
+        regenerate_report(tmp_path / "nowhere", None, None, None)
     with pytest.raises(UsageError, match=r"is no run folder: it has no data/dossier\.json"):
-        regenerate_report(tmp_path, None, "member", None)
+        regenerate_report(tmp_path, None, None, None)
 
 
 def test_a_run_of_an_earlier_version_is_explained(run):
     (run / FILE).unlink()
     with pytest.raises(UsageError, match="made by an earlier version; run the scenario again"):
-        regenerate_report(run, None, "member", None)
+        regenerate_report(run, None, None, None)
 
 
 def test_a_dossier_that_cannot_be_read_is_explained(run):
     (run / FILE).unlink()
     (run / FILE).mkdir()
     with pytest.raises(UsageError, match="cannot read"):
-        regenerate_report(run, None, "member", None)
+        regenerate_report(run, None, None, None)
 
 
 def test_one_changed_letter_is_noticed(run):
     content = (run / FILE).read_bytes()
     (run / FILE).write_bytes(content.replace(b"Filings arrive", b"Filings arrivf"))
     with pytest.raises(DamagedRun, match="it is not the file that was written"):
-        regenerate_report(run, None, "member", None)
+        regenerate_report(run, None, None, None)
 
 
 @pytest.mark.parametrize(
@@ -115,7 +115,7 @@ def test_one_changed_letter_is_noticed(run):
 def test_a_dossier_that_is_none_is_damaged(run, left):
     vouched(run, left)
     with pytest.raises(DamagedRun, match="is damaged, or of another version"):
-        regenerate_report(run, None, "member", None)
+        regenerate_report(run, None, None, None)
 
 
 def test_a_dossier_cut_off_anywhere_is_damaged(run):
@@ -123,14 +123,14 @@ def test_a_dossier_cut_off_anywhere_is_damaged(run):
     for length in range(1, len(content) - 2, len(content) // 40):
         vouched(run, content[:length])
         with pytest.raises(DamagedRun):
-            regenerate_report(run, None, "member", None)
+            regenerate_report(run, None, None, None)
 
 
 def test_a_dossier_of_another_format_is_damaged(run):
     document = json.loads((run / FILE).read_text(encoding="utf-8"))
     vouched(run, json.dumps({**document, "schema": "ipchain.dossier/2"}).encode())
     with pytest.raises(DamagedRun):
-        regenerate_report(run, None, "member", None)
+        regenerate_report(run, None, None, None)
 
 
 @pytest.mark.parametrize("left", [None, b"", b"{", b"{}", b"null"])
@@ -143,7 +143,7 @@ def test_without_a_whole_provenance_nobody_can_tell_and_the_page_is_kept(run, le
     if left is not None:
         (run / "provenance.json").write_bytes(left)
     with pytest.raises(DamagedRun, match="cannot be verified"):
-        regenerate_report(run, None, "member", None)
+        regenerate_report(run, None, None, None)
     assert (run / "report.html").read_bytes() == before
 
 
@@ -178,15 +178,15 @@ def test_a_bug_of_ours_is_not_blamed_on_the_file(run, monkeypatch):
 
     monkeypatch.setattr(again, "render_run_page", broken)
     with pytest.raises(InvariantViolation):
-        regenerate_report(run, None, "member", None)
+        regenerate_report(run, None, None, None)
     vouched(run, (run / FILE).read_bytes(), code_sha256="0" * 64)  # another program wrote it
     with pytest.raises(DamagedRun):
-        regenerate_report(run, None, "member", None)
+        regenerate_report(run, None, None, None)
 
 
 def test_a_page_that_cannot_be_written_is_the_computers_fault(run):
     with pytest.raises(ComputerError, match="cannot write"):
-        regenerate_report(run, None, "member", run / "no/such/folder.html")
+        regenerate_report(run, None, None, run / "no/such/folder.html")
 
 
 # ---- the verb ---------------------------------------------------------------------------------------

@@ -51,7 +51,7 @@ def test_a_split_register_raises_the_alarm_although_nothing_promised_broke(more)
 
     assert b'<body class="alarm">' in render_run_page(dossier, "en")
     without_answer = render_run_page(replace(dossier, answer=None), "en").decode()
-    assert re.findall(r'class="sentence">([^<]*)', without_answer) == [wording("verdict.holds-but")]
+    assert re.findall(r'class="stamp failed">([^<]*)', without_answer) == [wording("verdict.ledger-broken")]
     assert wording("verdict.first-at-office", time="0:10.640", offices="Rivana") in told["en"]
     assert "0:10.659 Pacifica, Rivana" in told["en"]
     assert wording("verdict.split") in told["en"]

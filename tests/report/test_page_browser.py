@@ -14,6 +14,7 @@ from page_reader import (
     serious_findings,
     without_scripts,
 )
+from paper import printed, squeezed
 from wording import wording
 
 pytestmark = pytest.mark.slow
@@ -52,12 +53,12 @@ def test_without_scripts_every_word_and_every_drawing_is_there(browser, files, c
         # The script of the messages draws its own part again, with controls; its first drawing stands without.
         static = "#details > section:not(#space-time)"
         words = reading.page.locator(static).all_text_contents()
-        scenes = reading.page.locator(".scenes p, .bar title, .told-story li").all_text_contents()
+        scenes = reading.page.locator(".scenes p, .bar title, .events li").all_text_contents()
         drawings = reading.page.locator(f":is({static}) svg").count()
     with Reading(browser, files[case], java_script_enabled=False) as bare:
         page = bare.page
         assert page.locator(static).all_text_contents() == words
-        assert page.locator(".scenes p, .bar title, .told-story li").all_text_contents() == scenes
+        assert page.locator(".scenes p, .bar title, .events li").all_text_contents() == scenes
         assert page.locator(".now").is_visible()
         assert page.locator(f":is({static}) svg").count() == drawings
         assert page.locator("#space-time svg").count() > 0
@@ -195,15 +196,16 @@ def shown(page):
 CUT_OFF = ("2:40", ["Borealis Trading", "Borealis Trading", "cut off, Aurora Foods"], 2)
 
 
-def test_a_click_on_a_number_or_on_a_bar_shows_the_state_then_and_marks_the_row(browser, files):
+def test_a_click_on_a_cited_step_or_on_a_bar_shows_the_state_then_and_marks_the_row(browser, files):
     with Reading(browser, files["holding", "en"]) as reading:
         page = reading.page
-        assert (shown(page), page.inner_text(".here .n")) == (CUT_OFF, "4")
-        page.locator(".told-story button").first.click()
-        assert (shown(page), page.inner_text(".here .n")) == (("0:30", ["Aurora Foods"] * 3, 0), "1")
+        assert (shown(page), page.inner_text(".here .sign")) == (CUT_OFF, "4")
         track = page.locator(".asked .track")
         track.click(position={"x": track.bounding_box()["width"] - 5, "y": 10})
         assert (shown(page), page.locator(".here").count()) == (("10:00", ["Borealis Trading"] * 3, 0), 0)
+        cited_step = page.locator(".rests button").first
+        cited_step.click()
+        assert page.inner_text(".here .sign") == cited_step.inner_text()
 
 
 def test_the_keys_move_the_slider_which_says_the_sentence(browser, files):
@@ -219,11 +221,13 @@ def test_the_keys_move_the_slider_which_says_the_sentence(browser, files):
         assert slider.get_attribute("aria-valuetext") == page.text_content(".now")
 
 
-def test_answer_bars_sentence_and_story_fit_the_window_of_a_laptop(browser, files):
+def test_verdict_answer_measures_and_network_fit_the_window_of_a_laptop(browser, files):
     with Reading(browser, files["holding", "en"], viewport={"width": 1366, "height": 768}) as reading:
-        sentence, story = (reading.page.locator(one).bounding_box() for one in (".now", ".told-story > ul"))
-        assert max(box["y"] + box["height"] for box in (sentence, story)) <= 768
-        assert story["x"] > sentence["x"] + sentence["width"]
+        parts = (".verdict-bar", ".headline", ".measures", ".network-chart")
+        boxes = [reading.page.locator(part).bounding_box() for part in parts]
+        edges = [edge for box in boxes for edge in (box["y"], box["y"] + box["height"])]
+        assert edges == sorted(edges)
+        assert edges[-1] <= 768
 
 
 def test_the_picture_plays_from_the_start_and_stops_when_asked(browser, files):
@@ -284,9 +288,20 @@ def test_on_paper_the_folds_are_open_and_the_answer_stands_on_the_first_sheet(br
             page.evaluate("dispatchEvent(new Event('beforeprint'))")
         assert page.locator("#reproduce .citation").bounding_box()["height"] > 10
         assert page.locator("#legal td").last.bounding_box()["height"] > 10
-        assert page.locator("#details").bounding_box()["y"] < 1000
+        assert page.locator(".network-chart").bounding_box()["y"] < 1000
         assert page.locator(".play").is_hidden()
         assert page.evaluate("getComputedStyle(document.body).backgroundColor") == "rgb(255, 255, 255)"
+
+
+@pytest.mark.parametrize("name", ["holding", "failing"])
+def test_the_first_sheet_of_a4_has_verdict_measures_network_and_events(browser, files, tmp_path, name):
+    with Reading(browser, files[name, "en"]) as reading:
+        page = reading.page
+        parts = (".stamp", ".headline", ".topic li >> nth=-1", ".network-events > .events .event > span >> nth=-1")
+        contents = [page.inner_text(part) for part in parts]
+        first_sheet, second_sheet, *_ = printed(page, tmp_path / "page.pdf").sheets
+    assert [text for text in contents if squeezed(text) not in first_sheet] == []
+    assert squeezed(wording("overview.picture")) in second_sheet[:200]
 
 
 @pytest.mark.parametrize("size", ["A4", "Letter"])

@@ -153,10 +153,10 @@ def test_an_english_term_inside_a_longer_one_is_not_listed():
     ]
 
 
-def test_the_glossary_has_the_terms_that_only_the_header_uses():
+def test_the_glossary_has_the_terms_that_only_the_grounds_use():
     what_if = "ask: {owner: luna, but_for: [dated_by=receipt]}\ndated_by: order\n"
     data = run_with(RECORDED_DURING_OUTAGE + what_if)
-    assert "date of receipt" in render_run_page(data, "en").decode().partition("</header>")[0]
+    assert "date of receipt" in render_first_screen(data)
     assert "date of receipt" in texts(section_of(data, "glossary"), ".//dt")
 
 

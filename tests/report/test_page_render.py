@@ -185,13 +185,13 @@ def test_every_page_says_that_it_is_simulated_and_sends_nothing():
             "Failed",
             wording("verdict.first-at-office", time="|", offices="IP Australia").partition("|")[2],
         ),
-        ("untested", "Not fully tested", wording("verdict.first-untested")),
+        ("untested", "Not tested", wording("verdict.first-untested")),
     ],
 )
 def test_without_a_stored_answer_the_verdict_and_the_first_thing_that_went_wrong_stand_first(name, word, first):
     text = render_run_page(msgspec.structs.replace(dossier(name), answer=None), "en").decode()
     section = text.partition('<section id="verdict"')[2].partition("</section>")[0]
-    assert f'<span class="sentence">{word}</span>' in text
+    assert re.findall(r'class="stamp \w+">([^<]*)', text) == [word]
     assert first in section
 
 

@@ -73,7 +73,7 @@ def test_an_untested_invariant_is_not_reported_as_violated():
     first, *others = (check for check in data.must_hold.guarantees if not check.idle)
     checks = (replace(first, verdict="not-tested"), *others)
     finding = finding_of(section_of(replace(data, must_hold=replace(data.must_hold, checks=checks)), "must-hold"))
-    assert finding.endswith(f"{wording('verdict.guarantees-hold')} 1 built-in invariant could not be tested.")
+    assert finding.endswith(f"{len(others)} invariants hold. 1 invariant could not be tested.")
 
 
 @pytest.mark.slow
@@ -100,11 +100,8 @@ def test_no_id_is_visible_until_a_section_is_opened(language, has_first_sheet):
 
 
 @pytest.mark.slow
-def test_the_first_screen_mentions_the_checks_only_if_one_failed():
-    def read_first_screen(name):
-        return render_run_page(dossier(name), "en").decode().partition('<div id="details"')[0]
-
-    label = f"<dt>{wording('verdict.expected')}</dt>"
-    assert label in read_first_screen("failing")
-    assert label not in read_first_screen("holding")
-    assert dossier("holding").answer.expected.en in text_of(section_of(dossier("holding"), "must-hold"))
+def test_the_default_page_adds_the_sections_that_explain_the_measures():
+    data = dossier("holding")
+    assert set(list_sections(data, None)) - set(list_sections(data)) == {"throughput", "measured"}
+    assert len(text_of(section_of(data, "interop"))) > len(text_of(section_of(data, "interop", reader="member")))
+    assert data.answer.expected.en in text_of(section_of(data, "must-hold"))
