@@ -73,7 +73,7 @@ class TraceFacts:
 
 def find_disagreements(facts, diagram, panel):
     """List what the panel shows and the trace does not. `diagram` only says what it is about, and for which period."""
-    figure = ElementTree.fromstring(str(panel))  # noqa: S314 - our own output
+    figure = ElementTree.fromstring(str(panel))
     svg = figure.find(f".//{SVG}svg")
     if svg is None:
         return []
@@ -232,7 +232,9 @@ class _Comparison:
                 if event.round == won_round and now >= diagram.origin_us
             ]
         else:
-            records = [record for record in events["BlockCommitted"] if self.block and record[1].block == self.block.block]
+            records = [
+                record for record in events["BlockCommitted"] if self.block and record[1].block == self.block.block
+            ]
         return {event.office: now for now, event in reversed(records)}
 
     def _check_results(self):

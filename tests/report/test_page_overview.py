@@ -18,7 +18,7 @@ pytestmark = pytest.mark.slow
 SALE = """\
 ipchain: 1
 title: Does the sale commit in time?
-duration: 30 s
+duration: 48 s
 offices: [EM, GB, JP, US]
 consensus: pbft
 parties: [Ann, Bob]
@@ -127,7 +127,7 @@ def test_a_failed_ledger_precedes_the_check_that_it_failed():
     data = run_sale(OUTAGE + LIMIT)
     page = read_page(data)
     assert read_class(page, "headline") == [data.answer.sentences[0].en]
-    assert read_class(page, "explanation")[-1].endswith("at least 22 s, but must be below 5 s. fast, line 12")
+    assert read_class(page, "explanation")[-1].endswith("at least 40 s, but must be below 5 s. fast, line 12")
 
 
 def test_the_law_comes_first_without_faults_or_load_and_for_a_member():
@@ -155,5 +155,5 @@ def test_a_run_without_an_answer_or_tiles_has_its_title_under_the_verdict():
 def test_several_ledgers_get_the_verdict_and_the_measures_of_each():
     page = read_body(ipchain.run("stolen-signers").report().html.encode())
     assert read_class(page, "stamp") == ["Broken"]
-    assert "1 expects a violation, which occurred." in read_class(page, "counts")[0]
+    assert "2 expect a violation, which occurred." in read_class(page, "counts")[0]
     assert [tile.get("data-ledger") for tile in page.iterfind(".//li[@data-measure='requests']")] == ["west", "east"]

@@ -5,6 +5,7 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.layout import lay_out_answer
 from ipchain.answers.model import Answer, Tone
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row, RowKind, list_rows_of_run
@@ -73,12 +74,12 @@ def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
 
 def _list_sources(run: RunFacts, answer: Answer | None) -> LocalizedText | None:
     """List the citations in the main grounds of the answers, each once. None if they cite nothing."""
-    citations: list[Sentence] = []
-    for question, answered in zip(list_questions(run.scenario), answer.questions if answer else (), strict=False):
-        grounds = reply_to(run, question).grounds
-        main_grounds = tuple(ground for index, ground in enumerate(grounds) if index in answered.main_grounds)
-        citations += _find_citations(main_grounds)
-    return as_sentence(join_clauses(dict.fromkeys(citations))) if citations else None
+    if answer is None:
+        return None
+    main_text = " ".join(ground.en for question in lay_out_answer(answer).questions for ground in question.main_grounds)
+    grounds = tuple(reply_to(run, question).grounds for question in list_questions(run.scenario))
+    citations = dict.fromkeys(citation for citation in _find_citations(grounds) if citation in main_text)
+    return as_sentence(join_clauses(citations)) if citations else None
 
 
 def _find_citations(fact: object) -> Iterator[Sentence]:
