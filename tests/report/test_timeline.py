@@ -88,9 +88,9 @@ def test_a_leader_crash_is_told_from_the_first_view_to_the_agreement():
     assert find_disagreements(result_of(SALE), max_rows=4) == []
 
 
-def test_the_answer_comes_first_then_the_timeline_the_grounds_and_the_measures():
+def test_the_answer_comes_first_then_the_grounds_the_timeline_and_the_measures():
     text = print_run(SALE)
-    parts = ("Who owns NOVA", "EM GB JP US", "The run ends", "because", "Consensus", "Interoperability", "Governance")
+    parts = ("A sale during a crash", "Bob owns NOVA", "because", "EM GB JP US", "The run ends", "Consensus")
     assert text.startswith(parts[0])
     assert all(text.index(first) < text.index(second) for first, second in pairwise(parts))
 
@@ -130,7 +130,7 @@ def test_the_law_stands_in_dated_footnotes():
     late_claim = next(row for row in rows if row.subject == "mark-at-jp" and row.kind == "step")
     effect, rule = (note.en for note in late_claim.notes)
 
-    assert late_claim.text.en.endswith(", confirmed.")
+    assert late_claim.text.en.endswith(", committed.")
     assert effect.startswith("As of 16 January 2027, priority lost, because the priority period")
     assert rule.endswith("(Paris Convention Art. 4); deadline: 15 July 2026.")
 
@@ -155,9 +155,9 @@ def test_wrapping_fits_the_terminal_and_loses_nothing(width, language):
 
 def test_a_wrapped_row_continues_below_its_text_and_keeps_a_unit_with_its_number():
     stream = io.StringIO()
-    row = HangingLine("0:01  * o  ", "The request is confirmed in 4.4 s, at last.")
+    row = HangingLine("0:01  * o  ", "The request is committed in 4.4 s, at last.")
     TerminalRenderer(stream, colour=False, width=42).print_blocks([row])
-    assert stream.getvalue() == "0:01  * o  The request is confirmed in\n           4.4 s, at last.\n"
+    assert stream.getvalue() == "0:01  * o  The request is committed in\n           4.4 s, at last.\n"
 
 
 def test_a_caption_stays_text():

@@ -11,7 +11,7 @@ from markupsafe import Markup
 from msgspec import Struct
 
 from ipchain.answers.layout import AnswerLayout, QuestionLayout, lay_out_answer
-from ipchain.answers.model import Answer
+from ipchain.answers.model import Answer, list_reported_answers
 from ipchain.report.data.first_sheet import FirstSheet, FirstSheetRow
 from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.document.blocks import Content, Link, StyledText, TextWithCaveats
@@ -79,10 +79,11 @@ class RunOverview(Struct, frozen=True, kw_only=True):
 
 
 class _Headline(NamedTuple):
-    """A page's headline, and the lines that explain it."""
+    """A page's headline, and the lines that explain it. `parts`, if any, are listed in place of `text`."""
 
     text: str
     explanations: Sequence[Content] = ()
+    parts: Sequence[str] = ()
 
 
 def build_header(run: RunOverview, say: SectionLocalizer) -> PageHeader:
@@ -100,7 +101,8 @@ def build_header(run: RunOverview, say: SectionLocalizer) -> PageHeader:
         questions = tuple(other_questions)
         lead_question = say.said(first_question.question)
         answer_text, *caveats = map(say.said, first_question.answer)
-        headline = _Headline(answer_text, [TextWithCaveats(caveat) for caveat in caveats])
+        parts = [say.said(part) for part in first_question.parts]
+        headline = _Headline(answer_text, [TextWithCaveats(caveat) for caveat in caveats], parts)
 
     subject = title if headline is None else headline.text
     tab = subject if bar.tone == "holds" else say("page.tab", verdict=bar.label, title=subject)
@@ -237,7 +239,7 @@ def _list_cited_rows(run: RunOverview, index: int, question: QuestionLayout) -> 
     if run.sheet is None or run.answer is None or not question.main_grounds:
         return []
     numbered_rows = {row.id: row for row in (*run.sheet.rows, *run.sheet.others) if row.number}
-    step_ids = run.answer.questions[index].steps
+    step_ids = list_reported_answers(run.answer)[index].steps
     if len(step_ids) > _MAX_CITED_STEPS or any(step_id not in numbered_rows for step_id in step_ids):
         return []
     return [numbered_rows[step_id] for step_id in step_ids]
