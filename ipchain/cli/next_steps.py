@@ -19,12 +19,12 @@ DEMO_TAG: Final = "demo"
 
 
 def offer_next_steps(scenario: Scenario, name_or_path: str) -> Iterator[Paragraph]:
-    """Offer the same file on live nodes, and a comparison of two protocols; nothing for an ordinary scenario."""
+    """Offer the same file on live nodes, and a comparison of protocols; nothing for an ordinary scenario."""
     if DEMO_TAG not in scenario.tags:
         return
     offers = {
         say("next-live"): (name_or_path, "--signatures", "ed25519", "--transport", "memory"),
-        say("next-comparison"): ("raft-and-pbft", "--seeds", "1-3"),
+        say("next-comparison"): ("crash-recovery", "--where", "offices=4"),
     }
     width = max(map(len, offers))
     for label, arguments in offers.items():

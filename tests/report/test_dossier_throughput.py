@@ -5,7 +5,8 @@ import pytest
 from charted import result
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.data.throughput import MAX_SLOTS, ThroughputData, choose_slot_length, gather_throughput
+from ipchain.metrics.slots import MAX_SLOTS, choose_slot_length
+from ipchain.report.data.throughput import ThroughputData, gather_throughput
 from ipchain.trace import EntryExecuted, Requested
 
 SECOND = 1_000_000

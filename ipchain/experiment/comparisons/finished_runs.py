@@ -15,6 +15,7 @@ import msgspec
 from msgspec import Struct
 
 from ipchain.errors import ComputerError, IpchainError
+from ipchain.experiment.comparisons.run_curves import RunCurves
 from ipchain.experiment.facts.bottlenecks import Bottleneck
 from ipchain.experiment.facts.lost_load import RefusedLoad
 from ipchain.experiment.facts.overload import Overload
@@ -86,6 +87,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `few_samples` has the number of samples of each percentile that is merely their maximum.
     - `undecided` counts, for each share, the stuck requests or open motions that it does not cover.
     - `refused_load` and `held_back_share` are the load that registers refused, and that closed-loop clients held back.
+    - `curves` are the data of the figures. A record of a release before 0.5.0 has none.
     """
 
     cell: str
@@ -112,6 +114,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     undecided: dict[str, int] = {}
     refused_load: RefusedLoad | None = None
     held_back_share: float = 0.0
+    curves: RunCurves | None = None
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

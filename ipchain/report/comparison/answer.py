@@ -29,6 +29,7 @@ from ipchain.report.comparison.overview import (
     select_column_metrics,
     select_listed_metrics,
     select_measured_metrics,
+    select_requested_metrics,
 )
 from ipchain.report.comparison.questions import answer_question_over_runs
 from ipchain.report.comparison.summary import CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
@@ -127,7 +128,7 @@ def _list_table_metrics(summary: ComparisonSummary, contrasts: Sequence[VariantC
     _, main_shifts = _select_main_difference(summary, contrasts)
     named_metrics = [] if summary.questions else [shift.figure for shift in main_shifts]
     listed_metrics = select_measured_metrics(select_listed_metrics(summary))
-    metrics = (*named_metrics, *select_column_metrics(summary), *listed_metrics)
+    metrics = (*named_metrics, *select_requested_metrics(summary), *select_column_metrics(summary), *listed_metrics)
     return list({metric.name: metric for metric in metrics}.values())
 
 

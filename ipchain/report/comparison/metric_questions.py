@@ -36,7 +36,7 @@ from ipchain.scenario.sections.metric_words import ALL_METRICS, OUTCOME_METRICS
 _RELATIVE_TOLERANCE: Final = 0.1
 _SHARE_TOLERANCE: Final = 0.01
 
-_MAX_LISTED_GROUPS: Final = 6
+_MAX_LISTED_GROUPS: Final = 4
 
 _Cells = Sequence[str]
 

@@ -201,7 +201,7 @@ def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGr
     if has_rings:
         estimator_note = describe_column_estimators(summary, select_column_metrics(summary), words)
         legend = words.sentences(estimator_note, words.say("comparison.bars"))
-    qualifications = describe_qualifications(summary, words)
+    qualifications = describe_qualifications(summary, select_column_metrics(summary), words)
     note = words.sentences(legend, qualifications, *page_figures.describe_metrics_without_column(summary, words))
     return ComparisonGrid("cells", VariantNamer(summary, words).name_options(), headings, rows, note)
 

@@ -1,10 +1,10 @@
 """Says what qualifies the numbers of a comparison: its requests, its warm-up, lower bounds and small samples."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from ipchain.report.comparison.metric_questions import build_asked_metric, find_lower_bound_cells, name_asked_metric
+from ipchain.report.comparison.metric_questions import (build_asked_metric, find_lower_bound_cells, has_numeric_answer, name_asked_metric)
 from ipchain.report.comparison.outcome_shares import append_outcome_shares, to_compared
 from ipchain.report.comparison.summary import CellTold, ComparisonSummary, FigureInCell, FigureTold
 from ipchain.report.comparison.variants import VariantNamer
@@ -16,17 +16,17 @@ from ipchain.scenario.sections.comparison import Compared, list_qualifying_share
 from ipchain.sentences.sentence import format_argument
 
 
-def describe_qualifications(summary: ComparisonSummary, words: Localizer) -> str:
-    """Write the notes that belong under every table of metrics. Empty if there are none."""
+def describe_qualifications(summary: ComparisonSummary, columns: Sequence[FigureTold], words: Localizer) -> str:
+    """Write the notes that belong under a table of the questions and these metrics. Empty if there are none."""
     return words.sentences(
-        _describe_restated_inputs(summary, words),
-        _describe_lower_bounds(summary, words),
-        _describe_few_samples(summary, words),
+        describe_restated_inputs(summary, words),
+        describe_lower_bounds(summary, columns, [cell.name for cell in summary.cells], words),
+        describe_few_samples(summary, words),
         describe_excluded_time(summary, words),
     )
 
 
-def _describe_restated_inputs(summary: ComparisonSummary, words: Localizer) -> str:
+def describe_restated_inputs(summary: ComparisonSummary, words: Localizer) -> str:
     """Name the compared metrics that a reader could work out from the scenario file, without a run."""
     metrics = [*map(to_compared, summary.figures), *filter(None, map(build_asked_metric, summary.questions))]
     # A processing time does not delay filings.
@@ -40,15 +40,20 @@ def _describe_restated_inputs(summary: ComparisonSummary, words: Localizer) -> s
     return words.sentences(*notes)
 
 
-def _describe_lower_bounds(summary: ComparisonSummary, words: Localizer) -> str:
-    cells = {estimate.cell for metric in summary.figures for estimate in metric.cells if estimate.lower_bound_seeds}
-    cells.update(*map(find_lower_bound_cells, summary.questions))
+def describe_lower_bounds(
+    summary: ComparisonSummary, columns: Sequence[FigureTold], rows: Collection[str], words: Localizer
+) -> str:
+    """Explain the marks of lower bounds in a table of the questions and these metrics. Empty if it has none."""
+    cells = {estimate.cell for metric in columns for estimate in metric.cells if estimate.lower_bound_seeds}
+    cells.update(*map(find_lower_bound_cells, filter(has_numeric_answer, summary.questions)))
+    cells.intersection_update(rows)
     if not cells:
         return ""
     return words.say("compared.lower-bounds", where=VariantNamer(summary, words).describe_cells(cells))
 
 
-def _describe_few_samples(summary: ComparisonSummary, words: Localizer) -> str:
+def describe_few_samples(summary: ComparisonSummary, words: Localizer) -> str:
+    """Name the percentiles that had so few samples that they are maxima. Empty if there are none."""
     counts = {name_asked_metric(question, words): question.few_samples for question in summary.questions}
     for metric in summary.figures:
         sample_counts = filter(None, (estimate.few_samples for estimate in metric.cells))

@@ -10,7 +10,6 @@ the moment it was due until then.
 from bisect import bisect_left
 from collections.abc import Sequence
 from fractions import Fraction
-from typing import Final
 
 from msgspec import Struct
 
@@ -18,7 +17,8 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.entries import count_per_window
 from ipchain.metrics.metric import Window, sum_window_lengths
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
-from ipchain.names import SECOND, Micros
+from ipchain.metrics.slots import choose_slot_length
+from ipchain.names import Micros
 from ipchain.report.data.series import (
     FaultBand,
     list_fault_bands,
@@ -27,9 +27,6 @@ from ipchain.report.data.series import (
 )
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.trace import Requested
-
-MAX_SLOTS: Final = 120
-_SLOT_LENGTHS_S: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600)
 
 
 class SlotCounts(Struct, frozen=True):
@@ -115,15 +112,6 @@ def gather_throughput(run: RunFacts) -> ThroughputData:
 
 def _to_float(rate: Fraction | None) -> float | None:
     return None if rate is None else float(rate)
-
-
-def choose_slot_length(end_us: Micros) -> Micros:
-    """Choose the shortest listed length that gives at most 120 slots, or whole hours if none is long enough."""
-    for seconds in _SLOT_LENGTHS_S:
-        if end_us <= MAX_SLOTS * seconds * SECOND:
-            return seconds * SECOND
-    hour = 3600 * SECOND
-    return hour * -(-end_us // (MAX_SLOTS * hour))  # rounded up
 
 
 def _count_in_windows(times: Sequence[Micros], windows: Sequence[Window]) -> tuple[int, Micros]:

@@ -1,0 +1,33 @@
+# To change this scenario: ipchain scenarios copy crash-recovery
+ipchain: 1
+title: What does a leader crash cost under Raft, PBFT and HotStuff?
+description: >
+  Invented offices file ten marks a second between them, and the leader is down for ten seconds.
+  Each protocol keeps its default timeouts, which set much of its downtime.
+  Everything here is simulated and has no legal effect.
+tags: [comparison, consensus]
+duration: 30 s
+offices: 4
+consensus: {block_interval: 250 ms}
+measure: {warm_up: 4 s}
+
+sweep:
+  consensus.protocol: [raft, pbft, hotstuff]
+  offices: [4, 7, 10, 13]
+
+compare:
+  seeds: 1-6
+  metrics: [downtime, commit_latency.median, commit_latency.p95, messages_per_entry]
+
+load: {rate: 10 / s, share: equal, until: 27 s}
+
+faults:
+  - {id: outage, at: 10 s, for: 10 s, label: The leader is down, crash: leader}
+
+expect:
+  - id: the-others-take-over
+    limit: {metric: downtime, stat: max, below: 10 s}
+    workstream: technical-standards
+    why: The ledger must not wait for the crashed leader to return
+
+ask: {metric: downtime}
