@@ -20,6 +20,12 @@ from typing import TYPE_CHECKING, Final, Literal, get_args
 from markupsafe import Markup
 
 from ipchain.api.arguments import require_int, require_matplotlib, require_one_of
+from ipchain.api.comparison_curves import (
+    build_distribution_table,
+    build_downtime_table,
+    build_throughput_table,
+    pool_all_curves,
+)
 from ipchain.api.comparison_tables import (
     BaselineSelector,
     build_difference_table,
@@ -63,8 +69,9 @@ ComparisonProgress = bool | Callable[[Standing], None] | None
 """True prints progress; a function is called after every run."""
 
 _PUBLIC_NAMES: Final = (
-    "answer", "baseline", "cells", "difference", "ended", "expectations", "figures", "left_over", "made", "ok",
-    "plot", "runs", "scenario", "seeds", "summary", "verdict", "verdict_of",
+    "answer", "baseline", "cells", "difference", "downtime", "ended", "expectations", "figures",
+    "latency_distribution", "left_over", "made", "ok", "plot", "runs", "scenario", "seeds", "summary", "throughput",
+    "verdict", "verdict_of",
 )  # fmt: skip
 
 
@@ -285,6 +292,24 @@ class Comparison:
         """One row for each check of each run."""
         return Table(build_expectations_table(self._made))
 
+    @cached_property
+    def throughput(self) -> Table:
+        """One row for each cell and slot of time after the warm-up, with the requests offered and committed per second.
+
+        Like the next two tables, it is empty for a comparison that was stored before release 0.5.0.
+        """
+        return Table(build_throughput_table(self._made))
+
+    @cached_property
+    def latency_distribution(self) -> Table:
+        """The `share` of each cell's requests that were committed within `latency_us`. Pending ones keep it below 1."""
+        return Table(build_distribution_table(self._made))
+
+    @cached_property
+    def downtime(self) -> Table:
+        """One row for each period of downtime in each run."""
+        return Table(build_downtime_table(self._made))
+
     def summary(self, figure: str = "") -> Table:
         """Estimate a statistic in each cell, as the mean and the median over its runs, with confidence intervals.
 
@@ -333,24 +358,25 @@ class Comparison:
         self,
         figure: str = "",
         *,
-        kind: Literal["lines", "distribution"] = "lines",
+        kind: Literal["lines", "distribution", "throughput", "latency"] = "lines",
         x: str = "",
         line: str = "",
         log: bool = False,
     ) -> "Figure":
-        """Plot a statistic over the cells.
+        """Plot a statistic over the cells, or the course of their runs.
 
         Settings that vary and are neither `x` nor `line` get a panel for each combination.
 
         Args:
             figure: A name from `figures`. If empty, it is the first that the scenario compares.
             kind: `"lines"` shows the `leading` estimates of `summary` with their confidence intervals, and
-                `"distribution"` the distribution over the seeds.
+                `"distribution"` the distribution over the seeds. `"throughput"` draws the table `throughput` with the
+                faults, and `"latency"` the table `latency_distribution`; these two take no `figure` or `x`.
             x: What the horizontal axis shows: an axis or a setting that varies, such as `"offices"` or
                 `"network.delay"`. A second statistic, such as `"throughput"`, joins the cells along the swept setting.
                 If empty, it is chosen automatically. A distribution takes no `x`.
             line: The axis or setting that gets one line for each value. If empty, it is chosen automatically.
-            log: Use a logarithmic scale for `figure`.
+            log: Use a logarithmic scale for `figure`, or for the throughput. That of `"latency"` always is.
 
         Returns:
             A Matplotlib figure. A notebook displays it, and its `savefig` writes a file.
@@ -360,7 +386,16 @@ class Comparison:
             ComputerError: Matplotlib is not installed.
         """
         require_matplotlib()
-        from ipchain.api.plots.of_comparison import plot_comparison  # noqa: PLC0415 - an optional dependency
+        from ipchain.api.plots.of_comparison import plot_comparison, plot_curves  # noqa: PLC0415 - optional dependency
+
+        kind = require_one_of(kind, "kind", ("lines", "distribution", "throughput", "latency"))
+        if kind in {"throughput", "latency"}:
+            if figure or x:
+                raise UsageError(f"a plot of the kind '{kind}' takes no figure and no x; choose only its 'line'")
+            settings, setting_by_name = find_plot_settings(
+                self._made.scenario, self._made.cells, [line] if line else []
+            )
+            return plot_curves(pool_all_curves(self._made), settings, kind, setting_by_name.get(line, line), log=log)
 
         figure = figure or self._made.plan.figures[0].name
         summary = self.summary(figure)
@@ -369,7 +404,6 @@ class Comparison:
         )
         x = setting_by_name.get(x, x)
         line = setting_by_name.get(line, line)
-        kind = require_one_of(kind, "kind", ("lines", "distribution"))
         metric_ids = {name.partition(".")[0] for name in self.figures}
         x_metric = to_metric_id(x, self.figures).partition(" ")[0].partition(".")[0]
         is_x_a_figure = x not in settings and x_metric in metric_ids

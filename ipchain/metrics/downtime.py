@@ -26,6 +26,7 @@ from ipchain.metrics.metric import (
     measure_overlap,
     merge_windows,
 )
+from ipchain.metrics.ordinary_latency import MIN_ORDINARY_LATENCY_US
 from ipchain.metrics.requests import RequestTimeline, RequestTracker, get_request_tracker
 from ipchain.metrics.waits import read_durations, select_periods
 from ipchain.names import Micros, OfficeId
@@ -36,6 +37,10 @@ _MIN_OBSERVED_GAPS: Final = 5
 
 _OBSERVED_MARGIN: Final = 3
 """A gap is ordinary up to this multiple of the median. Unlike the latency, it does not grow with a queue."""
+
+_MIN_GAPS_FOR_BOUND: Final = 20
+_LONGEST_GAP_MARGIN: Final = 2
+"""After so many undisturbed gaps, a gap is ordinary only up to this multiple of the longest of them."""
 
 
 class Downtime(NamedTuple):
@@ -128,13 +133,20 @@ def _split_at_commits(periods: Sequence[Window], folds: Folds) -> list[Window]:
 
 
 def _find_ordinary_gap(gaps: Sequence[Window], requests: RequestTracker, end: Micros) -> Micros:
-    """Return the ordinary latency of the settings, or more if the gaps before the first fault were longer."""
+    """Return the ordinary latency of the settings, corrected by the gaps before the first fault.
+
+    A pipelined protocol commits far more often than its latency suggests, so that alone would hide its stalls.
+    """
     classifier = requests.classifier
     undisturbed_until = end if classifier.first_fault_at is None else classifier.first_fault_at
     lengths_us = [until - since for since, until in gaps if until < undisturbed_until]
     if len(lengths_us) < _MIN_OBSERVED_GAPS:
         return classifier.estimated_latency_us
-    return max(classifier.estimated_latency_us, _OBSERVED_MARGIN * median_low(lengths_us))
+
+    expected_us = classifier.estimated_latency_us
+    if classifier.first_fault_at is not None and len(lengths_us) >= _MIN_GAPS_FOR_BOUND:
+        expected_us = min(expected_us, max(MIN_ORDINARY_LATENCY_US, _LONGEST_GAP_MARGIN * max(lengths_us)))
+    return max(expected_us, _OBSERVED_MARGIN * median_low(lengths_us))
 
 
 def _list_total_outages(uptimes: Mapping[OfficeId, Sequence[Window]], end: Micros) -> list[Window]:

@@ -3,23 +3,23 @@ ipchain: 1
 title: How does commit latency grow with the offered load under Raft, PBFT and HotStuff?
 description: >
   Four invented offices are offered more and more filings. Blocks hold only ten entries, so that the
-  protocols reach their limit at a load that is quick to simulate. Beyond it, a queue builds up for as long
-  as the load lasts. Everything here is simulated and has no legal effect.
+  protocols reach their limit at a load that is quick to simulate. Near that limit, a queue builds up.
+  Everything here is simulated and has no legal effect.
 tags: [comparison, consensus]
-duration: 30 s
+duration: 22 s
 offices: 4
 consensus: {block_interval: 250 ms, block_size: 10}
 measure: {warm_up: 4 s}
 
 sweep:
   consensus.protocol: [raft, pbft, hotstuff]
-  load.rate: [10/s, 20/s, 30/s, 40/s, 50/s]
+  load.rate: [10/s, 20/s, 30/s, 40/s]
 
 compare:
   seeds: 1-6
   metrics: [commit_latency.median, commit_latency.p95, messages_per_entry]
 
-load: {rate: 10 / s, share: equal, until: 14 s}
+load: {id: offered, rate: 10 / s, share: equal, until: 14 s}
 
 expect:
   - id: light-load-commits-quickly

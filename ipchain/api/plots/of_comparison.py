@@ -23,8 +23,10 @@ from ipchain.api.plots.figure import (
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.estimates import parse_metric
+from ipchain.experiment.comparisons.pooled_curves import CellCurves, merge_fault_periods
 from ipchain.experiment.comparisons.swept import Settings, parse_setting_numbers
 from ipchain.metrics.bootstrap import ORDER_STATISTICS, STUDENT_T
+from ipchain.names import SECOND
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.wording import name_compared_metric
 from ipchain.report.page.words import Localizer
@@ -115,6 +117,52 @@ def plot_comparison(
     else:
         shared_axes.set_ylim(bottom=min(0, shared_axes.get_ylim()[0]))
     return add_labels_and_legend(figure, x_label, label, line)
+
+
+def plot_curves(curves: Mapping[str, CellCurves], settings: Settings, kind: str, line: str, *, log: bool) -> Plot:
+    """Plot each cell's `throughput` over time, or its distribution of `latency`. Raises UsageError."""
+    is_throughput = kind == "throughput"
+    cells = [cell for cell in curves if (curves[cell].slots if is_throughput else curves[cell].distribution)]
+    if not cells:
+        needs = "load and no dates" if is_throughput else "committed requests"
+        raise UsageError(f"no run has this curve; it needs {needs}, and runs of release 0.5.0 or later")
+
+    _, line = _choose_x_and_line(settings, {}, "", line, has_x=False)
+    line_values = list(dict.fromkeys(settings[line].values())) if line else [""]
+    series_by_panel = _group_cells(cells, settings, "", line)
+    run_count = format_count(min(curves[cell].run_count for cell in cells), "run")
+    footer = (
+        f"Means of {run_count}." if is_throughput else f"{run_count} pooled; pending requests keep a curve below 100 %."
+    )
+    figure, all_axes = create_panels(len(series_by_panel), footer)
+
+    for axes, (title, series) in zip(all_axes, series_by_panel.items(), strict=True):
+        axes.set_title(title, fontsize="medium")
+        for line_value, (cell, *_) in series.items():
+            options = choose_series_style(line_values.index(line_value)) | {"label": escape_plot_text(line_value)}
+            (_draw_throughput if is_throughput else _draw_latencies)(axes, curves[cell], options)
+        if is_throughput:
+            for period in merge_fault_periods([curves[cell].faults for cell, *_ in series.values()]):
+                label = escape_plot_text(f"fault: {period.fault}")
+                axes.axvspan(period.since_us / SECOND, period.until_us / SECOND, color="0.9", zorder=0, label=label)
+
+    if not is_throughput:
+        all_axes[0].set(xscale="log", ylim=(0, 101))
+        return add_labels_and_legend(figure, "commit latency (s)", "requests committed (%)", line)
+    if log:
+        all_axes[0].set_yscale("log")
+    return add_labels_and_legend(figure, "run time (s)", "requests committed per second", line)
+
+
+def _draw_throughput(axes: Axes, curves: CellCurves, options: dict[str, Any]) -> None:
+    times = [(slot.since_us + slot.until_us) / 2 / SECOND for slot in curves.slots]
+    axes.plot(times, [slot.offered for slot in curves.slots], color="0.6", linewidth=0.8, label="offered load")
+    axes.plot(times, [slot.committed for slot in curves.slots], **options)
+
+
+def _draw_latencies(axes: Axes, curves: CellCurves, options: dict[str, Any]) -> None:
+    latencies = [latency_us / SECOND for latency_us, _ in curves.distribution]
+    axes.step(latencies, [100 * share for _, share in curves.distribution], where="post", **options)
 
 
 def _read_leading_estimates(summary: Table) -> dict[Any, Row]:

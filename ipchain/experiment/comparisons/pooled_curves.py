@@ -26,10 +26,11 @@ class SlotRates(Struct, frozen=True, array_like=True):
 
 
 class RunDowntime(Struct, frozen=True):
-    """The periods of downtime in one run."""
+    """The periods of downtime in one run. Their total `is_lower_bound` if the run ended before it was over."""
 
     seed: int
     periods: tuple[Window, ...]
+    is_lower_bound: bool
 
 
 class CellCurves(Struct, frozen=True, kw_only=True):
@@ -59,11 +60,10 @@ class CellCurves(Struct, frozen=True, kw_only=True):
 
 def pool_curves(runs: Sequence[FinishedRun]) -> CellCurves | None:
     """Pool the runs of one cell. Return None if none has curves, as before release 0.5.0."""
-    curves_by_seed = {run.seed: run.curves for run in runs if run.curves is not None}
-    if not curves_by_seed:
+    curves = [run.curves for run in runs if run.curves is not None]
+    if not curves:
         return None
 
-    curves = list(curves_by_seed.values())
     statistic_counts = Counter(statistic for curve in curves for statistic in curve.decided_by_crash)
     return CellCurves(
         run_count=len(curves),
@@ -72,7 +72,11 @@ def pool_curves(runs: Sequence[FinishedRun]) -> CellCurves | None:
         committed_count=sum(curve.committed_count for curve in curves),
         pending_count=sum(curve.pending_count for curve in curves),
         faults=merge_fault_periods([curve.faults for curve in curves]),
-        downtime=tuple(RunDowntime(seed, curve.downtime) for seed, curve in curves_by_seed.items()),
+        downtime=tuple(
+            RunDowntime(run.seed, run.curves.downtime, "downtime.total" in run.lower_bounds)
+            for run in runs
+            if run.curves
+        ),
         at_crashed_office=sum(curve.at_crashed_office for curve in curves),
         decided_by_crash=tuple(name for name, count in statistic_counts.items() if 2 * count > len(curves)),
     )

@@ -16,6 +16,7 @@ from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.scale import LinearScale, Scale, choose_time_step, list_time_ticks
 from ipchain.report.charts.svg import (
     EMPTY,
+    PHONE_FONT_SIZE,
     build_dot_path,
     build_shape_path,
     element,
@@ -49,6 +50,34 @@ _MAX_LABEL_ROWS: Final = 3
 _SWATCH_WIDTH: Final = 30
 
 
+class ChartSize(Struct, frozen=True):
+    """The width of a drawing, the height of its panel, and the largest font size in which it is shown."""
+
+    width: int
+    panel_height: int
+    font_size: float
+
+    @property
+    def line_height(self) -> float:
+        """The height of one line of text."""
+        return LINE_HEIGHT + self.font_size - PHONE_FONT_SIZE
+
+    @property
+    def title_height(self) -> float:
+        """The height of the space above the panel."""
+        return TITLE_HEIGHT + self.line_height - LINE_HEIGHT
+
+    @property
+    def axis_height(self) -> float:
+        """The height of the x axis."""
+        return AXIS_HEIGHT + 2 * (self.line_height - LINE_HEIGHT)
+
+
+FULL_WIDTH: Final = ChartSize(WIDTH, 220, PHONE_FONT_SIZE)
+NARROW: Final = ChartSize(350, 270, 13)
+"""A drawing that stands beside others, and fits a phone without larger letters."""
+
+
 class Panel(Struct, frozen=True):
     """The part of a drawing inside its axes."""
 
@@ -71,24 +100,28 @@ def draw_time_axis(panel: Panel, scale: LinearScale, title: str) -> Markup:
     )
 
 
-def draw_x_axis(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str) -> Markup:
+def draw_x_axis(
+    panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str, size: ChartSize = FULL_WIDTH
+) -> Markup:
     """Draw the x axis with its grid lines and title. A tick label that would touch the previous one is omitted."""
     parts: list[Markup] = []
     next_free_x = -float("inf")
     for value, label in ticks:
         x = scale.to_coordinate(value)
         parts.append(line(x, panel.top, x, panel.bottom, "grid"))
-        half_width = estimate_text_width(label) / 2
-        if x - half_width >= next_free_x and x + half_width <= WIDTH:
+        half_width = estimate_text_width(label, size.font_size) / 2
+        if x - half_width >= next_free_x and x + half_width <= size.width:
             parts.append(text(x, panel.bottom + TICK_GAP, label, "tick", "middle", "under"))
             next_free_x = x + half_width + 6
 
     parts.append(line(panel.left, panel.bottom, panel.right, panel.bottom, "axis"))
-    parts.append(text(panel.right, panel.bottom + TICK_GAP + LINE_HEIGHT, title, "quiet", "end", "under"))
+    parts.append(text(panel.right, panel.bottom + TICK_GAP + size.line_height, title, "quiet", "end", "under"))
     return group(parts)
 
 
-def draw_y_axis(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str = "") -> Markup:
+def draw_y_axis(
+    panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str = "", size: ChartSize = FULL_WIDTH
+) -> Markup:
     """Draw the y axis: labelled ticks, grid lines, and a title above the panel."""
     parts: list[Markup] = []
     for value, label in ticks:
@@ -96,7 +129,7 @@ def draw_y_axis(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], 
         parts.append(line(panel.left, y, panel.right, y, "grid"))
         parts.append(text(panel.left - 6, y, label, "tick", "end"))
     if title:
-        parts.append(text(0, panel.top - LINE_HEIGHT, title, "quiet"))
+        parts.append(text(0, panel.top - size.line_height, title, "quiet"))
     return group(parts)
 
 
@@ -152,20 +185,21 @@ LegendSwatch = Callable[[float, float], Markup]
 """Draws a legend's swatch, 24 units wide, given its left edge and its vertical centre."""
 
 
-def draw_legend(entries: Sequence[tuple[LegendSwatch, str]], top: float) -> tuple[Markup, float]:
+def draw_legend(
+    entries: Sequence[tuple[LegendSwatch, str]], top: float, size: ChartSize = FULL_WIDTH
+) -> tuple[Markup, float]:
     """Draw swatches with their names, on as many lines as needed. Return the SVG and its height."""
     parts: list[Markup] = []
     x, y = 0.0, top
     for draw_swatch, name in entries:
-        width = _SWATCH_WIDTH + estimate_text_width(name) + 14
-        if x and x + width > WIDTH:
-            x, y = 0.0, y + LINE_HEIGHT
-        middle = y + LINE_HEIGHT / 2
-        parts.extend(
-            (draw_swatch(x, middle), text(x + _SWATCH_WIDTH, middle, truncate_to_fit(name, WIDTH - _SWATCH_WIDTH)))
-        )
+        width = _SWATCH_WIDTH + estimate_text_width(name, size.font_size) + 14
+        if x and x + width > size.width:
+            x, y = 0.0, y + size.line_height
+        middle = y + size.line_height / 2
+        label = truncate_to_fit(name, size.width - _SWATCH_WIDTH, size.font_size)
+        parts.extend((draw_swatch(x, middle), text(x + _SWATCH_WIDTH, middle, label)))
         x += width
-    height = y + LINE_HEIGHT - top if entries else 0.0
+    height = y + size.line_height - top if entries else 0.0
     return group(parts), height
 
 

@@ -16,10 +16,9 @@ from ipchain.report.charts.ecdf import series_class
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.plot import (
-    AXIS_HEIGHT,
+    FULL_WIDTH,
     RIGHT_MARGIN,
-    TITLE_HEIGHT,
-    WIDTH,
+    ChartSize,
     Panel,
     draw_legend,
     draw_x_axis,
@@ -28,7 +27,6 @@ from ipchain.report.charts.plot import (
 )
 from ipchain.report.charts.scale import LinearScale, LogScale, Scale, round_up_to_nice
 from ipchain.report.charts.svg import (
-    PHONE_FONT_SIZE,
     XY,
     build_polyline_path,
     build_shape_path,
@@ -42,7 +40,6 @@ from ipchain.report.charts.svg import (
 from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
-_HEIGHT: Final = 220
 _TICK_STEPS: Final = 5
 _MAX_LABELS: Final = 24
 _MAX_LABEL_WIDTH: Final = 160
@@ -106,6 +103,7 @@ def draw_scatter(
     words: Localizer,
     *,
     points_note: str = "",
+    size: ChartSize = FULL_WIDTH,
 ) -> ChartBlock:
     """Plot at least one point, joining those of each line in order. `along` names the parameter that varies.
 
@@ -116,15 +114,15 @@ def draw_scatter(
     y_ranges = [point.y for point in points]
 
     # The left margin depends on the tick labels, so the y axis is built once just to measure them.
-    _, y_ticks = _build_axis(y, y_ranges, 0, 1, words)
-    left = 12 + max(estimate_text_width(label) for _, label in y_ticks)
-    panel = Panel(left, WIDTH - RIGHT_MARGIN, TITLE_HEIGHT, TITLE_HEIGHT + _HEIGHT)
-    x_scale, x_ticks = _build_axis(x, x_ranges, panel.left, panel.right, words)
-    y_scale, y_ticks = _build_axis(y, y_ranges, panel.bottom, panel.top, words)
+    _, y_ticks = _build_axis(y, y_ranges, 0, 1, words, size)
+    left = 12 + max(estimate_text_width(label, size.font_size) for _, label in y_ticks)
+    panel = Panel(left, size.width - RIGHT_MARGIN, size.title_height, size.title_height + size.panel_height)
+    x_scale, x_ticks = _build_axis(x, x_ranges, panel.left, panel.right, words, size)
+    y_scale, y_ticks = _build_axis(y, y_ranges, panel.bottom, panel.top, words, size)
 
     parts = [
-        draw_y_axis(panel, y_scale, y_ticks, truncate_to_fit(y.name, WIDTH)),
-        draw_x_axis(panel, x_scale, x_ticks, truncate_to_fit(x.name, panel.right)),
+        draw_y_axis(panel, y_scale, y_ticks, truncate_to_fit(y.name, size.width, size.font_size), size),
+        draw_x_axis(panel, x_scale, x_ticks, truncate_to_fit(x.name, panel.right, size.font_size), size),
     ]
     styles = list(zip(cycle(_SHAPES), map(series_class, range(len(lines)))))
     for index, ((shape, colour), line_points) in enumerate(zip(styles, lines.values(), strict=True)):
@@ -139,16 +137,17 @@ def draw_scatter(
             (point.label, (x_scale.to_coordinate(point.x.value), y_scale.to_coordinate(point.y.value)))
             for point in points
         ]
-        parts += _draw_labels(labels, panel)
+        parts += _draw_labels(labels, panel, size)
 
     legend_entries = [
-        (make_shape_swatch(*style), _shorten_for_legend(name))
+        (make_shape_swatch(*style), _shorten_for_legend(name, size))
         for style, name in zip(styles, lines, strict=True)
         if name
     ]
     if any(point.has_failed for point in points):
         legend_entries.append((make_shape_swatch("cross", "s7"), words.say("charts.scatter_failed")))
-    legend_svg, legend_height = draw_legend(legend_entries, panel.bottom + AXIS_HEIGHT)
+    legend_top = panel.bottom + size.axis_height
+    legend_svg, legend_height = draw_legend(legend_entries, legend_top, size)
 
     rows = [
         (
@@ -174,8 +173,9 @@ def draw_scatter(
     if isinstance(y_scale, LogScale):
         notes.append(words.say("charts.scatter_log"))
     note = words.sentences(*notes)
-    svg = build_svg(id_, title, finding, (WIDTH, panel.bottom + AXIS_HEIGHT + legend_height), *parts, legend_svg)
-    return ChartBlock(id_, title, finding, svg, Table((words.say("charts.cell"), x.name, y.name), rows), note)
+    svg = build_svg(id_, title, finding, (size.width, legend_top + legend_height), *parts, legend_svg)
+    table = Table((words.say("charts.cell"), x.name, y.name), rows)
+    return ChartBlock(id_, title, finding, svg, table, note, is_narrow=size != FULL_WIDTH)
 
 
 def _format_value(estimate: ValueWithInterval, axis: ScatterAxis, words: Localizer) -> str:
@@ -183,21 +183,26 @@ def _format_value(estimate: ValueWithInterval, axis: ScatterAxis, words: Localiz
     return words.say("compared.at-least", amount=amount) if estimate.is_lower_bound else amount
 
 
-def _shorten_for_legend(name: str) -> str:
+def _shorten_for_legend(name: str, size: ChartSize) -> str:
     """Shorten a name that is too long for the legend, keeping the beginning of each of its parts."""
-    max_width = WIDTH - 2 * RIGHT_MARGIN
-    if estimate_text_width(name) <= max_width:
+    max_width = size.width - 2 * RIGHT_MARGIN
+    if estimate_text_width(name, size.font_size) <= max_width:
         return name
     parts = name.split(" · ")
-    return " · ".join(truncate_to_fit(part, max_width / len(parts) - PHONE_FONT_SIZE) for part in parts)
+    return " · ".join(truncate_to_fit(part, max_width / len(parts) - size.font_size, size.font_size) for part in parts)
 
 
 def _build_axis(
-    dimension: ScatterAxis, ranges: Sequence[ValueWithInterval], start: float, stop: float, words: Localizer
+    dimension: ScatterAxis,
+    ranges: Sequence[ValueWithInterval],
+    start: float,
+    stop: float,
+    words: Localizer,
+    size: ChartSize,
 ) -> tuple[Scale, list[tuple[float, str]]]:
     """Return a scale with round bounds, and its labelled ticks. A linear scale of a metric includes zero."""
     if dimension.setting_values:
-        return _build_setting_axis(dimension, start, stop)
+        return _build_setting_axis(dimension, start, stop, size)
 
     ends = [end for range_ in ranges for end in (range_.value, *range_.bounds)]
     scale: Scale
@@ -216,13 +221,15 @@ def _build_axis(
     return scale, [(tick, format_rounded_amount(words, tick, dimension.unit, 3, has_zeros=False)) for tick in ticks]
 
 
-def _build_setting_axis(dimension: ScatterAxis, start: float, stop: float) -> tuple[Scale, list[tuple[float, str]]]:
+def _build_setting_axis(
+    dimension: ScatterAxis, start: float, stop: float, size: ChartSize
+) -> tuple[Scale, list[tuple[float, str]]]:
     """Return a scale with a tick at each value of the setting, and room for the labels at both ends."""
     values = dimension.setting_values
     low, high = min(values), max(values)
     margin = 0.5 if dimension.is_categorical or low == high else (high - low) / 10
     label_width = (stop - start) / len(values) - _LABEL_GAP if dimension.is_categorical else _MAX_LABEL_WIDTH
-    ticks = [(position, truncate_to_fit(label, label_width)) for position, label in values.items()]
+    ticks = [(position, truncate_to_fit(label, label_width, size.font_size)) for position, label in values.items()]
     return LinearScale(low - margin, high + margin, start, stop), ticks
 
 
@@ -246,24 +253,24 @@ def _draw_series(
         yield element("path", d=build_shape_path(failed, "m-7-7l14 14m0-14l-14 14"), class_="stroked s7")
 
 
-def _draw_labels(labels: Sequence[tuple[str, XY]], panel: Panel) -> Iterator[Markup]:
+def _draw_labels(labels: Sequence[tuple[str, XY]], panel: Panel, size: ChartSize) -> Iterator[Markup]:
     """Put each label at the first corner of its point where it covers nothing. Close points share an equal label."""
     occupied: list[_Box] = [(x - 4, y - 4, x + 4, y + 4) for _, (x, y) in labels]
     for index, (label, (x, y)) in enumerate(labels):
         if any(
-            earlier == label and dist(position, (x, y)) < PHONE_FONT_SIZE / 2 for earlier, position in labels[:index]
+            earlier == label and dist(position, (x, y)) < size.font_size / 2 for earlier, position in labels[:index]
         ):
             continue
-        short_label = truncate_to_fit(label, _MAX_LABEL_WIDTH)
+        short_label = truncate_to_fit(label, _MAX_LABEL_WIDTH, size.font_size)
         if not short_label:
             continue
 
-        width = estimate_text_width(short_label)
-        for top, left in product((y - 5 - PHONE_FONT_SIZE, y + 5), (x - 5 - width, x + 5)):
-            box = (left, top, left + width, top + PHONE_FONT_SIZE)
+        width = estimate_text_width(short_label, size.font_size)
+        for top, left in product((y - 5 - size.font_size, y + 5), (x - 5 - width, x + 5)):
+            box = (left, top, left + width, top + size.font_size)
             is_inside = (
-                panel.left <= left <= WIDTH - width
-                and panel.top - PHONE_FONT_SIZE / 2 <= top <= panel.bottom - PHONE_FONT_SIZE
+                panel.left <= left <= size.width - width
+                and panel.top - size.font_size / 2 <= top <= panel.bottom - size.font_size
             )
             if is_inside and not any(_boxes_overlap(box, occupied_box) for occupied_box in occupied):
                 occupied.append(box)

@@ -9,9 +9,14 @@ from functools import partial
 from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
+from msgspec.structs import replace
 
 from ipchain.experiment.comparisons.comparison import Comparison
+from ipchain.experiment.comparisons.pooled_curves import CellCurves, pool_curves
 from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings, parse_setting_numbers
+from ipchain.report.comparison.focus import Focus, choose_focus
+from ipchain.report.comparison.overview import select_main_metric
+from ipchain.report.comparison.protocol_facts import ProtocolFacts, collect_protocol_facts
 from ipchain.report.comparison.summary import ComparisonSummary, Number
 from ipchain.report.data.localized import localize_sentence, wrap_author_text
 from ipchain.report.provenance import format_reproduce_command
@@ -100,6 +105,13 @@ class ComparisonPageData(Struct, frozen=True, kw_only=True):
     broken: tuple[FailedRun, ...]
     command: str
     plots: tuple[PlotSpec, ...] = ()
+    focus: Annotated[Focus | None, Meta(description="null before version 0.5.0, which lacks the next fields too")] = (
+        None
+    )
+    curves: Annotated[dict[str, CellCurves], Meta(description="by cell; only lines have slots and distribution")] = {}
+    fault_captions: dict[str, LocalizedText] = {}
+    protocols: Annotated[dict[str, ProtocolFacts], Meta(description="by cell, for those with a single ledger")] = {}
+    sweep_plot: Annotated[PlotSpec | None, Meta(description="the main metric against a numeric setting")] = None
 
 
 def gather_comparison(
@@ -113,6 +125,7 @@ def gather_comparison(
     scenario = comparison.scenario
     cells = tuple(comparison.cells.values())
     model_names = dict.fromkeys(ledger.consensus.name for cell in cells for ledger in split_by_ledger(cell))
+    focus = choose_focus(comparison)
     return ComparisonPageData(
         schema=FORMAT,
         language=language or language_or_english(scenario.language),
@@ -134,7 +147,34 @@ def gather_comparison(
         broken=tuple(_list_failed_runs(comparison, kept_runs)),
         command=command,
         plots=tuple(_resolve_plot(comparison, plot) for plot in comparison.plan.plots),
+        focus=focus,
+        curves=dict(_pool_curves(comparison, focus)),
+        fault_captions={fault.id: wrap_author_text(fault.say) for cell in cells for fault in cell.faults if fault.say},
+        protocols={name: collect_protocol_facts(cell) for name, cell in comparison.cells.items() if not cell.ledgers},
+        sweep_plot=_plan_sweep_plot(comparison, summary, focus),
     )
+
+
+def _pool_curves(comparison: Comparison, focus: Focus) -> Iterator[tuple[str, CellCurves]]:
+    """Pool the runs of each cell. Only the cells with a line keep their curves; tables need the rest of the others."""
+    for cell in comparison.cells:
+        curves = pool_curves(comparison.list_runs(cell))
+        if curves is not None:
+            yield cell, curves if cell in focus.lines else replace(curves, slots=(), distribution=())
+
+
+def _plan_sweep_plot(comparison: Comparison, summary: ComparisonSummary, focus: Focus) -> PlotSpec | None:
+    """Plan the plot of the main metric against the sweep. None without either, or if the author has that plot."""
+    metric = select_main_metric(summary)
+    if not focus.sweep or metric is None:
+        return None
+    plot = _resolve_setting_plot(comparison, Plot(focus.sweep, metric), focus.sweep)
+    if any(
+        _resolve_plot(comparison, own_plot).x == plot.x for own_plot in comparison.plan.plots if own_plot.y == metric
+    ):
+        return None
+    plotted_cells = focus.list_plotted_cells()
+    return replace(plot, order=tuple(cell for cell in plot.order if cell in plotted_cells))
 
 
 def _describe_requirements(cells: tuple[Scenario, ...]) -> dict[str, LocalizedText]:

@@ -7,6 +7,7 @@ A cell's estimate is the median or the mean over its runs, whichever leads.
 
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
+from itertools import pairwise
 from math import comb
 from statistics import fmean
 from typing import Final
@@ -106,7 +107,19 @@ def name_asked_office_maximum(question: QuestionTold | Replied, words: Localizer
 
 def answer_metric_question(question: QuestionTold, summary: ComparisonSummary, words: Localizer) -> str:
     """Answer a question that has a numeric answer."""
+    return words.say("compared.sentence", what=write_metric_clause(question, summary, words))
+
+
+def write_metric_clause(question: QuestionTold, summary: ComparisonSummary, words: Localizer) -> str:
+    """Answer a question that has a numeric answer, as a clause."""
     return _MetricAnswerWriter(question, summary, words).write()
+
+
+def describe_unranked_options(question: QuestionTold, summary: ComparisonSummary, words: Localizer) -> str:
+    """Name neighbours in a short ranking whose runs overlap. Empty if there are none, or the answer says so itself."""
+    if not has_numeric_answer(question):
+        return ""
+    return _MetricAnswerWriter(question, summary, words).describe_unranked_cells()
 
 
 class _MetricAnswerWriter:
@@ -129,7 +142,7 @@ class _MetricAnswerWriter:
             where = self._variants.describe_cells_briefly(cells)
             clause = self._say(key, figure=self._metric_name, amount=self._describe_amount(cells), where=where)
             clause = self._mark_as_median(clause)
-            return self._say("compared.sentence", what=self._add_missing_values(clause))
+            return self._add_missing_values(clause)
 
         axes = self._find_relevant_axes()
         groups = self._group_by_axes(axes)
@@ -137,7 +150,21 @@ class _MetricAnswerWriter:
             clause = self._describe_each(groups, axes)
         else:
             clause = self._describe_range(groups)
-        return self._say("compared.sentence", what=self._add_missing_values(clause))
+        return self._add_missing_values(clause)
+
+    def describe_unranked_cells(self) -> str:
+        cells = sorted(self._estimates, key=self._estimates.__getitem__)
+        if not 2 < len(cells) <= _MAX_LISTED_GROUPS or not self._are_distinct(cells[:1], cells[-1:], len(cells)):
+            return ""
+        label_cell = self._variants.label_cell
+        pairs = tuple(
+            self._say("comparison.unranked-pair", lower=label_cell(lower), higher=label_cell(higher))
+            for lower, higher in pairwise(cells)
+            if self._do_runs_vary([lower, higher]) and not self._are_distinct([lower], [higher], len(cells))
+        )
+        if not pairs:
+            return ""
+        return self._say("comparison.unranked", pairs=self._variants.join_with_or(pairs, "compared.or-else"))
 
     # ---- which cells are named ------------------------------------------------------------------
 

@@ -1,68 +1,53 @@
-"""Builds the HTML page of a comparison: its answer, a grid of the cells, caveats, and collapsible sections of details.
+"""Builds the HTML page of a comparison: its answer, a table with notes, figures, and collapsible sections.
 
 A cell is one combination of variants. Cells always appear in the order of the scenario file: nothing is ranked, and no
 cell is called better.
 
-`page_checks` builds the parts on checks, `page_figures` those on metrics, and `page.sheet` does the layout.
+The modules `page_*` build its parts, and `page.sheet` does the layout.
 """
 
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from fractions import Fraction
 from typing import Final
 
-from ipchain.answers.layout import QuestionLayout
+from msgspec.structs import replace
+
 from ipchain.metrics.bootstrap import ORDER_STATISTICS
-from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, describe_student_t, find_interval_methods
-from ipchain.report.comparison.legal_content import has_legal_results
-from ipchain.report.comparison.overview import build_answer_columns, describe_column_estimators, select_column_metrics
-from ipchain.report.comparison.qualifications import build_request_columns, describe_qualifications
+from ipchain.report.comparison.page_curves import draw_curves, select_drawn_cells
+from ipchain.report.comparison.page_header import build_header
+from ipchain.report.comparison.page_tables import build_page_tables, is_narrowed
+from ipchain.report.comparison.qualifications import describe_few_samples
+from ipchain.report.comparison.questions import answer_question_over_runs
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
-from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import describe_holm_families, describe_outlier_rule, describe_window
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import (
     Block,
     BulletList,
     Code,
-    ComparisonGrid,
     Content,
     DescriptionList,
-    GridRow,
     Heading,
     Paragraph,
     SectionFinding,
     ShellCommand,
     Table,
 )
-from ipchain.report.page.frame import HeaderQuestion, PageHeader, PageSection
+from ipchain.report.page.frame import PageSection
 from ipchain.report.page.setting import choose_transport_key
-from ipchain.report.page.sheet import SheetPage, render_sheet_page
-from ipchain.report.page.verdict import choose_banner, translate_territorial_note
+from ipchain.report.page.sheet import SheetPage, add_download_link, render_sheet_page
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.translation import translate_text
-
-_EARLY_END_KEYS: Final[Mapping[str, str]] = {
-    "interrupted": "comparison.interrupted",
-    "budget": "comparison.budget",
-    "failed": "comparison.failed",
-}
 
 # These sections, and those with more rows than this, are printed only if the reader has opened them.
 _SCREEN_ONLY_SECTIONS: Final = ("only", "method", "setting")
 _MAX_PRINTED_ROWS: Final = 60
-
-_CLAUSE_END: Final = re.compile(r"[:;] |[\uff1a\uff1b]")
-_MAX_VISIBLE_CAVEATS: Final = 5
-_MAX_HEADLINE_WIDTH_EM: Final = 70
-"""About two lines."""
 
 
 def render_comparison_page(page_data: ComparisonPageData, language: Language) -> bytes:
@@ -77,39 +62,35 @@ def build_comparison_sheet(page_data: ComparisonPageData, language: Language) ->
     origin = summary.made_from
     answer = build_comparison_answer(summary)
 
-    # The caveats begin with the inconclusive differences, which may be many. Those move to the differences' section.
-    caveats = answer.list_further_caveats()
-    overflow_caveats = caveats[:-_MAX_VISIBLE_CAVEATS]
-    visible_caveats = caveats[-_MAX_VISIBLE_CAVEATS:]
-    difference_blocks = (
-        *_build_difference_blocks(summary, answer, words),
-        *_build_titled_list("comparison.ask-unknown", overflow_caveats, words),
+    header, remarks = build_header(page_data, answer, words)
+    tables = build_page_tables(page_data, words)
+    curves = tuple(draw_curves(page_data, words))
+    sheet = SheetPage(
+        header=header,
+        remarks=remarks,
+        tables=(*tables.first, *curves, *page_figures.draw_plots(page_data, words, is_beside_curves=bool(curves))),
+        folded_tables=[tables.full] if tables.full else [],
+        footer=words.say("comparison.made-by", version=origin.ipchain),
+        print_header=f"{origin.scenario} · {summary.runs_sha256[:16]}",
+        version=origin.ipchain,
     )
 
+    limits = [*tables.further_notes, *map(words.said, answer.list_further_caveats())]
     has_intervals = bool(find_interval_methods(summary.figures))
     metrics_title_key = "comparison.title-figures" if has_intervals else "comparison.title-figures-without-intervals"
-
     sections: tuple[tuple[str, str, Iterable[Block]], ...] = (
-        ("differences", "compared.title-differences", difference_blocks),
+        ("options", "comparison.title-options", _build_option_blocks(page_data, sheet, words)),
+        ("differences", "compared.title-differences", _build_difference_blocks(summary, answer, words)),
         ("figures", metrics_title_key, page_figures.build_metric_section(page_data, words)),
         ("only", "comparison.title-only", page_figures.build_single_axis_section(page_data, words)),
         ("checks", "comparison.title-checks", page_checks.build_check_section(page_data, words)),
         ("broken", "comparison.title-seeds", page_checks.build_failed_runs_section(page_data, words)),
-        ("method", "comparison.title-measured", _build_method_blocks(page_data, words)),
+        ("method", "comparison.title-measured", _build_method_blocks(page_data, limits, words)),
         ("setting", "setting.title", _build_setting_blocks(page_data, words)),
         ("reproduce", "comparison.title-reproduce", _build_reproduce_blocks(page_data, words)),
     )
-    return SheetPage(
-        header=_build_header(summary, answer, words),
-        tables=(_build_grid(page_data, words), *page_figures.draw_plots(page_data, words)),
-        notes=(
-            (words.say("comparison.ask-caution"), page_data.cautions),
-            (words.say("comparison.ask-unknown"), visible_caveats),
-        ),
-        collapsed_sections=[_build_section(name, words.say(title_key), blocks) for name, title_key, blocks in sections],
-        footer=words.say("comparison.made-by", version=origin.ipchain),
-        print_header=f"{origin.scenario} · {summary.runs_sha256[:16]}",
-        version=origin.ipchain,
+    return replace(
+        sheet, collapsed_sections=[_build_section(name, words.say(key), blocks) for name, key, blocks in sections]
     )
 
 
@@ -120,90 +101,16 @@ def _build_section(name: str, title: str, content: Iterable[Block]) -> PageSecti
     return PageSection(name, title, blocks, on_paper=is_printed)
 
 
-def _build_header(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> PageHeader:
-    """Build the top of the page: the headline, the questions with their answers, and labelled lines below them."""
-    question_texts = {question.question.en for question in summary.questions}
-    answered_questions = []
-    statements = []
-    sentences = iter(answer.sentences)
-    for sentence in sentences:
-        if sentence.en in question_texts:
-            reply = next(sentences)  # each question is followed by its answer
-            answered_questions.append(HeaderQuestion(QuestionLayout(sentence, (reply,), (), (), (), ()), "", ()))
-        else:
-            statements.append(words.said(sentence))
-
-    # An answer that opens with a question has no headline.
-    headline = "" if answer.sentences[0].en in question_texts else statements.pop(0)
-
-    lines = [(words.say("comparison.also"), statement) for statement in statements]
-    if answer.caveat:
-        lines.append((words.say("comparison.how-sure"), words.said(answer.caveat)))
-    if answer.register != "whole" or summary.verdict == "does-not-hold":
-        passing_count = sum(cell.verdict == "holds" for cell in summary.cells)
-        expectations_met = words.say("compared.met", count=passing_count, total=len(summary.cells))
-        lines.append((words.say("verdict.expected"), expectations_met))
-    lines.append((words.say("verdict.note"), words.sentences(*_list_notes(summary, words))))
-
-    return PageHeader(
-        tab=f"{answer.tab(words.language)} · {translate_text(summary.title, words.language)}",
-        question=summary.title,
-        answer=_split_headline(headline),
-        asked=answered_questions,
-        lines=[(label, text) for label, text in lines if text],
-        is_alarm=answer.register != "whole",
-        banner=choose_banner(summary.note, words, is_live=summary.made_from.transport != "simulated"),
-    )
-
-
-def _split_headline(headline: str) -> tuple[str, ...]:
-    """Split a long headline after the last clause that fits. The second part is set in smaller type."""
-    clause_ends = [match.end() for match in _CLAUSE_END.finditer(headline)]
-    clause_ends.append(len(headline))
-    fitting_ends = [end for end in clause_ends if estimate_text_width(headline[:end], 1) <= _MAX_HEADLINE_WIDTH_EM]
-    split_at = max(fitting_ends, default=clause_ends[0])
-    parts = (headline[:split_at].rstrip(), headline[split_at:])
-    return tuple(part for part in parts if part)
-
-
-def _list_notes(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
-    if summary.ended in _EARLY_END_KEYS:
-        yield words.say(_EARLY_END_KEYS[summary.ended])
-    if summary.left_over:
-        yield words.say("comparison.left-over", count=summary.left_over, total=summary.runs + summary.left_over)
-    if summary.strict:
-        yield words.say("verdict.strict")
-    yield from translate_territorial_note(summary.note, words)
-    if has_legal_results(summary):
-        yield words.say("legal-notes.unchecked")
-
-
-def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGrid:
-    """Build the overview grid, with a row for each cell and columns for the questions, metrics and checks."""
+def _build_option_blocks(page_data: ComparisonPageData, sheet: SheetPage, words: Localizer) -> Iterator[Block]:
+    """Yield the full table. If the header answers for some options only, the answer for all stands above it."""
     summary = page_data.summary
-    has_load = any(cell.offered_load is not None for cell in summary.cells)
-    columns = (
-        *build_answer_columns(summary, words),
-        *page_figures.build_metric_columns(page_data, words),
-        *(build_request_columns(summary, words) if has_load else ()),
-        *page_checks.build_check_columns(page_data, words),
-    )
-    headings = [heading for heading, _ in columns]
-
-    rows = []
-    for cell, display_name in page_figures.build_cell_display_names(summary, words).items():
-        is_baseline = summary.is_baseline(cell) and len(summary.cells) > 1
-        remark = words.say("comparison.baseline") if is_baseline else ""
-        rows.append(GridRow(display_name, [results[cell] for _, results in columns], remark))
-
-    has_rings = any(field.bar and field.bar.run_values for row in rows for field in row.results)
-    legend = ""
-    if has_rings:
-        estimator_note = describe_column_estimators(summary, select_column_metrics(summary), words)
-        legend = words.sentences(estimator_note, words.say("comparison.bars"))
-    qualifications = describe_qualifications(summary, select_column_metrics(summary), words)
-    note = words.sentences(legend, qualifications, *page_figures.describe_metrics_without_column(summary, words))
-    return ComparisonGrid("cells", VariantNamer(summary, words).name_options(), headings, rows, note)
+    for table in sheet.folded_tables:
+        yield SectionFinding(words.say("comparison.option-count", count=len(summary.cells)))
+        if is_narrowed(page_data):
+            yield from (
+                Paragraph(answer_question_over_runs(question, summary, words)) for question in summary.questions
+            )
+        yield add_download_link(table, sheet, words)
 
 
 def _build_difference_blocks(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Iterator[Block]:
@@ -225,15 +132,18 @@ def _build_titled_list(title_key: str, items: Sequence[Content], words: Localize
     return (Heading(words.say(title_key)), BulletList(items)) if items else ()
 
 
-def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tuple[Block, ...]:
-    """Explain the statistical assumptions, and which faults the consensus model of each cell tolerates."""
+def _build_method_blocks(page_data: ComparisonPageData, limits: Sequence[str], words: Localizer) -> tuple[Block, ...]:
+    """List the statistical assumptions, the limits of runs and protocols, and the faults that each cell tolerates."""
     summary = page_data.summary
     assumptions = (
         *_describe_interval_methods(summary, words),
         *map(words.say, ("comparison.rests-seeds", "comparison.rests-test", "comparison.rests-bounds")),
         *describe_window(summary, words),
+        *([words.say("comparison.rests-curves")] if select_drawn_cells(page_data) else []),
         *map(words.say, ("comparison.rests-not-modelled", "comparison.rests-order")),
     )
+
+    few_samples = describe_few_samples(summary, words)
 
     cells_by_tolerance: dict[str, list[str]] = {}
     for cell, display_name in page_figures.build_cell_display_names(summary, words).items():
@@ -246,6 +156,8 @@ def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tup
     return (
         SectionFinding(words.say("comparison.rests-unit")),
         BulletList(assumptions),
+        *_build_titled_list("comparison.ask-unknown", [text for text in (*limits, few_samples) if text], words),
+        *_build_titled_list("comparison.ask-caution", page_data.cautions, words),
         Heading(words.say("comparison.head-withstands")),
         DescriptionList(tolerance_rows, "rows"),
     )

@@ -6,13 +6,14 @@ A new metric needs no code here: its name comes from the sentence catalogue, and
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from typing import Final
+from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
 from ipchain.metrics.bootstrap import STUDENT_T
 from ipchain.metrics.statistics import Why
 from ipchain.report.charts.formatting import format_rounded_amount
+from ipchain.report.charts.plot import FULL_WIDTH, NARROW, ChartSize
 from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
 from ipchain.report.comparison.data import ComparisonPageData, PlotSpec
 from ipchain.report.comparison.interval_methods import (
@@ -30,13 +31,19 @@ from ipchain.report.comparison.leading import (
     mark_cell_value,
     mark_difference,
 )
+from ipchain.report.comparison.metric_questions import (
+    build_asked_metric,
+    compute_leading_values,
+    find_lower_bound_cells,
+    name_asked_metric,
+)
 from ipchain.report.comparison.outcome_shares import list_outcome_shares, to_compared
 from ipchain.report.comparison.outliers import describe_cell_outliers
 from ipchain.report.comparison.overview import (
     GridColumn,
     build_metric_column,
-    select_column_metrics,
     select_measured_metrics,
+    select_page_metrics,
     select_unasked_metrics,
 )
 from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, Estimator, FigureInCell, FigureTold
@@ -85,64 +92,103 @@ def build_cell_display_names(summary: ComparisonSummary, words: Localizer, witho
     return {cell.name: variants.label_cell(cell.name, without) for cell in summary.cells}
 
 
-def build_metric_columns(page_data: ComparisonPageData, words: Localizer) -> Iterator[GridColumn]:
-    """Yield a column for each metric that differs between cells, with the single runs marked on its bars."""
-    column_metrics = select_column_metrics(page_data.summary)
-    for metric in column_metrics:
+def build_metric_columns(
+    page_data: ComparisonPageData, summary: ComparisonSummary, metrics: Sequence[FigureTold], words: Localizer
+) -> Iterator[GridColumn]:
+    """Yield a column for each metric, for the cells of `summary`, with the single runs marked on its bars."""
+    for metric in metrics:
         values_by_cell = {
             samples.cell: [value for _, value in samples.values]
             for samples in page_data.numbers
             if samples.figure == metric.name
         }
-        yield build_metric_column(metric, page_data.summary, values_by_cell, words, column_metrics)
+        yield build_metric_column(metric, summary, values_by_cell, words, metrics)
 
 
 def describe_metrics_without_column(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
     """Name the metrics that have no column, because they hardly differ or were never measured."""
     metrics = select_unasked_metrics(summary)
     measured_metrics = select_measured_metrics(metrics)
-    column_metrics = select_column_metrics(summary)
+    column_metrics = select_page_metrics(summary)
     if similar_metrics := [metric for metric in measured_metrics if metric not in column_metrics]:
         yield words.say("comparison.alike", figures=name_compared_metrics(similar_metrics, words))
     if unmeasured_metrics := [metric for metric in metrics if metric not in measured_metrics]:
         yield words.say("comparison.unmeasured", figures=name_compared_metrics(unmeasured_metrics, words))
 
 
-def draw_plots(page_data: ComparisonPageData, words: Localizer) -> Iterator[ChartBlock]:
-    """Draw the plots that the scenario asks for. A plot is left out if no cell has its metrics."""
-    summary = page_data.summary
-    metrics = {metric.name: metric for metric in summary.figures}
-    for number, plot in enumerate(page_data.plots, 1):
-        if plot.y not in metrics:
-            continue
-        if plot.setting:
-            x_name = plot.x
-            x_axis, x_values = _place_on_setting(summary, plot, words)
-        elif plot.x in metrics:
-            x_name = name_compared_metric(metrics[plot.x], words)
-            x_axis = ScatterAxis(format_metric_title(metrics[plot.x], words), metrics[plot.x].unit)
-            x_values = _collect_leading_estimates(metrics[plot.x])
-        else:
-            continue
+def draw_plots(page_data: ComparisonPageData, words: Localizer, *, is_beside_curves: bool) -> Iterator[ChartBlock]:
+    """Draw the plots that the scenario asks for, and the main metric against the sweep.
 
-        y_metric = metrics[plot.y]
-        lines = _collect_plot_lines(summary, plot, x_values, _collect_leading_estimates(y_metric), words)
-        if lines:
-            title = words.say("compared.against", after=format_metric_title(y_metric, words), before=x_name)
-            y_axis = ScatterAxis(format_metric_title(y_metric, words), y_metric.unit, plot.log)
-            plotted_metrics = [metrics[name] for name in (plot.x, plot.y) if name in metrics]
-            note = _describe_median_points(plotted_metrics, words)
-            chart = draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words, points_note=note)
-            methods = find_interval_methods(plotted_metrics)
-            assumption = describe_student_t(methods, summary.confidence, words)
-            yield replace(chart, note=words.sentences(chart.note, assumption))
+    Beside curves, the first is narrow. A plot is left out if no cell has its metrics.
+    """
+    plots = {f"plot-{number}": plot for number, plot in enumerate(page_data.plots, 1)}
+    if page_data.sweep_plot:
+        plots["sweep"] = page_data.sweep_plot
+
+    size = NARROW if is_beside_curves else FULL_WIDTH
+    for chart_id, plot in plots.items():
+        if chart := _draw_plot(chart_id, plot, page_data.summary, size, words):
+            yield chart
+            size = FULL_WIDTH
 
 
-def _describe_median_points(metrics: Sequence[FigureTold], words: Localizer) -> str:
+class _PlottedMetric(NamedTuple):
+    """A metric on an axis: its name and unit, the estimator of its points, and their values by cell."""
+
+    name: str
+    unit: str
+    estimator: Estimator
+    values: dict[str, ValueWithInterval]
+
+
+def _find_plotted_metric(name: str, summary: ComparisonSummary, words: Localizer) -> _PlottedMetric | None:
+    """Find a metric that is compared, or else one that is only asked for, which has no intervals."""
+    for metric in summary.figures:
+        if metric.name == name:
+            values = _collect_leading_estimates(metric)
+            return _PlottedMetric(name_compared_metric(metric, words), metric.unit, metric.leading, values)
+
+    for question in summary.questions:
+        asked_metric = build_asked_metric(question)
+        if asked_metric and asked_metric.name == name:
+            bounded_cells = find_lower_bound_cells(question)
+            values = {
+                cell: ValueWithInterval(value, is_lower_bound=cell in bounded_cells)
+                for cell, value in compute_leading_values(question).items()
+            }
+            return _PlottedMetric(name_asked_metric(question, words), question.unit, question.leading, values)
+    return None
+
+
+def _draw_plot(
+    chart_id: str, plot: PlotSpec, summary: ComparisonSummary, size: ChartSize, words: Localizer
+) -> ChartBlock | None:
+    y = _find_plotted_metric(plot.y, summary, words)
+    x = None if plot.setting else _find_plotted_metric(plot.x, summary, words)
+    if y is None or (x is None and not plot.setting):
+        return None
+
+    capitalize = partial(format_argument, spec="capital", language=words.language)
+    if x is None:
+        x_axis, x_values = _place_on_setting(summary, plot, words)
+    else:
+        x_axis, x_values = ScatterAxis(capitalize(x.name), x.unit), x.values
+    lines = _collect_plot_lines(summary, plot, x_values, y.values, words)
+    if not lines:
+        return None
+
+    y_axis = ScatterAxis(capitalize(y.name), y.unit, plot.log)
+    title = words.say("compared.against", after=y_axis.name, before=x.name if x else x_axis.name)
+    note = _describe_median_points([(capitalize(axis.name), axis.estimator) for axis in (x, y) if axis], words)
+    chart = draw_scatter(chart_id, title, x_axis, y_axis, lines, plot.along, words, points_note=note, size=size)
+    methods = find_interval_methods(metric for metric in summary.figures if metric.name in {plot.x, plot.y})
+    return replace(chart, note=words.sentences(chart.note, describe_student_t(methods, summary.confidence, words)))
+
+
+def _describe_median_points(axes: Sequence[tuple[str, Estimator]], words: Localizer) -> str:
     """Say which axes of a plot show medians over runs. Empty if none does."""
-    if all(metric.leading == "mean" for metric in metrics):
+    if all(estimator == "mean" for _, estimator in axes):
         return ""
-    axes = [(format_metric_title(metric, words), metric.leading) for metric in metrics]
     return words.sentences(describe_estimators(axes, words), words.say("comparison.thin-lines"))
 
 
@@ -192,7 +238,8 @@ def _collect_plot_lines(
         line_by_cell[cell_name] = " · ".join(filter(None, (line_by_cell[cell_name], place.others)))
 
     lines: dict[str, list[ScatterPoint]] = {name: [] for name in line_by_cell.values()}
-    for cell in sorted(summary.cells, key=lambda cell: plot.order.index(cell.name)):
+    plotted_cells = [cell for cell in summary.cells if cell.name in plot.order]
+    for cell in sorted(plotted_cells, key=lambda cell: plot.order.index(cell.name)):
         if cell.name not in x_values or cell.name not in y_values:
             continue
         shares = _list_plotted_shares(summary, plot, cell.name, words)

@@ -4,7 +4,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from ipchain.report.comparison.metric_questions import (build_asked_metric, find_lower_bound_cells, has_numeric_answer, name_asked_metric)
+from ipchain.report.comparison.metric_questions import (
+    build_asked_metric,
+    find_lower_bound_cells,
+    has_numeric_answer,
+    name_asked_metric,
+)
 from ipchain.report.comparison.outcome_shares import append_outcome_shares, to_compared
 from ipchain.report.comparison.summary import CellTold, ComparisonSummary, FigureInCell, FigureTold
 from ipchain.report.comparison.variants import VariantNamer

@@ -163,32 +163,42 @@ class GridCell(Struct, frozen=True):
 
 
 class GridRow(Struct, frozen=True):
-    """A candidate, with one result for each column."""
+    """A candidate, with one result for each column. `series` is the index of its line in the figures, if it has one."""
 
     name: str
     results: Sequence[GridCell]
     remark: str = ""
     is_chosen: bool = False
+    series: int | None = None
 
 
 class ComparisonGrid(Struct, frozen=True):
-    """A comparison of candidates. The bars of a column share one scale from zero, and only illustrate the text."""
+    """A comparison of candidates. The bars of a column share one scale from zero, and only illustrate the text.
+
+    If it `has_one_scale`, all columns share it. `footnotes` begin with the marks that the headings carry.
+    """
 
     id: str
     title: str
     headings: Sequence[str]
     rows: Sequence[GridRow]
     note: str = ""
+    footnotes: Sequence[str] = ()
+    has_one_scale: bool = False
 
     def find_scale_maximum(self, column: int) -> float:
         """Find the amount at which the scale of a column ends. It is 1 if the column has no bar longer than zero."""
-        bars = filter(None, (row.results[column].bar for row in self.rows))
+        columns = slice(None) if self.has_one_scale else slice(column, column + 1)
+        bars = filter(None, (result.bar for row in self.rows for result in row.results[columns]))
         extents = [max(bar.value + bar.pale_extension, bar.limit or 0, *bar.run_values) for bar in bars]
         return max(extents, default=0) or 1
 
 
 class ChartBlock(Struct, frozen=True):
-    """A chart, with its numbers as a table. `finding` is a whole sentence made from the data."""
+    """A chart, with its numbers as a table. `finding` is a whole sentence made from the data.
+
+    `subtitle` says which runs it shows. A chart that `is_narrow` stands beside others.
+    """
 
     id: str
     title: str
@@ -196,6 +206,8 @@ class ChartBlock(Struct, frozen=True):
     svg: Markup
     table: Table
     note: str = ""
+    subtitle: str = ""
+    is_narrow: bool = False
 
 
 class ShellCommand(Struct, frozen=True):

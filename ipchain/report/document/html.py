@@ -10,7 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.report.charts.grid import VERDICT_SIGNS, draw_bar
-from ipchain.report.charts.svg import estimate_text_width
+from ipchain.report.charts.svg import estimate_text_width, line
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import Content, Details, Heading, Paragraph, Table
 from ipchain.sentences.catalogue import Language, get_template
@@ -148,7 +148,7 @@ class HtmlRenderer(Struct, frozen=True):
         rows = []
         for row, *cells in zip(grid.rows, *columns, strict=True):
             name = self._draw((row.name, " ", blocks.StyledText(row.remark, "note")) if row.remark else row.name)
-            row_head = _build_element("th", name, scope="row")
+            row_head = _build_element("th", _draw_swatch(row.series) + name, scope="row")
             rows.append(_build_element("tr", row_head + "".join(cells), "chosen" if row.is_chosen else ""))
 
         title_id = f"{grid.id}-title"
@@ -156,13 +156,15 @@ class HtmlRenderer(Struct, frozen=True):
         head = title + "".join(_build_element("th", _escape_text(heading), scope="col") for heading in grid.headings)
         parts = _build_element("thead", _build_element("tr", head)) + _build_element("tbody", "\n".join(rows))
         table = _build_scrollable("div", _build_element("table", parts, "grid", id=grid.id), title_id)
-        return table + self._draw(Paragraph(grid.note, "note"))
+        footnotes = (Paragraph(footnote, "footnote") for footnote in grid.footnotes)
+        return table + self._draw((*footnotes, Paragraph(grid.note, "note")))
 
     def _draw_figure(self, figure: blocks.ChartBlock) -> str:
         finding = _build_element("p", _escape_text(figure.finding), id=f"{figure.id}-finding")
         numbers = (replace(figure.table, id=figure.id, caption=figure.title),)
+        title = (figure.title, " ", blocks.StyledText(figure.subtitle, "note")) if figure.subtitle else figure.title
         parts = (
-            _build_element("figcaption", self._draw(Heading(figure.title, f"{figure.id}-title")) + f"\n{finding}"),
+            _build_element("figcaption", self._draw(Heading(title, f"{figure.id}-title")) + f"\n{finding}"),
             _build_element("div", _escape_text(figure.svg), "chart"),
             self._draw(Paragraph(figure.note, "note")),
             self._draw(Details(self._say("page.numbers"), numbers, "numbers")) if figure.table.rows else "",
@@ -186,7 +188,7 @@ def _draw_grid_column(grid: blocks.ComparisonGrid, column: int) -> Iterator[str]
         (f"{VERDICT_SIGNS[cell.is_ok]}{cell.text}" for cell in cells if cell.bar), key=estimate_text_width, default=""
     )
 
-    for cell in cells:
+    for row, cell in zip(grid.rows, cells, strict=True):
         html = _escape_text(cell.text)
         if cell.link:
             html = _build_element("a", html, href=cell.link)
@@ -195,9 +197,21 @@ def _draw_grid_column(grid: blocks.ComparisonGrid, column: int) -> Iterator[str]
         if cell.bar:
             shapes = draw_bar(cell.bar, lambda amount: f"{100 * amount / scale_maximum:.1f}%")
             label = _build_element("span", html, data_widest=widest_text)
-            html = _build_element("span", label + _build_element("svg", shapes, aria_hidden="true"), "measure")
+            html = _build_element("span", label + _draw_small_svg(shapes, row.series), "measure")
         value = str(cell.bar.value + cell.bar.pale_extension) if cell.bar else ""
         yield _build_element("td", html, _choose_cell_style(cell), data_label=grid.headings[column], data_value=value)
+
+
+def _draw_small_svg(shapes: str, series: int | None, style: str = "") -> str:
+    """Wrap shapes that only illustrate a text. Those of a series take its colour."""
+    if series is None:
+        return _build_element("svg", shapes, style, aria_hidden="true")
+    coloured_shapes = _build_element("g", shapes, f"series s{series}")
+    return _build_element("svg", coloured_shapes, f"drawing {style}".strip(), aria_hidden="true")
+
+
+def _draw_swatch(series: int | None) -> str:
+    return "" if series is None else _draw_small_svg(line(0, 6, 26, 6, "line"), series, "swatch")
 
 
 def _choose_cell_style(cell: blocks.GridCell) -> str:

@@ -23,6 +23,8 @@ from ipchain.report.document.blocks import (
     Heading,
     Link,
     Paragraph,
+    StyledText,
+    TextWithCaveats,
 )
 from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page.frame import PageHeader, PageSection, render_framed_page
@@ -37,7 +39,8 @@ _MAX_COLUMNS: Final = 7
 class SheetPage(Struct, frozen=True, kw_only=True):
     """The contents of a page of advice or of a comparison, in one language.
 
-    `notes` are headings with their lines. `print_header` is printed on every sheet of paper.
+    `notes` are headings with their lines. `print_header` is printed on every sheet of paper. `remarks` follow the
+    header. `folded_tables` stand in collapsed sections, and are exported like the others.
     """
 
     header: PageHeader
@@ -47,16 +50,20 @@ class SheetPage(Struct, frozen=True, kw_only=True):
     footer: str = ""
     print_header: str = ""
     version: str = VERSION
+    remarks: str = ""
+    folded_tables: Sequence[ComparisonGrid] = ()
 
 
 def render_sheet_page(sheet: SheetPage, language: Language, authors_language: str) -> bytes:
     """Render the page in UTF-8. The same sheet gives the same bytes."""
     words = Localizer(language)
-    first_screen: list[Block] = []
-    for table, (file_name, svg) in zip(sheet.tables, export_sheet_figures(sheet, language), strict=True):
-        download_link = Link(words.say("page.save"), f"data:image/svg+xml;base64,{b64encode(svg).decode()}", file_name)
-        parts = _split_wide_grid(table, words) if isinstance(table, ComparisonGrid) else (table,)
-        first_screen.append(BlockGroup("div", (*parts, Paragraph(download_link, "note save")), "shown"))
+    first_screen: list[Block] = [Paragraph(TextWithCaveats(sheet.remarks), "remarks")] if sheet.remarks else []
+    first_screen += (
+        add_download_link(table, sheet, words) for table in sheet.tables if isinstance(table, ComparisonGrid)
+    )
+    if charts := [add_download_link(table, sheet, words) for table in sheet.tables if isinstance(table, ChartBlock)]:
+        heading = Heading(StyledText(words.say("comparison.title-charts"), "hidden-words"), level=2)
+        first_screen += (heading, BlockGroup("div", charts, "plots"))
 
     notes = [
         BlockGroup("div", (Heading(heading, level=2), BulletList(lines)), "") for heading, lines in sheet.notes if lines
@@ -72,18 +79,35 @@ def render_sheet_page(sheet: SheetPage, language: Language, authors_language: st
         sheet_head=sheet.print_header,
         made_by=sheet.footer,
         version=sheet.version,
-        styles=("page/assets/sheet.css",),
+        styles=("page/assets/sheet.css", *(("page/assets/comparison.css",) if sheet.header.verdict else ())),
         scripts=("page/assets/sheet.js",),
     )
 
 
+def add_download_link(table: ComparisonGrid | ChartBlock, sheet: SheetPage, words: Localizer) -> BlockGroup:
+    """Group a table or plot of this sheet with the link that saves it as SVG."""
+    file_name, svg = _export_figure(table, sheet, words)
+    link = Link(words.say("page.save"), f"data:image/svg+xml;base64,{b64encode(svg).decode()}", file_name)
+    link_line = Paragraph(link, "note save")
+    if isinstance(table, ComparisonGrid):
+        return BlockGroup("div", (*_split_wide_grid(table, words), link_line), "shown")
+    return BlockGroup("div", (table, link_line), "shown narrow" if table.is_narrow else "shown")
+
+
 def export_sheet_figures(sheet: SheetPage, language: Language) -> Iterator[tuple[str, bytes]]:
-    """Yield a file name and a stand-alone SVG file for each table and plot of the first screen."""
-    notice = sheet.header.banner or Localizer(language).say("page.simulated")
-    for table in sheet.tables:
-        drawing = draw_grid(table) if isinstance(table, ComparisonGrid) else table.svg
-        notes = [note for note in (table.note, notice, sheet.print_header) if note]
-        yield f"{table.id}.svg", export_standalone_svg(drawing, table.title, notes)
+    """Yield a file name and a stand-alone SVG file for each table and plot."""
+    for table in (*sheet.tables, *sheet.folded_tables):
+        yield _export_figure(table, sheet, Localizer(language))
+
+
+def _export_figure(table: ComparisonGrid | ChartBlock, sheet: SheetPage, words: Localizer) -> tuple[str, bytes]:
+    if isinstance(table, ComparisonGrid):
+        drawing, title, footnotes = draw_grid(table), table.title, table.footnotes
+    else:
+        drawing, title, footnotes = table.svg, " · ".join(filter(None, (table.title, table.subtitle))), ()
+    notice = sheet.header.banner or words.say("page.simulated")
+    notes = [note for note in (*footnotes, table.note, notice, sheet.print_header) if note]
+    return f"{table.id}.svg", export_standalone_svg(drawing, title, notes)
 
 
 def _split_wide_grid(grid: ComparisonGrid, words: Localizer) -> Iterator[ComparisonGrid]:
@@ -93,9 +117,9 @@ def _split_wide_grid(grid: ComparisonGrid, words: Localizer) -> Iterator[Compari
     for index in range(part_count):
         columns = slice(column_count * index // part_count, column_count * (index + 1) // part_count)
         rows = [replace(row, results=row.results[columns]) for row in grid.rows]
-        note = grid.note if index == part_count - 1 else ""
-        if index == 0:
-            yield ComparisonGrid(grid.id, grid.title, grid.headings[columns], rows, note)
-        else:
-            title = words.say("page.continued", title=grid.title)
-            yield ComparisonGrid(f"{grid.id}-{index + 1}", title, grid.headings[columns], rows, note)
+        part = replace(grid, headings=grid.headings[columns], rows=rows)
+        if index < part_count - 1:
+            part = replace(part, note="", footnotes=())
+        if index > 0:
+            part = replace(part, id=f"{grid.id}-part-{index + 1}", title=words.say("page.continued", title=grid.title))
+        yield part

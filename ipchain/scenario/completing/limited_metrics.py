@@ -14,7 +14,7 @@ from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 
 def add_limited_metrics(scenario: Scenario, cells: Sequence[Scenario], top: ParsedMapping) -> Scenario:
-    """Also compare the metrics that the cells limit. Where the author lists or asks for a metric, that choice stands."""
+    """Also compare the metrics that the cells limit. A listed or asked metric keeps the chosen statistic."""
     plan = scenario.compare
     compare = top.get_mapping("compare")
     if plan is None or compare is None or plan.needs:

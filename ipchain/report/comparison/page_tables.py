@@ -1,0 +1,273 @@
+"""Builds the tables of a comparison's page: the first with its notes, and the full one if the first is only a part."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from statistics import fmean
+from typing import Final, NamedTuple
+
+from msgspec.structs import replace
+
+from ipchain.metrics.metric import sum_window_lengths
+from ipchain.report.comparison import page_checks, page_figures
+from ipchain.report.comparison.data import ComparisonPageData
+from ipchain.report.comparison.focus import FocusNamer
+from ipchain.report.comparison.leading import mark_lower_bound
+from ipchain.report.comparison.metric_questions import build_asked_metric, has_numeric_answer
+from ipchain.report.comparison.outcome_shares import to_compared
+from ipchain.report.comparison.overview import (
+    GridColumn,
+    build_answer_columns,
+    describe_column_estimators,
+    select_page_metrics,
+    select_requested_metrics,
+)
+from ipchain.report.comparison.page_curves import select_drawn_cells
+from ipchain.report.comparison.page_notes import COMMITTED_SHARE, LEADER_TIMEOUT, NoteWriter
+from ipchain.report.comparison.protocol_facts import build_timeout_column, build_tolerance_column
+from ipchain.report.comparison.qualifications import build_request_columns, describe_lower_bounds
+from ipchain.report.comparison.summary import ComparisonSummary, FigureTold
+from ipchain.report.comparison.variants import VariantNamer
+from ipchain.report.comparison.wording import format_localized_amount
+from ipchain.report.document.blocks import AmountBar, ComparisonGrid, GridCell, GridRow
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.sections.comparison import Compared
+from ipchain.sentences.sentence import format_argument
+
+_NOTE_MARKS: Final = "\N{SUPERSCRIPT ONE}\N{SUPERSCRIPT TWO}\N{SUPERSCRIPT THREE}"
+_MAX_RESULT_COLUMNS: Final = 4
+"""Above figures, the first table has this many columns of answers and metrics."""
+_MAX_CELLS_WITHOUT_MATRIX: Final = 4
+_DOWNTIME: Final = Compared("downtime", "total")
+
+
+class PageTables(NamedTuple):
+    """The tables of the first screen, the full table unless they show everything, and the notes without room."""
+
+    first: Sequence[ComparisonGrid]
+    full: ComparisonGrid | None
+    further_notes: Sequence[str]
+
+
+class _Column(NamedTuple):
+    """A column with the metric that it shows, if any, and that metric's estimates."""
+
+    content: GridColumn
+    compared: Compared | None = None
+    estimates: FigureTold | None = None
+
+
+def has_failures(summary: ComparisonSummary) -> bool:
+    """Return whether a check failed or the ledger stalled in any cell, even if that was expected."""
+    return any(
+        cell.verdict == "does-not-hold" or cell.stalled or summary.list_violated_guarantees(cell)
+        for cell in summary.cells
+    )
+
+
+def is_narrowed(page_data: ComparisonPageData) -> bool:
+    """Return whether the first screen shows one value of the sweep. Failures and worded answers need every option."""
+    summary = page_data.summary
+    if page_data.focus is None or not page_data.focus.far_cells or len(page_data.focus.cells) < 2:
+        return False
+    return not has_failures(summary) and not summary.left_over and all(map(has_numeric_answer, summary.questions))
+
+
+def build_page_tables(page_data: ComparisonPageData, words: Localizer) -> PageTables:
+    """Build the tables."""
+    summary = page_data.summary
+    title = VariantNamer(summary, words).name_options()
+    names = page_figures.build_cell_display_names(summary, words)
+    full_table = _build_full_table(page_data, title, names, words)
+
+    if page_data.focus and is_narrowed(page_data):
+        cells = page_data.focus.cells
+        namer = FocusNamer(page_data.focus, summary, words)
+        summary = namer.narrow_summary(cells)
+        with_settings = words.say("compared.with", variants=namer.describe_fixed_settings(cells[0]))
+        title = format_argument(with_settings, "capital", words.language)
+        names = {cell: namer.name_line(cell) for cell in cells}
+
+    metrics = _select_first_metrics(page_data, summary)
+    columns = list(_list_first_columns(page_data, summary, metrics, words))
+    shown_metrics = {column.compared: column.estimates for column in columns if column.compared}
+    notes = NoteWriter(page_data, summary, shown_metrics, words).list_notes()
+    marked_notes = list(zip(_NOTE_MARKS, notes, strict=False))
+    footnotes = [f"{mark}\N{NO-BREAK SPACE}{note.text}" for mark, note in marked_notes]
+    further_notes = [note.text for note in notes[len(marked_notes) :]]
+
+    headings = []
+    for column in columns:
+        marks = [mark for mark, note in marked_notes if column.compared and note.concerns(column.compared)]
+        headings.append("\N{NO-BREAK SPACE}".join((column.content[0], *marks)))
+    contents = [column.content for column in columns]
+    rows = _build_rows(summary, names, contents, select_drawn_cells(page_data), words)
+
+    is_complete = summary is page_data.summary and len(metrics) == len(select_page_metrics(summary))
+    note = _write_legend(summary, metrics, rows, words)
+    if is_complete:
+        note = words.sentences(note, *page_figures.describe_metrics_without_column(summary, words))
+    first_table = ComparisonGrid("cells", title, headings, rows, note, footnotes)
+
+    if _suits_matrices(page_data):
+        matrices = list(_build_matrices(summary, headings, contents, words))
+        legend = _write_legend(summary, (), rows, words)
+        matrices[-1] = replace(matrices[-1], note=legend, footnotes=footnotes)
+        return PageTables(matrices, full_table, further_notes)
+    return PageTables((first_table,), None if is_complete else full_table, further_notes)
+
+
+def _select_first_metrics(page_data: ComparisonPageData, summary: ComparisonSummary) -> list[FigureTold]:
+    """Select the metrics of the first table. Where figures need the room, keep those that the author cares about."""
+    metrics = select_page_metrics(summary)
+    if not select_drawn_cells(page_data):
+        return metrics
+    requested_metrics = select_requested_metrics(summary)
+    metrics.sort(key=lambda metric: metric not in requested_metrics)
+    return metrics[: max(1, _MAX_RESULT_COLUMNS - len(summary.questions))]
+
+
+def _list_first_columns(
+    page_data: ComparisonPageData, summary: ComparisonSummary, metrics: Sequence[FigureTold], words: Localizer
+) -> Iterator[_Column]:
+    """Yield the columns for the cells of `summary`. Checks get theirs only if the verdict does not speak for all."""
+    asked_metrics = list(map(build_asked_metric, summary.questions))
+    for index, content in enumerate(build_answer_columns(summary, words)):
+        yield _Column(content, asked_metrics[index] if asked_metrics else None)
+
+    cells = [cell.name for cell in summary.cells]
+    has_downtime = _has_downtime(page_data)
+    compared_names = {compared.metric for compared in (*asked_metrics, *summary.figures) if compared}
+    if has_downtime and _DOWNTIME.metric not in compared_names and set(cells) <= page_data.curves.keys():
+        yield _Column(_build_downtime_column(page_data, cells, words), _DOWNTIME)
+
+    for metric, content in zip(
+        metrics, page_figures.build_metric_columns(page_data, summary, metrics, words), strict=True
+    ):
+        yield _Column(content, to_compared(metric), metric)
+    if any(cell.offered_load is not None and cell.requests for cell in summary.cells):
+        yield _Column(_build_committed_column(summary, words), COMMITTED_SHARE)
+
+    if set(cells) <= page_data.protocols.keys():
+        protocols = {cell: page_data.protocols[cell] for cell in cells}
+        if has_downtime and len({facts.leader_timeout_us for facts in protocols.values()}) > 1:
+            yield _Column(build_timeout_column(protocols, words), LEADER_TIMEOUT)
+        if len({(facts.max_down, facts.max_byzantine) for facts in protocols.values()}) > 1:
+            yield _Column(build_tolerance_column(protocols, words))
+
+    for heading, fields in page_checks.build_check_columns(replace(page_data, summary=summary), words):
+        if not all(field.is_ok for field in fields.values()):
+            yield _Column((heading, fields))
+
+
+def _has_downtime(page_data: ComparisonPageData) -> bool:
+    """Return whether the figures show downtime in runs with faults."""
+    all_curves = (page_data.curves[cell] for cell in select_drawn_cells(page_data))
+    return any(curves.faults and any(run.periods for run in curves.downtime) for curves in all_curves)
+
+
+def _build_downtime_column(page_data: ComparisonPageData, cells: Sequence[str], words: Localizer) -> GridColumn:
+    """Build the column of the downtime that the figure shows, for a comparison that does not list the metric."""
+    fields = {}
+    for cell in cells:
+        runs = page_data.curves[cell].downtime
+        totals_us = [sum_window_lengths(run.periods) for run in runs]
+        text = format_localized_amount(fmean(totals_us), "us", words)
+        if any(run.is_lower_bound for run in runs):
+            text = mark_lower_bound(text)
+        fields[cell] = GridCell(text, bar=AmountBar(fmean(totals_us), run_values=totals_us if len(runs) > 1 else ()))
+    return words.say("comparison.head-mean-downtime"), fields
+
+
+def _build_committed_column(summary: ComparisonSummary, words: Localizer) -> GridColumn:
+    """Build the column with the share of all requests that were committed. It is rounded down: 100 % means all."""
+    fields = {}
+    for cell in summary.cells:
+        if cell.requests and cell.requests.offered:
+            per_mille = 1000 * cell.requests.committed // cell.requests.offered
+            fields[cell.name] = GridCell(
+                words.localize_units(f"{per_mille / 10:g} %").replace(" ", "\N{NO-BREAK SPACE}")
+            )
+        else:
+            fields[cell.name] = GridCell(words.say("charts.no_samples"))
+    return words.say("comparison.head-committed"), fields
+
+
+def _build_full_table(
+    page_data: ComparisonPageData, title: str, names: Mapping[str, str], words: Localizer
+) -> ComparisonGrid:
+    """Build the table of all cells, with columns for the questions, metrics, requests and checks."""
+    summary = page_data.summary
+    metrics = select_page_metrics(summary)
+    has_load = any(cell.offered_load is not None for cell in summary.cells)
+    columns = (
+        *build_answer_columns(summary, words),
+        *page_figures.build_metric_columns(page_data, summary, metrics, words),
+        *(build_request_columns(summary, words) if has_load else ()),
+        *page_checks.build_check_columns(page_data, words),
+    )
+    rows = _build_rows(summary, names, columns, (), words)
+    note = words.sentences(
+        _write_legend(summary, metrics, rows, words),
+        describe_lower_bounds(summary, metrics, names, words),
+        *page_figures.describe_metrics_without_column(summary, words),
+    )
+    return ComparisonGrid("all-cells", title, [heading for heading, _ in columns], rows, note)
+
+
+def _build_rows(
+    summary: ComparisonSummary,
+    names: Mapping[str, str],
+    columns: Sequence[GridColumn],
+    drawn_cells: Sequence[str],
+    words: Localizer,
+) -> list[GridRow]:
+    rows = []
+    for cell, name in names.items():
+        is_baseline = summary.is_baseline(cell) and len(names) > 1
+        remark = words.say("comparison.baseline") if is_baseline else ""
+        series = drawn_cells.index(cell) if cell in drawn_cells else None
+        rows.append(GridRow(name, [fields[cell] for _, fields in columns], remark, series=series))
+    return rows
+
+
+def _write_legend(
+    summary: ComparisonSummary, metrics: Sequence[FigureTold], rows: Sequence[GridRow], words: Localizer
+) -> str:
+    if not any(field.bar and field.bar.run_values for row in rows for field in row.results):
+        return ""
+    return words.sentences(describe_column_estimators(summary, metrics, words), words.say("comparison.bars"))
+
+
+def _suits_matrices(page_data: ComparisonPageData) -> bool:
+    """Return whether the answers are numbers for all combinations of two axes, and nothing else needs the table."""
+    summary = page_data.summary
+    if len(summary.axes) != 2 or len(summary.cells) <= _MAX_CELLS_WITHOUT_MATRIX:
+        return False
+    row_axis, column_axis = summary.axes
+    if len(summary.cells) != len(row_axis.variants) * len(column_axis.variants):
+        return False
+    if min(len(row_axis.variants), len(column_axis.variants)) < 2:
+        return False
+    if is_narrowed(page_data) or select_drawn_cells(page_data) or summary.verdict != "holds" or has_failures(summary):
+        return False
+    return bool(summary.questions) and all(map(has_numeric_answer, summary.questions))
+
+
+def _build_matrices(
+    summary: ComparisonSummary, headings: Sequence[str], columns: Sequence[GridColumn], words: Localizer
+) -> Iterator[ComparisonGrid]:
+    """Yield a table for each question, with the first axis as rows and the second as columns."""
+    variants = VariantNamer(summary, words)
+    row_axis, column_axis = summary.axes
+    cell_by_variants = {(cell.choice[row_axis.key], cell.choice[column_axis.key]): cell.name for cell in summary.cells}
+    column_names = [variants.name_variants(column_axis.key, [variant]) for variant in column_axis.variants]
+    for index in range(len(summary.questions)):
+        _, fields = columns[index]
+        rows = [
+            GridRow(
+                variants.name_variants(row_axis.key, [row]),
+                [fields[cell_by_variants[row, column]] for column in column_axis.variants],
+            )
+            for row in row_axis.variants
+        ]
+        table_id = f"cells-{index + 1}" if index else "cells"
+        yield ComparisonGrid(table_id, headings[index], column_names, rows, has_one_scale=True)
