@@ -16,6 +16,12 @@ sweep:
   load.rate: [10/s, 20/s, 30/s, 40/s]
 
 compare:
+  labels:
+    load:
+      10-s: 10 filings a second
+      20-s: 20 filings a second
+      30-s: 30 filings a second
+      40-s: 40 filings a second
   seeds: 1-6
   metrics: [commit_latency.median, commit_latency.p95, messages_per_entry]
 

@@ -4,6 +4,7 @@ import pytest
 
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.names import SECOND
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.loader import load
 
@@ -49,3 +50,27 @@ def test_two_stories_end_as_theory_says():
     assert told.verdict == "holds"
     assert len(told.cells) == 6
     assert {check.verdict for check in told.checks if not check.built_in} == {"holds"}
+
+
+def run_first_seed(name, axis, variants):
+    """Run some variants of one axis under every protocol."""
+    scenario = load(name)
+    cells = [cell.choice for cell in scenario.compare.cells if dict(cell.choice)[axis] in variants]
+    comparison = compare(scenario, cells=cells, seeds=[1], where=WorkerPool(jobs=1))
+    assert comparison.verdict == "holds"
+    return {run.cell: run for run in comparison.runs}
+
+
+@pytest.mark.slow
+def test_a_leader_crash_costs_each_protocol_at_least_its_timeout():
+    runs = run_first_seed("crash-recovery", "offices", {"4"})
+    for protocol, timeout_s in (("raft", 1), ("pbft", 4), ("hotstuff", 2)):
+        assert runs[f"{protocol}+4"].figure("downtime.max") >= timeout_s * SECOND
+
+
+@pytest.mark.slow
+def test_latency_rises_where_the_load_fills_the_blocks():
+    runs = run_first_seed("latency-under-load", "load", {"10-s", "40-s"})
+    for protocol in ("raft", "pbft", "hotstuff"):
+        light, full = (runs[f"{protocol}+{rate}"].figure("time_to_final.median") for rate in ("10-s", "40-s"))
+        assert full > light

@@ -118,3 +118,12 @@ def test_slow_clients_and_processors_are_no_downtime(settings, size):
     result = run(duration="30 s", consensus="pbft", load=[{**load, **size}], **settings)
     assert result.metrics["time_to_final"].max > 2 * SECOND
     assert result.metrics["downtime"].total == 0
+
+
+@pytest.mark.slow
+def test_a_stall_of_a_pipelined_protocol_is_downtime_although_its_ordinary_latency_is_longer():
+    """The view of the crashed leader lasts 2 s. HotStuff's latency on this network may ordinarily be almost 3 s."""
+    consensus = {"protocol": "hotstuff", "block_interval": "250 ms"}
+    faults = [{"at": "10 s", "for": "3 s", "crash": "leader"}]
+    result = run(duration="16 s", consensus=consensus, load=[{**LOAD, "rate": "10 / s"}], faults=faults)
+    assert 2 * SECOND <= result.metrics["downtime"].max <= 3 * SECOND

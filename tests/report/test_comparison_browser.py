@@ -62,7 +62,7 @@ def wide_sheet():
 def test_the_page_opens_without_a_word_on_the_console_and_without_a_request(browser, files, language, scripts):
     with Reading(browser, files[language], java_script_enabled=scripts) as reading:
         assert reading.page.locator("main section").count() == 9
-        assert reading.page.locator("figure svg").count() == 1
+        assert reading.page.locator("figure svg").count() == 3
         assert reading.heard == []
 
 

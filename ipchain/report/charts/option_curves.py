@@ -47,7 +47,7 @@ from ipchain.report.page.words import Localizer
 
 _THROUGHPUT: Final = ChartSize(540, NARROW.panel_height, NARROW.font_size)
 _ROW_HEIGHT: Final = 18
-_MAX_NAME_WIDTH: Final = 110
+_MAX_NAME_WIDTH: Final = 160
 _MAX_STRIP_HEIGHT: Final = 28
 _ALL_STRIPS_HEIGHT: Final = 110
 _MAX_TIME_STEPS: Final = 7
@@ -107,12 +107,12 @@ def draw_option_throughput(options: Sequence[OptionCurves], bands: Sequence[Faul
 
 
 def _find_end_of_activity(options: Sequence[OptionCurves]) -> Micros:
-    """Find when the load and any downtime are over, and no backlog is served. A few last commits are no backlog."""
+    """Find when the load and any downtime are over, and no backlog is served. A few last requests do not count."""
     ends_us = [until for option in options for run in option.curves.downtime for _, until in run.periods]
     for option in options:
         slots = option.curves.slots
         mean_load = sum(slot.offered for slot in slots) / len(slots)
-        ends_us += (slot.until_us for slot in slots if slot.offered or slot.committed >= mean_load)
+        ends_us += (slot.until_us for slot in slots if max(4 * slot.offered, slot.committed) >= mean_load)
     return max(ends_us)
 
 

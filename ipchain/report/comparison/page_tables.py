@@ -11,6 +11,7 @@ from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.focus import FocusNamer
 from ipchain.report.comparison.leading import mark_lower_bound
+from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.metric_questions import build_asked_metric, has_numeric_answer
 from ipchain.report.comparison.outcome_shares import to_compared
 from ipchain.report.comparison.overview import (
@@ -150,7 +151,8 @@ def _list_first_columns(
         protocols = {cell: page_data.protocols[cell] for cell in cells}
         if has_downtime and len({facts.leader_timeout_us for facts in protocols.values()}) > 1:
             yield _Column(build_timeout_column(protocols, words), LEADER_TIMEOUT)
-        if len({(facts.max_down, facts.max_byzantine) for facts in protocols.values()}) > 1:
+        tolerances = {(facts.max_down, facts.max_byzantine) for facts in protocols.values()}
+        if len(tolerances) > 1 and not has_legal_results(summary):
             yield _Column(build_tolerance_column(protocols, words))
 
     for heading, fields in page_checks.build_check_columns(replace(page_data, summary=summary), words):
