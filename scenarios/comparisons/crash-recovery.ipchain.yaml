@@ -16,6 +16,8 @@ sweep:
   offices: [4, 7, 10, 13]
 
 compare:
+  labels:
+    offices: {4: 4 offices, 7: 7 offices, 10: 10 offices, 13: 13 offices}
   seeds: 1-6
   metrics: [downtime, commit_latency.median, commit_latency.p95, messages_per_entry]
 

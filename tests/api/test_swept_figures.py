@@ -53,7 +53,7 @@ def test_every_table_ends_with_the_swept_numbers_in_one_unit():
 
 def test_the_plot_of_the_file_joins_the_cells_in_the_order_of_their_rates():
     made = compared()._made
-    plot = build_comparison_sheet(gather_comparison(made, summarize_comparison(made), ""), "en").tables[1]
+    plot = build_comparison_sheet(gather_comparison(made, summarize_comparison(made), ""), "en").tables[-1]
     assert [row[0] for row in plot.table.rows[:3]] == ["few · low", "few · mid", "few · high"]
     assert float(plot.table.rows[2][1]) == pytest.approx(compared().runs["throughput.mean"][0], rel=0.005)
 

@@ -79,5 +79,5 @@ def test_the_unmet_checks_are_the_required_ones_that_did_not_hold_with_their_rea
 
 
 def test_a_listed_metric_that_was_measured_on_a_forked_ledger_is_named_below_the_table():
-    note = wording("compared.omitted-broken", figures=wording("word-figure.throughput"))
+    note = wording("compared.omitted-broken", figures=f"{wording('word-figure.throughput')} and commit latency (p95)")
     assert note in shown(LIED_TO).summary.answer.table.note.en

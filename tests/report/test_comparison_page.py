@@ -81,14 +81,13 @@ def test_a_check_that_failed_has_a_column_that_leads_to_a_run():
 
 
 @pytest.mark.slow
-def test_a_bar_is_the_mean_with_a_ring_for_each_run_and_figures_that_are_alike_are_only_named():
+def test_a_bar_is_the_mean_with_a_ring_for_each_run_and_a_listed_metric_keeps_its_column_if_all_are_alike():
     runs = [float(run.figure("messages_per_final.mean")) for run in comparison().list_runs("qqpbft+far")]
     row = grid_of(shown())["qqpbft · far"]
     assert row["Messages per entry"].bar.value == pytest.approx(sum(runs) / 4)
     assert row["Messages per entry"].bar.run_values == pytest.approx(runs)
     alike = wording("compared.availability", deadline="10 s")
-    assert alike.capitalize() not in row
-    assert alike in build_comparison_sheet(shown(), "en").tables[0].note
+    assert alike.capitalize() in row
 
 
 @pytest.mark.slow

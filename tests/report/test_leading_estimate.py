@@ -185,7 +185,7 @@ def test_terminal_and_markdown_put_the_interval_after_the_median_and_forecast_no
 @pytest.mark.slow
 def test_the_page_draws_and_tabulates_the_median():
     sheet = build_comparison_sheet(gather_page(plant(double_under_pbft)), "en")
-    grid, chart = sheet.tables
+    grid, *_, chart = sheet.tables
     note = wording("compared.medians-and-means", headings="“Commit latency (p95)”")
     assert grid.rows[0].results[0].bar.value == 1_050_000
     assert normalize(chart.table.rows[0][2]) == "1.05 s"

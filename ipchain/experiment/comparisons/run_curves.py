@@ -113,12 +113,12 @@ def _list_waits_at_crashed_offices(ledger: RunFacts) -> list[Micros]:
         return []
 
     waits = collect_waits(find_commit_time, _get_requests(ledger), ledger.end_us)
-    return [
-        wait.value
-        for wait in (*waits.finished, *waits.unfinished)
-        if wait.since >= ledger.scenario.warm_up_us
-        and any(wait.office in crash.targets and crash.from_us <= wait.since < crash.until_us for crash in crashes)
-    ]
+    waits_us = []
+    for wait in (*waits.finished, *waits.unfinished):
+        is_down = any(wait.office in crash.targets and crash.is_active_at(wait.since) for crash in crashes)
+        if is_down and wait.since >= ledger.scenario.warm_up_us:
+            waits_us.append(wait.value)
+    return waits_us
 
 
 def _find_decided_statistics(all_waits_us: Sequence[Micros], some_waits_us: Sequence[Micros]) -> tuple[str, ...]:

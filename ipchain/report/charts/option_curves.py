@@ -75,14 +75,14 @@ def draw_option_throughput(options: Sequence[OptionCurves], bands: Sequence[Faul
     labels = [*map(format_number_tick, rate_ticks), *(option.name for option in options if has_downtime)]
     left = 8 + min(_MAX_NAME_WIDTH, max(estimate_text_width(label, _THROUGHPUT.font_size) for label in labels))
 
-    whole = Panel(left, _THROUGHPUT.width - 8, NARROW.title_height, NARROW.title_height + NARROW.panel_height)
+    panel = Panel(left, _THROUGHPUT.width - 8, NARROW.title_height, NARROW.title_height + NARROW.panel_height)
     strip_height = min(_MAX_STRIP_HEIGHT, _ALL_STRIPS_HEIGHT / len(options))
-    strips_top = whole.bottom - strip_height * len(options)
-    rates_bottom = strips_top - _ROW_HEIGHT - 10 if has_downtime else whole.bottom
-    rates = Panel(whole.left, whole.right, whole.top + (_ROW_HEIGHT + 4 if bands else 0), rates_bottom)
+    strips_top = panel.bottom - strip_height * len(options)
+    rates_bottom = strips_top - _ROW_HEIGHT - 10 if has_downtime else panel.bottom
+    rates = Panel(panel.left, panel.right, panel.top + (_ROW_HEIGHT + 4 if bands else 0), rates_bottom)
     start_us = min(slot.since_us for slot in slots)
     end_us = _find_end_of_activity(options)
-    x_scale = whole.build_time_scale(start_us, end_us)
+    x_scale = panel.build_time_scale(start_us, end_us)
     y_scale = LinearScale(0, rate_ticks[-1], rates.bottom, rates.top)
 
     step_us = choose_time_step(start_us, end_us, _MAX_TIME_STEPS)
@@ -91,10 +91,10 @@ def draw_option_throughput(options: Sequence[OptionCurves], bands: Sequence[Faul
     ]
     parts = [
         _draw_axis_title(words.say("comparison.axis-throughput"), _THROUGHPUT),
-        draw_fault_shading(bands, x_scale, whole.top, whole.bottom),
-        draw_x_axis(whole, x_scale, time_ticks, words.say("comparison.axis-time"), _THROUGHPUT),
+        draw_fault_shading(bands, x_scale, panel.top, panel.bottom),
+        draw_x_axis(panel, x_scale, time_ticks, words.say("comparison.axis-time"), _THROUGHPUT),
         draw_y_axis(rates, y_scale, [(tick, format_number_tick(tick)) for tick in rate_ticks]),
-        *_draw_fault_captions(bands, x_scale, whole.top + _ROW_HEIGHT / 2 + 1),
+        *_draw_fault_captions(bands, x_scale, panel.top + _ROW_HEIGHT / 2 + 1),
         *_draw_rates(options, x_scale, y_scale),
     ]
     if has_downtime:
@@ -103,7 +103,7 @@ def draw_option_throughput(options: Sequence[OptionCurves], bands: Sequence[Faul
             parts += _draw_downtime(option, x_scale, strips_top + index * strip_height, strip_height)
 
     offered_entry = (make_line_swatch("offered"), words.say("comparison.offered-load"))
-    return _add_legend(parts, [*_list_legend_entries(options), offered_entry], whole, _THROUGHPUT)
+    return _add_legend(parts, [*_list_legend_entries(options), offered_entry], panel, _THROUGHPUT)
 
 
 def _find_end_of_activity(options: Sequence[OptionCurves]) -> Micros:

@@ -164,15 +164,11 @@ def _pool_curves(comparison: Comparison, focus: Focus) -> Iterator[tuple[str, Ce
 
 
 def _plan_sweep_plot(comparison: Comparison, summary: ComparisonSummary, focus: Focus) -> PlotSpec | None:
-    """Plan the plot of the main metric against the sweep. None without either, or if the author has that plot."""
+    """Plan the plot of the main metric against the sweep. None without either, or if the author chose plots."""
     metric = select_main_metric(summary)
-    if not focus.sweep or metric is None:
+    if not focus.sweep or metric is None or comparison.plan.plots:
         return None
     plot = _resolve_setting_plot(comparison, Plot(focus.sweep, metric), focus.sweep)
-    if any(
-        _resolve_plot(comparison, own_plot).x == plot.x for own_plot in comparison.plan.plots if own_plot.y == metric
-    ):
-        return None
     plotted_cells = focus.list_plotted_cells()
     return replace(plot, order=tuple(cell for cell in plot.order if cell in plotted_cells))
 

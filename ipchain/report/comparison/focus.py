@@ -78,9 +78,11 @@ def choose_focus(comparison: Comparison) -> Focus:
 
 def _select_counterparts(settings: Settings, cell: str, free_settings: Sequence[str]) -> list[str]:
     """Select the cells that differ from this one only in the free settings."""
-    fixed = [values for path, values in settings.items() if path not in free_settings]
-    all_cells = next(iter(settings.values()))
-    return [other for other in all_cells if all(values[other] == values[cell] for values in fixed)]
+    cells = list(next(iter(settings.values())))
+    for path, values in settings.items():
+        if path not in free_settings:
+            cells = [other for other in cells if values[other] == values[cell]]
+    return cells
 
 
 class FocusNamer:

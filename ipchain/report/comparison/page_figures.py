@@ -117,7 +117,7 @@ def describe_metrics_without_column(summary: ComparisonSummary, words: Localizer
 
 
 def draw_plots(page_data: ComparisonPageData, words: Localizer, *, is_beside_curves: bool) -> Iterator[ChartBlock]:
-    """Draw the plots that the scenario asks for, and the main metric against the sweep.
+    """Draw the plots that the scenario asks for, or else the main metric against the sweep.
 
     Beside curves, the first is narrow. A plot is left out if no cell has its metrics.
     """

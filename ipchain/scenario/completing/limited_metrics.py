@@ -34,7 +34,9 @@ def _list_limited_metrics(cells: Sequence[Scenario]) -> Iterator[Compared]:
     for limit in limits:
         if not isinstance(limit, Limit) or limit.metric not in ALL_METRICS:
             continue
-        if ALL_METRICS[limit.metric].is_outcome:
-            yield Compared(limit.metric, limit.stat, of=limit.of or "", at_office=limit.at_office or "")
+        metric = ALL_METRICS[limit.metric]
+        stat = metric.default_stat if metric.is_single_value else limit.stat
+        if metric.is_outcome:
+            yield Compared(limit.metric, stat, of=limit.of or "", at_office=limit.at_office or "")
         else:
-            yield Compared(limit.metric, limit.stat, except_hit_by=limit.except_hit_by)
+            yield Compared(limit.metric, stat, except_hit_by=limit.except_hit_by)
