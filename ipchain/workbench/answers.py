@@ -19,9 +19,8 @@ from ipchain.problems import MAX_PROBLEMS_SHOWN
 from ipchain.report.advice.wording import describe_recommendation, describe_run_count, list_key_facts
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.summary import AnswerTable, ComparisonSummary
-from ipchain.report.measures import get_topic_label
+from ipchain.report.measure_tiles import MeasureTile, build_measure_tiles
 from ipchain.report.page.alone import render_standalone_picture
-from ipchain.report.summary import Summary
 from ipchain.scenario.completing.questions import has_written_question, list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.needs.model import Needs
@@ -122,7 +121,7 @@ class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     """The options of a comparison, side by side."""
     table_notes: Texts = ()
     facts: tuple[tuple[LocalizedText, LocalizedText], ...] = ()
-    """Pairs of a label and a text, such as what the law makes of the run."""
+    """Pairs of a label and a text, such as the key facts of advice."""
     basis: LocalizedText | None = None
     """How many seeds or runs it rests on."""
     remarks: tuple[LocalizedText, ...] = ()
@@ -143,6 +142,8 @@ class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     trace_hash: str = ""
     replays: Mapping[str, str] = {}
     """The text of each scenario that the page links to, by its path."""
+    tiles: tuple[MeasureTile, ...] = ()
+    """The measures of a single run."""
 
 
 def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> AnswerView:
@@ -166,7 +167,6 @@ def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> Answe
         questions=(structs.replace(first, unknown=unknown), *others),
         is_question_guessed=not has_written_question(story),
         statements=tuple(_list_statements(answer.statements, answer.questions[0])),
-        facts=_list_recordal_facts(summary, story),
         remarks=(*loaded.remarks, *layout.remarks),
         minor_notes=answer.minor_notes,
         steps=tuple(_expand_reasons(line, run) for line in answer.steps),
@@ -180,6 +180,7 @@ def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> Answe
         registers=tuple(map(_summarise_import, story.holdings)),
         duration_s=story.duration_us // 1_000_000,
         trace_hash=result.trace_hash,
+        tiles=build_measure_tiles(run),
     )
 
 
@@ -188,14 +189,6 @@ def _list_statements(statements: Sequence[Asked], guess: Asked) -> Iterator[Loca
     for statement in statements:
         if (statement.kind, statement.slots) != (guess.kind, guess.slots):
             yield from (text for text in (statement.question, *(statement.parts or (statement.answer,))) if text.en)
-
-
-def _list_recordal_facts(summary: Summary, story: Scenario) -> tuple[tuple[LocalizedText, LocalizedText], ...]:
-    """Give the report's line on the cross-office transactions, if the story sets how they are recorded."""
-    if story.recordal == "one-office" and not any(office.recordal_time for office in story.offices):
-        return ()
-    lines = [line for line in summary.measures if line.topic == "interoperability"]
-    return tuple((get_topic_label(line.topic).localize(), line.text) for line in lines[:1])
 
 
 def _build_question_view(

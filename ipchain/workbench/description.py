@@ -5,11 +5,12 @@ would not do: it cannot tell a party from a right.
 """
 
 from collections.abc import Iterable, Mapping
-from typing import Final, assert_never
+from typing import Final, assert_never, get_args
 
 import msgspec
 
 from ipchain.register_files.records import DATA_SUFFIXES
+from ipchain.report.measures import Topic, get_topic_label
 from ipchain.scenario.checking.references import VERBS_OF_NAMED_STEP
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
@@ -33,7 +34,9 @@ from ipchain.scenario.reading.binding import (
     Variants,
 )
 from ipchain.scenario.reading.scalars import SCALARS
+from ipchain.scenario.sections.governance import PROPOSE
 from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.scenario.sections.steps.members import list_decisions_with_key
 from ipchain.scenario.sections.top_level import OFFICE, TOP_LEVEL_KEYS
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language, load_section
 from ipchain.sentences.translation import load_translations
@@ -76,6 +79,7 @@ def describe_format() -> Json:
     offices = {code: _describe_office(code) for code in list_real_offices()}
     words = {language: _collect_words(language) for language in LANGUAGES}
     law_points = msgspec.to_builtins(describe_law_points())
+    topics = {topic: msgspec.to_builtins(get_topic_label(topic).localize()) for topic in get_args(Topic)}
     metrics_without_dates = [name for name, metric in ALL_METRICS.items() if metric.needs_continuous_time]
 
     return {
@@ -88,6 +92,7 @@ def describe_format() -> Json:
         "inventedCodes": INVENTED_CODES,
         "metricsWithoutDates": metrics_without_dates,
         "registerSuffixes": DATA_SUFFIXES,
+        "topics": topics,
         "words": words,
     }
 
@@ -118,7 +123,7 @@ def _describe_keys(scope: str, keys: Iterable[Key]) -> list[Json]:
             "meaning": _translate_meaning(key),
             "required": key.is_required,
             "default": key.default,
-            "models": key.models,
+            "models": list_decisions_with_key(key.name) if scope == PROPOSE.name else key.models,
             "verbs": VERBS_OF_NAMED_STEP.get(key.name, ()),
             "shape": _describe_shape(key.shape) | _NARROWER_KINDS.get((scope, key.name), {}),
         }

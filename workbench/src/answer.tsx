@@ -7,7 +7,9 @@ import { EarlierAnswer, WhatChanged } from "./changed";
 import { ComparisonTable } from "./comparison";
 import { findDecisiveReform, MissingFacts } from "./law";
 import { listEventLines, findRow } from "./lines";
+import { ChangedMeasures, Measures } from "./measures";
 import { AdviceButton, adviceProgress } from "./needs";
+import { Network } from "./network";
 import { replaceIdsByNames } from "./options";
 import { Picture, playhead } from "./picture";
 import { hasRow, OtherProblems } from "./problems";
@@ -43,6 +45,8 @@ export function Answers({ story }: { story: Story }) {
         <ButFor story={story} />
         {answer && <FurtherAnswers answer={answer} />}
       </dl>
+      <Measures story={story} />
+      {story.latest?.answer.traceHash && <Network story={story} run={story.latest} />}
       {story.isNeeds ? <AdviceButton story={story} /> : <Picture story={story} />}
     </section>
   );
@@ -243,7 +247,7 @@ function ButFor({ story }: { story: Story }) {
   );
 }
 
-/** The further questions of the story, and the facts of a run, of advice or of a comparison. */
+/** The further questions of the story, and the facts of advice. */
 function FurtherAnswers({ answer: { questions, facts, basis } }: { answer: Answer }) {
   return (
     <>
@@ -299,6 +303,7 @@ export function StickyAnswer({ story }: { story: Story }) {
         <Headline story={story} answer={now.answer} isBrief />
       </div>
       {!story.isNeeds && <Picture story={story} isBar />}
+      <ChangedMeasures story={story} />
     </div>
   );
 }

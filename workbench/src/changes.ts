@@ -33,6 +33,8 @@ import { say } from "./words";
 /** The filings that a new member of a needs file starts with. */
 export const DEFAULT_FILINGS = "10000";
 const INITIAL_RECORDAL_TIME = "14 days";
+/** The keys whose value decides which other keys their group may have. */
+const MODEL_KEYS = ["model", "decision"];
 
 /** Write the value of one slot, or remove it if `value` is undefined. */
 export function writeSlot(story: Story, path: Path, value: Value | undefined, base = story.text): void {
@@ -42,7 +44,7 @@ export function writeSlot(story: Story, path: Path, value: Value | undefined, ba
   const parent = shapeAt(parseValues(text) ?? {}, parentPath);
   if (value !== undefined && (parent?.is === "group" || parent?.is === "choice")) {
     const excludedKeys = parent.exclusive.filter((keys) => keys.includes(writtenKey)).flat();
-    const isOfOtherModel = (key: Key) => writtenKey === "model" && !fitsModel(key, asText(value));
+    const isOfOtherModel = (key: Key) => MODEL_KEYS.includes(writtenKey) && !fitsModel(key, asText(value));
     for (const key of parent.keys.filter((sibling) => excludedKeys.includes(sibling.key) || isOfOtherModel(sibling))) {
       if (key.key !== writtenKey) text = drop(text, [...parentPath, key.key]);
     }
@@ -144,7 +146,7 @@ export function listAddableKeys(story: Story, shape: Shape, path: Path, byDefaul
   const shortFormKey = group?.keys.find((key) => JSON.stringify(key.shape) === form) ?? group?.keys[0];
   if (!group || !shortFormKey) return [];
   const longForm = isMapping(value) ? value : { [shortFormKey.key]: value };
-  const model = asText(longForm.model) || asText(byDefault);
+  const model = MODEL_KEYS.map((key) => asText(longForm[key])).find(Boolean) ?? asText(byDefault);
   return group.keys
     .filter((key) => !Object.hasOwn(longForm, key.key) && fitsModel(key, model))
     .map((key) => ({

@@ -10,8 +10,10 @@ import { localise, say } from "./words";
 /** The step or fault at the playhead, and where in the frame the bars end. */
 export const playhead = { row: "", barsPx: 0 };
 
+/** Show a step or fault in the timeline, and its messages in the network. */
 export function movePlayhead(id: string): void {
-  document.querySelector<HTMLIFrameElement>("#picture")?.contentWindow?.postMessage({ go: id }, "*");
+  for (const frame of document.querySelectorAll<HTMLIFrameElement>("#picture, #network"))
+    frame.contentWindow?.postMessage({ go: id }, "*");
 }
 
 /** With `isBar`, only the timeline bar of the office that is asked about, without controls. */

@@ -13,7 +13,7 @@ import { getOwn } from "./values";
 import { say, explainNoResult } from "./words";
 
 /** The report's HTML; or its URL, if the page was opened as a file and may show the report but not read it. */
-async function loadReport(story: Story, run: Run): Promise<string | URL | NoResult> {
+export async function loadReport(story: Story, run: Run): Promise<string | URL | NoResult> {
   if (run !== story.original) return story.page(run, screen.language).catch(asNoResult);
   const shipped = new URL(address(`pages/${story.name}.${screen.language}.html`));
   if (shipped.protocol === "file:") return shipped;

@@ -14,7 +14,7 @@ export interface Key {
   meaning: Localized;
   required: boolean;
   default: string;
-  /** The consensus or governance models that have this key; empty for all. */
+  /** The consensus models, governance models or decisions that have this key; empty for all. */
   models: string[];
   /** The verbs that the step in this slot may have; empty for all. */
   verbs: string[];
@@ -193,6 +193,17 @@ export interface AnswerTable {
   rows: { cell: string; option: Localized; fields: AnswerField[] }[];
 }
 
+/** `MeasureTile` of ipchain/report/measure_tiles.py. `ledger` and `key` identify it, also between runs. */
+export interface Tile {
+  topic: string;
+  key: string;
+  ledger: string;
+  value: Localized;
+  label: Localized;
+  has_value: boolean;
+  failed_limit: string;
+}
+
 export interface Answer {
   title: Localized;
   description: Localized;
@@ -226,6 +237,7 @@ export interface Answer {
   durationS: number;
   traceHash: string;
   replays: Record<string, string>;
+  tiles: Tile[];
 }
 
 export interface SlotError {
@@ -377,6 +389,8 @@ interface Site {
   /** The metrics that a story with dates cannot ask for. */
   metricsWithoutDates: string[];
   registerSuffixes: string[];
+  /** The names of the groups of measures, in their order. */
+  topics: Record<string, Localized>;
   words: Record<string, Record<Table, Record<string, string>>>;
   questions: Question[];
   cases: Case[];

@@ -137,3 +137,16 @@ def test_a_link_is_down_for_two_days_or_between_two_dates(user, tmp_path):
     user.type("for", "15 July 2026", "#faults-0")
     user.answer()
     assert "13 to 15 July 2026" in user.read("#faults-0 .period")
+
+
+def test_another_decision_drops_the_slots_that_no_longer_apply_and_offers_only_its_own(user):
+    start(user, "power")
+    user.choose("decision", "suspend office")
+    user.answer()
+    user.press("More for step 1")
+    offered = user.see("dialog .choices b")
+    user.press("Close")
+
+    assert "voting period" in offered.lower()
+    assert "votes" not in offered.lower()
+    assert "weight: 30" not in text_of(user)

@@ -58,6 +58,8 @@ WORDS_BY_SCENARIO = {
     "a-third-stays-away": "turnout; absence; 投票率",
     "two-votes": "suspension; weighted voting; 加权表决",
     "euipo-register": "central database witness",
+    "exit-with-erasure": "withdraw; withdrawal; exit; 退出",
+    "forgetful-disk": "ransomware; data loss; 勒索软件",
     "leader-crash": "leader election; leader crash; 领导者",
 }
 # Words that some scenario or worked case is about.
@@ -81,6 +83,7 @@ NOT_MODELLED = {
     "public-blockchain": ("Ethereum; proof of stake; 公有链", "joint-rewrite"),
     "platform": ("Hyperledger Fabric", "platforms"),
     "infringement": ("infringement; litigation; 侵权", "court-order"),
+    "operating-cost": ("budget; cost sharing; membership fees; 费用分摊", ""),
     "nft": ("NFTs; tokenization; 数字藏品", ""),
     "artificial-intelligence": ("AI; 人工智能", ""),
     "supplementary-protection-certificate": ("SPC; patent term extension", ""),

@@ -118,6 +118,15 @@ _LINK_SETTING_KEYS: Final = ("notaries", "signatures")
 
 _COMMON_KEYS: Final = ("at_office", "decision", "open_for")
 
+_FURTHER_UPGRADE_KEYS: Final = (*LINK_DRAFT_KEYS, "link", *_LINK_SETTING_KEYS, "endorse", "from_block")
+"""The keys of an upgrade that changes a link or the ledger's settings."""
+
+
+def list_decisions_with_key(key: str) -> tuple[str, ...]:
+    """List the kinds of decision whose motion may have this key. Empty for a key that every motion may have."""
+    optional_keys = {**_OPTIONAL_KEYS, "upgrade": _FURTHER_UPGRADE_KEYS}
+    return tuple(kind for kind, keys in _REQUIRED_KEYS.items() if key in (*keys, *optional_keys.get(kind, ())))
+
 
 def _read_propose(details: ParsedMapping, context: ReadContext) -> Propose | None:
     """Read the motion under `propose`. Return None if it is invalid."""

@@ -1,0 +1,181 @@
+"""The measures beside a story, the marks of those that an edit changed, and the network view."""
+
+import pytest
+from checks import accessibility_findings, is_wider_than_the_screen, rewrite, text_of
+from tasks import open_link
+from users import DESK, PHONE, SITE, Mouse, resize
+
+import ipchain
+from ipchain.api.result import facts_of
+from ipchain.report.measure_tiles import build_measure_tiles
+
+NETWORK = "Network and messages"
+
+TILES = """() => [...document.querySelectorAll("[data-measure]")].map((tile) => [
+  tile.dataset.ledger, tile.dataset.measure, ...["b", "small", ".earlier"].map(
+    (css) => tile.querySelector(css)?.textContent.trim() ?? "",
+  ),
+])"""
+
+LEADER_CRASH = """\
+ipchain: 1
+title: The leader crashes
+offices: [DE, FR, IT]
+consensus: {model: raft, first_leader: DE}
+parties: {ann: {name: "Ann <img src=x>", home: FR}}
+duration: 1 min
+steps:
+  - {id: first, at: 5 s, register: {right: nova, kind: trade-mark, at_office: FR, owner: ann, words: NOVA}}
+  - {id: second, at: 21 s, register: {right: vega, kind: trade-mark, at_office: FR, owner: ann, words: VEGA}}
+faults:
+  - {id: outage, at: 20 s, for: 20 s, crash: DE}
+ask: {owner: nova}
+"""
+
+
+@pytest.fixture
+def without_python(browser, address):
+    with browser.new_context(viewport=DESK) as context:
+        context.add_init_script("delete globalThis.WebAssembly")
+        user = Mouse(context.new_page())
+        user.page.goto(address)
+        yield user
+
+
+def read_tiles(user):
+    """By ledger and key: the value, the label, and the mark of a change."""
+    return {(ledger, key): tuple(texts) for ledger, key, *texts in user.wait(TILES)}
+
+
+def compute_tiles(scenario, language="en"):
+    return {
+        (tile.ledger, tile.key): (tile.value.in_language(language), tile.label.in_language(language), "")
+        for tile in build_measure_tiles(facts_of(ipchain.run(scenario)))
+    }
+
+
+def open_network(user):
+    user.press(NETWORK)
+    return user.page.frame_locator("#network")
+
+
+@pytest.mark.parametrize("name", ["cable-cut", "two-registers", "priority-outage"], ids=["plain", "ledgers", "dated"])
+def test_a_shipped_story_has_the_tiles_of_its_report_in_both_languages_without_python(without_python, name):
+    user = without_python
+    user.go(name)
+    assert read_tiles(user) == compute_tiles(name)
+
+    user.press("中文")
+    assert read_tiles(user) == compute_tiles(name, "zh")
+
+
+def test_a_switch_marks_the_changed_measures_with_their_earlier_values_until_it_is_undone(without_python):
+    user = without_python
+    user.go("cable-cut")
+    user.see(".hint")
+    shipped = read_tiles(user)
+    user.press("Switch: fault 1")
+    user.see(".changed-measure")
+
+    tiles = read_tiles(user)
+    expected = compute_tiles(ipchain.load_text(text_of(user), "cable-cut"))
+    assert {key: tiles[key][:2] for key in expected} == {key: texts[:2] for key, texts in expected.items()}
+    assert {key for key, texts in tiles.items() if texts[2]} == {
+        key for key in {*shipped, *expected} if shipped.get(key) != expected.get(key)
+    }
+    assert tiles["", "time_to_final"][2] == f"before: {shipped['', 'time_to_final'][0]}"
+    user.press("Undo")
+    assert read_tiles(user) == shipped
+
+
+def test_a_measure_that_comes_or_goes_is_marked_and_so_is_a_failed_limit(user):
+    open_link(user, f"{LEADER_CRASH}measure: {{warm_up: 1 s}}\n")
+    additions = (
+        "load: [{register: {kind: trade-mark}, rate: 2 / min}]\nexpect: [{limit: {metric: downtime, at_most: 1 ms}}]\n"
+    )
+    rewrite(user, lambda _: LEADER_CRASH + additions)
+    user.answer()
+
+    tiles = read_tiles(user)
+    assert tiles["", "committed_load"][2] == "new"
+    assert tiles["", "warm_up"] == ("no longer measured", "warm-up, not measured", "before: 1 s")
+    assert tiles["", "rule"][2] == ""
+    assert "limit failed" in user.read("[data-measure=downtime]")
+
+
+def test_a_comparison_has_its_table_instead(without_python):
+    without_python.go("a-third-stays-away")
+    without_python.see(".comparison table")
+
+    assert not without_python.read(".measures, .network")
+
+
+def test_the_network_of_a_shipped_story_needs_no_python_and_follows_the_language(without_python):
+    user = without_python
+    user.go("cable-cut")
+    network = open_network(user)
+    network.locator(".network-chart").wait_for()
+    assert network.locator(".network-panel:visible").count() == 1
+    assert user.page.locator("#network").get_attribute("sandbox") == "allow-scripts"
+
+    user.press("中文")
+    network.get_by_role("heading", name="网络").wait_for()
+
+
+def test_steps_and_elections_can_be_chosen_and_an_edit_keeps_the_chosen_step(user):
+    open_link(user, LEADER_CRASH)
+    network = open_network(user)
+    panel = network.locator(".network-panel:visible")
+    network.locator(".events .of-election label").last.click()
+    assert "election" in panel.inner_text().lower()
+    network.locator("[data-row=first] label").click()
+    assert "step 1" in panel.inner_text()
+    assert network.locator("img").count() == 0
+
+    user.press("Show step 2 in the timeline", ".work")
+    panel.get_by_text("Messages of step 2").first.wait_for()
+    user.press("Switch: fault 1")
+    network.locator(".events .of-fault").first.wait_for(state="detached", timeout=120_000)
+    assert "step 2" in panel.inner_text()
+
+
+@pytest.mark.parametrize(("name", "drawing"), [("two-registers", ".lanes svg"), ("priority-outage", ".phases svg")])
+def test_several_ledgers_show_their_lanes_and_a_dated_run_its_messages(without_python, name, drawing):
+    without_python.go(name)
+
+    open_network(without_python).locator(f"{drawing}:visible").wait_for()
+
+
+def test_a_page_that_is_opened_as_a_file_shows_the_network_in_the_report(without_python):
+    without_python.page.goto(f"{(SITE / 'index.html').as_uri()}#cable-cut")
+
+    open_network(without_python).locator(".network-chart").wait_for()
+
+
+def test_without_python_the_network_of_an_edited_story_is_not_the_shipped_one(without_python):
+    user = without_python
+    user.go("cable-cut")
+    user.see(".hint")
+    open_network(user).locator(".network-chart").wait_for()
+    user.press("Switch: fault 1")
+
+    assert "WebAssembly" in user.see(".network .missing")
+    assert user.page.locator("#network").count() == 0
+
+
+@pytest.mark.parametrize(("screen", "scheme"), [(DESK, "light"), (PHONE, "dark")], ids=["desk", "dark-phone"])
+def test_changed_measures_and_the_network_are_accessible_and_fit_the_screen(without_python, screen, scheme):
+    user = without_python
+    resize(user.page, screen)
+    user.page.emulate_media(color_scheme=scheme)
+    user.go("cable-cut")
+    user.see(".hint")
+    open_network(user).locator(".network-chart").wait_for()
+    frame = user.page.locator("#network").element_handle().content_frame()
+    # axe takes the frame for a page, which should have a main heading.
+    findings = [finding for finding in accessibility_findings(frame) if "page-has-heading-one" not in finding]
+    assert not is_wider_than_the_screen(user)
+
+    user.press("Switch: fault 1")
+    user.see(".head .changed-measures" if screen is PHONE else ".changed-measure")
+    assert findings + accessibility_findings(user.page) == []
