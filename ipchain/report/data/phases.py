@@ -76,7 +76,7 @@ def gather_phases(run: RunFacts, answer: Answer | None = None) -> PhaseData:
 
 def _rank_subjects(run: RunFacts, asked_step: str) -> list[_Request | _Election]:
     def measure_wait(timeline: RequestTimeline) -> Micros:
-        return _find_end_of_wait(run, timeline) - timeline.due_at
+        return run.clock.measure(timeline.due_at, _find_end_of_wait(run, timeline))
 
     timelines_by_step: dict[str, list[RequestTimeline]] = defaultdict(list)
     for reference, timeline in run.request_timings.iter_with_references():
@@ -181,7 +181,7 @@ class _DiagramBuilder:
             step=request.step,
             at_us=timeline.due_at,
             origin_us=timeline.due_at,
-            took_us=end_of_wait_us - timeline.due_at,
+            took_us=self._run.clock.measure(timeline.due_at, end_of_wait_us),
             height=block.event.height if block else 0,
             request_count=request.siblings + 1,
             since_us=period.since_us,
@@ -208,11 +208,6 @@ class _DiagramBuilder:
 
         origin_us = messages[0].sent_us
         period = period._replace(since_us=origin_us)
-        entered_at: dict[OfficeId, Micros] = {}
-        for now, event in slice_by_time(self._rounds, origin_us, tenure.until or self._run.end_us):
-            if event.round == tenure.round:
-                entered_at.setdefault(event.office, now)
-
         lanes = self._grouper.assign_lanes(tenure.office, period)
         return PhaseDiagram(
             subject="election",
@@ -222,13 +217,23 @@ class _DiagramBuilder:
             round=self._model.strip_epoch(tenure.round),
             at_us=tenure.since,
             origin_us=origin_us,
-            took_us=tenure.since - origin_us,
+            took_us=self._run.clock.measure(origin_us, tenure.since),
             since_us=origin_us,
             until_us=until_us,
             period_messages=self._reader.count_messages(period.since_us, period.until_us),
-            lanes=self._grouper.build_lanes(lanes, period, entered_at),
+            lanes=self._grouper.build_lanes(lanes, period, self._find_entry_times(tenure, origin_us)),
             phases=self._grouper.build_phases(messages, lanes, origin_us),
         )
+
+    def _find_entry_times(self, tenure: LeaderTenure, since_us: Micros) -> dict[OfficeId, Micros]:
+        """Find when each office entered the tenure's round, unless the rounds were counted from the start before."""
+        later_tenures = (later for later in self._run.leadership.tenures if later.since > tenure.since)
+        restart_us = next((later.since for later in later_tenures if later.round < tenure.round), self._run.end_us)
+        entered_at: dict[OfficeId, Micros] = {}
+        for now, event in slice_by_time(self._rounds, since_us, restart_us):
+            if event.round == tenure.round:
+                entered_at.setdefault(event.office, now)
+        return entered_at
 
     def _find_block(self, timeline: RequestTimeline) -> _Block | None:
         """Find the first block with the request's entry. After a fork, prefer that of the request's own office."""
