@@ -91,7 +91,7 @@ def test_a_switch_marks_the_changed_measures_with_their_earlier_values_until_it_
 def test_a_measure_that_comes_or_goes_is_marked_and_so_is_a_failed_limit(user):
     open_link(user, f"{LEADER_CRASH}measure: {{warm_up: 1 s}}\n")
     additions = (
-        "load: [{register: {kind: trade-mark}, rate: 2 / min}]\nexpect: [{limit: {metric: downtime, at_most: 1 ms}}]\n"
+        "load: [{register: {kind: trade-mark}, rate: 2 / min}]\nexpect: [{limit: {metric: leader_changes, at_most: 0}}]\n"
     )
     rewrite(user, lambda _: LEADER_CRASH + additions)
     user.answer()
@@ -100,7 +100,7 @@ def test_a_measure_that_comes_or_goes_is_marked_and_so_is_a_failed_limit(user):
     assert tiles["", "committed_load"][2] == "new"
     assert tiles["", "warm_up"] == ("no longer measured", "warm-up, not measured", "before: 1 s")
     assert tiles["", "rule"][2] == ""
-    assert "limit failed" in user.read("[data-measure=downtime]")
+    assert "limit failed" in user.read("[data-measure=leader_changes]")
 
 
 def test_a_comparison_has_its_table_instead(without_python):
