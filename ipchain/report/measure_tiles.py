@@ -27,6 +27,7 @@ from ipchain.sentences.clauses import round_duration
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
 
+_measures: Final = Section("measures")
 _values: Final = Section("tile-value")
 _labels: Final = Section("tile-label")
 
@@ -40,6 +41,7 @@ _QUALIFIED_FACTS: Final = {
     "at-first": "rule",
     "blocks-some": "clause",
     "undecided": "motions",
+    "on-all-ledgers": "clause",
 }
 """The clauses that qualify another clause, with the name of the fact that holds it."""
 
@@ -71,7 +73,10 @@ def build_measure_tiles(run: RunFacts) -> tuple[MeasureTile, ...]:
     for name, ledger in ledgers.items():
         tiles += _build_tiles(ledger, "consensus", name, _order_consensus_measures(ledger))
 
-    tiles += _build_tiles(run, "interoperability", "", dict(_find_outcome_measures(run)))
+    outcomes = dict(_find_outcome_measures(run))
+    if run.scenario.ledger:  # the page of one of several ledgers
+        outcomes = {key: _measures("on-all-ledgers", clause=clause) for key, clause in outcomes.items()}
+    tiles += _build_tiles(run, "interoperability", "", outcomes)
     if run.ledgers:
         tiles += _build_tiles(run, "interoperability", "", find_link_measures(run))
     for name, ledger in ledgers.items():

@@ -72,6 +72,12 @@ def test_each_of_several_ledgers_has_its_own_tiles_and_the_links_have_theirs():
     assert tiles["recognised"].label.en == "acts recognised, of 1 answered"
 
 
+def test_one_of_several_ledgers_says_that_its_outcomes_cover_all():
+    tiles = build_measure_tiles(RunFacts(run(load("stolen-signers"))).ledgers["west"])
+    (outcomes,) = (tile for tile in tiles if tile.key == "effective_share")
+    assert outcomes.label.en.endswith(", on all ledgers")
+
+
 def test_each_tile_rewords_a_clause_of_the_terminal_or_is_known_as_its_own():
     clause_keys = {*load_section("en", "measures"), *load_section("en", "run-summary")}
     label_keys = set(load_section("en", "tile-label"))

@@ -59,7 +59,7 @@ def describe_failed_limit(run: RunFacts, expectation: Expectation, verdict: Verd
 def _describe_slow_requests(run: RunFacts, limit: Limit) -> Sentence | None:
     """Count the requests over a bound on the latency of all requests, and the faults during which they waited."""
     is_filtered = limit.of or limit.at_office or limit.except_hit_by
-    if limit.metric != "time_to_final" or limit.high is None or is_filtered or run.ledgers:
+    if limit.metric != "time_to_final" or limit.high is None or limit.low is not None or is_filtered or run.ledgers:
         return None
     waits = collect_waits(find_commit_time, run.request_timings, run.end_us)
     samples = [wait for wait in (*waits.finished, *waits.unfinished) if wait.since >= run.scenario.warm_up_us]
