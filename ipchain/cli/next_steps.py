@@ -24,7 +24,7 @@ def offer_next_steps(scenario: Scenario, name_or_path: str) -> Iterator[Paragrap
         return
     offers = {
         say("next-live"): (name_or_path, "--signatures", "ed25519", "--transport", "memory"),
-        say("next-comparison"): ("crash-recovery", "--where", "offices=4"),
+        say("next-comparison"): ("crash-recovery", "--where", "offices=4", "--seeds", "1-6"),
     }
     width = max(map(len, offers))
     for label, arguments in offers.items():

@@ -18,7 +18,7 @@ sweep:
 compare:
   labels:
     offices: {4: 4 offices, 7: 7 offices, 10: 10 offices, 13: 13 offices}
-  seeds: 1-6
+  seeds: 1-20
   metrics: [downtime, commit_latency.median, commit_latency.p95, messages_per_entry]
 
 load: {rate: 10 / s, share: equal, until: 27 s}

@@ -22,7 +22,7 @@ compare:
       20-s: 20 filings a second
       30-s: 30 filings a second
       40-s: 40 filings a second
-  seeds: 1-6
+  seeds: 1-20
   metrics: [commit_latency.median, commit_latency.p95, messages_per_entry]
 
 load: {id: offered, rate: 10 / s, share: equal, until: 14 s}

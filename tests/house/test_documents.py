@@ -249,7 +249,7 @@ def test_the_demo_fits_35_lines_of_100_columns_also_when_it_is_repeated(tmp_path
         assert len(lines) <= 35
         assert max(map(len, lines)) <= 100
     assert lines[-2].endswith("ipchain run tour --signatures ed25519 --transport memory")
-    assert lines[-1].endswith("ipchain run crash-recovery --where offices=4")
+    assert lines[-1].endswith("ipchain run crash-recovery --where offices=4 --seeds 1-6")
 
 
 def test_the_readme_has_at_most_700_words():

@@ -142,7 +142,7 @@ def build_check_section(page_data: ComparisonPageData, words: Localizer) -> Iter
     intact_guarantees = [check for check in checks if check.built_in and not _has_failed(check)]
     main_checks = [check for check in checks if check not in intact_guarantees]
     if main_checks:
-        yield build_table("expectations", words.say("comparison.title-checks"), main_checks)
+        yield build_table("expectations", words.say("comparison.head-observed"), main_checks)
     if intact_guarantees:
         title = words.say("comparison.guarantees", count=len(intact_guarantees))
         yield Details(title, (build_table("guarantees", title, intact_guarantees),), "inner")
@@ -265,7 +265,7 @@ def build_failed_runs_section(page_data: ComparisonPageData, words: Localizer) -
     )
     headings = [words.say(key) for key in heading_keys]
     yield SectionFinding(words.say("comparison.seeds-finding", count=len(failed_runs), total=page_data.summary.runs))
-    yield Table(headings, rows, "runs", words.say("comparison.title-seeds"), ("cell", "", "named"))
+    yield Table(headings, rows, "runs", words.say("comparison.head-broke"), ("cell", "", "named"))
     if omitted_count := len(failed_runs) - len(rows):
         yield Paragraph(words.say("page.more-left-out", count=omitted_count, file="data/runs.csv"), "note")
 

@@ -364,7 +364,7 @@ def build_single_axis_section(page_data: ComparisonPageData, words: Localizer) -
     heading_keys = ("comparison.head-change", "comparison.head-same", "comparison.head-figure", *_DIFFERENCE_COLUMNS)
     headings = [words.say(key) for key in heading_keys]
     yield SectionFinding(words.say("comparison.only-lead"))
-    yield Table(headings, rows, "changes", words.say("comparison.title-only"), ("named", "named"))
+    yield Table(headings, rows, "changes", words.say("comparison.only-lead"), ("named", "named"))
     if assumption := describe_student_t(find_interval_methods((), summary.only), summary.confidence, words):
         yield Paragraph(assumption, "note")
 

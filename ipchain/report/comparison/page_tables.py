@@ -77,7 +77,7 @@ def build_page_tables(page_data: ComparisonPageData, words: Localizer) -> PageTa
     summary = page_data.summary
     title = VariantNamer(summary, words).name_options()
     names = page_figures.build_cell_display_names(summary, words)
-    full_table = _build_full_table(page_data, title, names, words)
+    full_table = _build_full_table(page_data, words.say("comparison.full-table", title=title), names, words)
 
     if page_data.focus and is_narrowed(page_data):
         cells = page_data.focus.cells
@@ -134,16 +134,15 @@ def _list_first_columns(
     for index, content in enumerate(build_answer_columns(summary, words)):
         yield _Column(content, asked_metrics[index] if asked_metrics else None)
 
+    metric_columns = page_figures.build_metric_columns(page_data, summary, metrics, words)
+    for metric, content in zip(metrics, metric_columns, strict=True):
+        yield _Column(content, to_compared(metric), metric)
+
     cells = [cell.name for cell in summary.cells]
     has_downtime = _has_downtime(page_data)
     compared_names = {compared.metric for compared in (*asked_metrics, *summary.figures) if compared}
     if has_downtime and _DOWNTIME.metric not in compared_names and set(cells) <= page_data.curves.keys():
         yield _Column(_build_downtime_column(page_data, cells, words), _DOWNTIME)
-
-    for metric, content in zip(
-        metrics, page_figures.build_metric_columns(page_data, summary, metrics, words), strict=True
-    ):
-        yield _Column(content, to_compared(metric), metric)
     if any(cell.offered_load is not None and cell.requests for cell in summary.cells):
         yield _Column(_build_committed_column(summary, words), COMMITTED_SHARE)
 
