@@ -1,20 +1,21 @@
-"""Collects data for the first sheet of a run's report: the scenario's story as rows, and each answer in short form."""
+"""Collects data for the first sheet of a run's report: the scenario's story as rows, and the answers' sources."""
 
+from collections.abc import Iterator
 from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.layout import lay_out_answer
 from ipchain.answers.model import Answer, Tone, list_reported_answers
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row, RowKind, list_rows_of_run
-from ipchain.answers.short import shorten_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.sentence import Section, Sentence
+from ipchain.sentences.sentence import Section, Sentence, iter_clauses
 
 MAX_FIRST_SHEET_ROWS: Final = 20
 """The limit for the visible rows, and also for the rows in the collapsed section below them."""
@@ -45,7 +46,7 @@ class FirstSheet(Struct, frozen=True, kw_only=True):
     rows: tuple[FirstSheetRow, ...]
     others: tuple[FirstSheetRow, ...]
     left_out: int
-    shorts: Annotated[tuple[LocalizedText, ...], Meta(description="the word, name or day that each answer comes to")]
+    sources: Annotated[LocalizedText | None, Meta(description="what the main grounds of the answers cite")] = None
 
 
 def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
@@ -67,8 +68,30 @@ def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
         rows=tuple(_convert_row(run, row) for row in all_rows if (row.kind, row.switch) in visible_keys),
         others=tuple(_convert_row(run, row) for row in collapsed_rows),
         left_out=len(all_rows) - len(visible_rows) - len(collapsed_rows),
-        shorts=tuple(shorten_answer(reply_to(run, question).answer).headline for question in list_questions(scenario)),
+        sources=_list_sources(run, answer),
     )
+
+
+def _list_sources(run: RunFacts, answer: Answer | None) -> LocalizedText | None:
+    """List the citations in the main grounds of the answers, each once. None if they cite nothing."""
+    if answer is None:
+        return None
+    main_text = " ".join(ground.en for question in lay_out_answer(answer).questions for ground in question.main_grounds)
+    grounds = tuple(reply_to(run, question).grounds for question in list_questions(run.scenario))
+    citations = dict.fromkeys(citation for citation in _find_citations(grounds) if citation in main_text)
+    return as_sentence(join_clauses(citations)) if citations else None
+
+
+def _find_citations(fact: object) -> Iterator[Sentence]:
+    """Yield the citations in a clause, with their qualifications, such as "inferred from"."""
+    if isinstance(fact, Sentence) and fact.section == "citation" and fact.key != "all":
+        if any(clause.key in {"provision", "statute"} for clause in iter_clauses(fact)):
+            yield fact
+    elif isinstance(fact, Sentence):
+        yield from _find_citations(tuple(fact.arguments.values()))
+    elif isinstance(fact, tuple):
+        for element in fact:
+            yield from _find_citations(element)
 
 
 def _find_decisive_ids(answer: Answer | None) -> set[str]:

@@ -34,6 +34,7 @@ from ipchain.report.data.scorecard import Indicator, ScorecardInputs, gather_sco
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.throughput import ThroughputData, gather_throughput
 from ipchain.report.data.transactions import TransactionsData, gather_transactions
+from ipchain.report.measure_tiles import MeasureTile, build_measure_tiles
 from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import Summary, collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -97,6 +98,7 @@ class RunData(Struct, frozen=True, kw_only=True):
     transactions: TransactionsData | None = None
     network: NetworkData | None = None
     phases: PhaseData | None = None
+    tiles: tuple[MeasureTile, ...] = ()
 
 
 @gc_paused()
@@ -150,4 +152,5 @@ def collect_run_data(
         transactions=gather_transactions(result),
         network=gather_network(run, summary.timeline),
         phases=gather_phases(run, summary.answer),
+        tiles=build_measure_tiles(run),
     )
