@@ -127,7 +127,7 @@ def _find_failed_limits(run: RunFacts) -> dict[str, str]:
 
 def _order_consensus_measures(ledger: RunFacts) -> dict[str, Sentence]:
     clauses = find_consensus_measures(ledger)
-    ordered_clauses = {key: clauses[key] for key in _CONSENSUS_ORDER if key in clauses}
+    ordered_clauses: dict[str, Sentence] = {key: clauses[key] for key in _CONSENSUS_ORDER if key in clauses}
     if warm_up_us := ledger.scenario.warm_up_us:
         ordered_clauses["warm_up"] = _values("warm-up", length=round_duration(warm_up_us))
     return ordered_clauses
