@@ -120,7 +120,7 @@ class PhaseGrouper:
         times = [reached_at[office] for office in offices if office in reached_at]
         reached_us = max(times, default=None)
         if len(offices) > 1:
-            return Lane(office="", size=len(offices), reached=len(times), reached_us=reached_us)
+            return Lane(office=OfficeId(""), size=len(offices), reached=len(times), reached_us=reached_us)
 
         (office,) = offices
         is_byzantine = office in byzantine_offices
@@ -140,11 +140,8 @@ class PhaseGrouper:
         return changes[index - 1][1] if index else ""
 
     def _list_down_lanes(self, lanes: LaneOffices, first_us: Micros, last_us: Micros) -> tuple[int, ...]:
-        return tuple(
-            index
-            for index, offices in enumerate(lanes)
-            if all(self._is_down_throughout(office, first_us, last_us) for office in offices)
-        )
+        down_offices = {office for office in self._run.profiles if self._is_down_throughout(office, first_us, last_us)}
+        return tuple(index for index, offices in enumerate(lanes) if down_offices.issuperset(offices))
 
     def _is_down_throughout(self, office: OfficeId, first_us: Micros, last_us: Micros) -> bool:
         # An office that crashes while it sends was not yet down, so look just before the first message.
@@ -158,8 +155,9 @@ def _split_into_columns(messages: Sequence[Message], fault_edges: Sequence[Micro
     stages = [bisect_right(fault_edges, message.sent_us) for message in messages]
     exchanges = list(_number_exchanges(messages))
     splits: tuple[Iterable[Hashable], ...] = (zip(stages, exchanges, strict=True), stages, [0] * len(messages))
+    columns: dict[Hashable, list[Message]] = defaultdict(list)
     for split in splits:
-        columns: dict[Hashable, list[Message]] = defaultdict(list)
+        columns.clear()
         for key, message in zip(split, messages, strict=True):
             columns[key, message.kind, message.is_nil_vote].append(message)
         if len(columns) <= MAX_PHASES:
@@ -178,6 +176,7 @@ def _number_exchanges(messages: Sequence[Message]) -> Iterator[int]:
         exchange = 0
         if family == "proposal":
             exchange = 1 + max(last_exchange_to[message.receiver] for message in copies)
+            proposals_to[sender].append((sent_us, exchange))
             for message in copies:
                 last_exchange_to[message.receiver] = exchange
                 if message.arrival_us is not None:
