@@ -130,6 +130,14 @@ def test_a_failed_ledger_precedes_the_check_that_it_failed():
     assert read_class(page, "explanation")[-1].endswith("at least 40 s, but must be below 5 s. fast, line 12")
 
 
+def test_what_is_switched_off_is_named_under_the_headline():
+    sheet = run_sale().first_sheet
+    rows = tuple(replace(row, is_off=row.id == "sale") for row in sheet.rows)
+    page = read_page(replace(run_sale(), first_sheet=replace(sheet, rows=rows)))
+    assert "Switched off: the assignment of NOVA to Bob." in read_class(page, "warning")
+    assert "Switched off" not in text_of(read_page(run_sale()).find("header"))
+
+
 def test_the_law_comes_first_without_faults_or_load_and_for_a_member():
     network_first = ["verdict-bar", "measures", "network-view", "grounds"]
     law_first = ["verdict-bar", "measures", "grounds", "network-view"]

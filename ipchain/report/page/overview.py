@@ -170,6 +170,9 @@ def _link_to_check(run: RunOverview, check: CheckData, say: SectionLocalizer) ->
 def _list_warnings(run: RunOverview, say: SectionLocalizer) -> list[str]:
     """List what a reader must know before relying on the headline."""
     warnings = [*map(say.said, run.layout.omissions), *run.notices, *translate_territorial_note(run.note, say)]
+    rows = (*run.sheet.rows, *run.sheet.others) if run.sheet else ()
+    if switched_off := [say.said(row.name) for row in rows if row.is_off and row.kind != "setting"]:
+        warnings.append(say("overview.switched-off", names=say.join_list(switched_off)))
     if run.states_law:
         warnings.append(say("legal-notes.unchecked"))
     return warnings
