@@ -27,9 +27,30 @@ faults:
   - {id: outage, at: 10 s, for: 10 s, label: The leader is down, crash: leader}
 
 expect:
+  - id: one-ledger
+    always: agreement
+    workstream: technical-standards
+
   - id: the-others-take-over
     limit: {metric: downtime, stat: max, below: 10 s}
+    runs: at least 95 %              # Raft's randomised elections can fail repeatedly
     workstream: technical-standards
     why: The ledger must not wait for the crashed leader to return
+
+  - id: pbft-waits-for-its-timeout
+    limit: {metric: downtime, stat: max, above: 3 s}
+    where: {consensus: pbft}
+    workstream: technical-standards
+    why: No replica asks for a view change before its timeout of 4 s
+
+  - id: most-filings-stay-quick
+    limit: {metric: commit_latency, stat: median, below: 3 s}
+    runs: at least 95 %
+    workstream: use-cases
+
+  - id: pbft-sends-many-messages
+    limit: {metric: messages_per_entry, above: 100}
+    where: {consensus: pbft, offices: 13}
+    workstream: technical-standards
 
 ask: {metric: downtime}

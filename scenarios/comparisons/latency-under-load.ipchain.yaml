@@ -28,9 +28,30 @@ compare:
 load: {id: offered, rate: 10 / s, share: equal, until: 14 s}
 
 expect:
+  - id: one-ledger
+    always: agreement
+    workstream: technical-standards
+
   - id: light-load-commits-quickly
     limit: {metric: commit_latency, stat: median, below: 2 s}
-    where: {load: 10-s}
+    where: {load: [10-s, 20-s]}
     workstream: use-cases
+
+  - id: hotstuff-needs-more-rounds
+    limit: {metric: commit_latency, stat: median, above: 500 ms}
+    where: {consensus: hotstuff}
+    workstream: technical-standards
+    why: A block is committed only after further blocks have followed it
+
+  - id: sparse-blocks-cost-messages
+    limit: {metric: messages_per_entry, above: 9}
+    where: {consensus: [raft, pbft], load: 10-s}
+    workstream: technical-standards
+
+  - id: full-blocks-save-messages
+    limit: {metric: messages_per_entry, below: 9}
+    where: {load: 40-s}
+    workstream: technical-standards
+    why: The entries of a block share its messages
 
 ask: {metric: {name: commit_latency, stat: median}}
