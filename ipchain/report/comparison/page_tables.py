@@ -24,7 +24,7 @@ from ipchain.report.comparison.overview import (
 from ipchain.report.comparison.page_curves import select_drawn_cells
 from ipchain.report.comparison.page_notes import COMMITTED_SHARE, LEADER_TIMEOUT, NoteWriter
 from ipchain.report.comparison.protocol_facts import build_timeout_column, build_tolerance_column
-from ipchain.report.comparison.qualifications import build_request_columns, describe_lower_bounds
+from ipchain.report.comparison.qualifications import build_request_columns, describe_lower_bounds, has_unserved_load
 from ipchain.report.comparison.summary import ComparisonSummary, FigureTold
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import format_localized_amount
@@ -102,7 +102,8 @@ def build_page_tables(page_data: ComparisonPageData, words: Localizer) -> PageTa
     contents = [column.content for column in columns]
     rows = _build_rows(summary, names, contents, select_drawn_cells(page_data), words)
 
-    is_complete = summary is page_data.summary and len(metrics) == len(select_page_metrics(summary))
+    has_all_results = summary is page_data.summary and len(metrics) == len(select_page_metrics(summary))
+    is_complete = has_all_results and not any(map(has_unserved_load, summary.cells))  # else its account is needed
     note = _write_legend(summary, metrics, rows, words)
     if is_complete:
         note = words.sentences(note, *page_figures.describe_metrics_without_column(summary, words))
