@@ -7,6 +7,7 @@ from count_words import count_written_words
 from generated_pages import FORMATTERS, REFERENCE
 from house import MODULES
 from markdown_text import escape, format_table
+from protocol_diagrams import IMAGES, PROTOCOLS, draw_diagrams
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.experiment.runner import run
@@ -58,3 +59,11 @@ def test_generated_words_are_not_counted():
     assert count_written_words("one two <!-- generated -->\nthree\n<!-- end --> four") == 3
     assert count_written_words(read_page("glossary.md")) == 0
     assert count_written_words(read_page("python.md")) == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_the_message_diagrams_of_the_manual_are_current(protocol):
+    outdated = [name for name, drawing in draw_diagrams(protocol).items() if (IMAGES / name).read_bytes() != drawing]
+
+    assert outdated == [], "run 'make docs'"
