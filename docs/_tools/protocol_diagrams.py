@@ -15,16 +15,19 @@ PROTOCOLS: Final = ("raft", "pbft")
 
 
 def draw_diagrams(protocol: str) -> dict[str, bytes]:
-    """Draw the first step, which meets no fault, and the last change of leader. Return the files by name."""
-    data = collect_run_data(run(load("tour", overrides=[f"consensus.protocol={protocol}"])))
+    """Draw the step with the fewest phases, which is a plain round, and the last change of leader. Return the files by name."""
+    scenario = load("tour", overrides=[f"consensus.protocol={protocol}"])
+    data = collect_run_data(run(scenario))
     assert data.phases is not None
     diagrams = sorted(data.phases.diagrams, key=lambda diagram: diagram.at_us)
-    steps = [diagram for diagram in diagrams if diagram.subject == "step"]
+    steps = [diagram for diagram in diagrams if diagram.subject == "step" and diagram.phases]
+    step = min(steps, key=lambda diagram: len(diagram.phases))
+    step_number = 1 + [written.id for written in scenario.written_steps].index(step.step)
     elections = [diagram for diagram in diagrams if diagram.subject == "election"]
 
     words = SectionLocalizer(ENGLISH, "phases", data.head)
     return {
-        f"{protocol}-round.svg": export_phase_svg(steps[0], 1, words),
+        f"{protocol}-round.svg": export_phase_svg(step, step_number, words),
         f"{protocol}-leader-change.svg": export_phase_svg(elections[-1], None, words),
     }
 

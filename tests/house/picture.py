@@ -35,15 +35,14 @@ def run_demo(folder):
 
 
 def excerpt(output):
-    """Cut the footnote, the legal grounds and the last lines, which the manual has no room for."""
-    without_grounds = re.sub(r"^  (?:\[1\]|because) .*?\n\n", "  ...\n", output, flags=re.MULTILINE | re.DOTALL)
-    return re.sub(r"^  ipchain \d.*", "  ...\n", without_grounds, flags=re.MULTILINE | re.DOTALL)
+    """Cut the last lines, which have the wall-clock time and paths."""
+    return re.sub(r"^  ipchain \d.*", "  ...\n", output, flags=re.MULTILINE | re.DOTALL)
 
 
 def words_of(folder):
     """A digest of the words on the page's first screen. The picture carries it: pixels differ with the fonts."""
     page = (Path(folder) / PAGE).read_text(encoding="utf-8")
-    words = re.sub(r"<[^>]*>", " ", page[page.index("<header>") : page.index('<div id="details"')]).split()
+    words = re.sub(r"<[^>]*>", " ", page[page.index("<header>") : page.index('<div id="grounds"')]).split()
     return b"words\0" + hashlib.sha256(" ".join(words).encode()).hexdigest().encode()
 
 
@@ -55,10 +54,10 @@ def picture_of(folder):
         names = ("chromium", "chromium-browser", "google-chrome", "chromium-headless-shell")
         path = next(filter(None, map(shutil.which, names)), None)
         browser = playwright.chromium.launch(executable_path=path, args=["--no-sandbox", "--disable-lcd-text"])
-        page = browser.new_page(viewport={"width": 1280, "height": 1000}, device_scale_factor=0.7)
+        page = browser.new_page(viewport={"width": 1366, "height": 1000})
         page.goto((Path(folder) / PAGE).as_uri())
-        height = page.locator("#details").bounding_box()["y"]
-        png = page.screenshot(clip={"x": 0, "y": 0, "width": 1280, "height": height})
+        height = page.locator("#grounds").bounding_box()["y"] - 4
+        png = page.screenshot(clip={"x": 0, "y": 0, "width": 1366, "height": height})
     chunk = b"tEXt" + words_of(folder)
     return png[:-12] + struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) + png[-12:]
 
