@@ -249,7 +249,7 @@ def test_two_signed_stories_stop_the_link_until_a_motion(lie):
     assert broken(result).keys() == {"one-title", "nothing-lost-between"}
     assert {one.severity for one in result.verdicts if one.id in broken(result)} == {"should"}
     assert re.match(
-        r"Two ledgers each hold the title to the trade mark\. .* signatures of Meridia and Nordia",
+        r'Two ledgers each hold the title to the trade mark "mark". .* signatures of Meridia and Nordia',
         answer(result).text(),
     )
     assert "two conflicting signed statements" in remarks(result)
