@@ -37,7 +37,8 @@ def test_the_sheet_and_the_page_say_so_too():
     assert wording("terminal.broke-in", cells="trusting") + "." in sheet
     assert "| trusting | SPLIT; an invariant was violated: agreement" in sheet
     page = unescape(html(text=LIED_TO).decode())
-    assert page.count(f"</b>{wording('comparison.register-split')}<") == 1  # in the one cell
+    first_screen = page.partition('<div id="details"')[0]
+    assert first_screen.count(f"</b>{wording('comparison.register-split')}<") == 1  # in the one cell
     assert wording("compared.met", count=2, total=2) in page
 
 
