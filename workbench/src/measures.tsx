@@ -5,7 +5,7 @@ import { localise, say } from "./words";
 
 interface Measure {
   tile: Tile;
-  /** The run has the measure no longer, and `tile` is that of the earlier run. */
+  /** The latest run has nothing to report for it, and `tile` is that of the earlier run. */
   isGone: boolean;
   /** What it was before the edits, in words; empty if it is unchanged. */
   change: string;
@@ -35,7 +35,7 @@ function describeChange(tile: Tile, earlier: Tile | undefined): string {
   return "";
 }
 
-const formatValue = ({ tile, isGone }: Measure) => (isGone ? say("measure-gone") : localise(tile.value));
+const formatValue = ({ tile, isGone }: Measure) => (isGone ? "–" : localise(tile.value));
 
 export function Measures({ story }: { story: Story }) {
   const measures = listMeasures(story);

@@ -98,7 +98,7 @@ def test_a_measure_that_comes_or_goes_is_marked_and_so_is_a_failed_limit(user):
 
     tiles = read_tiles(user)
     assert tiles["", "committed_load"][2] == "new"
-    assert tiles["", "warm_up"] == ("no longer measured", "warm-up, not measured", "before: 1 s")
+    assert tiles["", "warm_up"] == ("\N{EN DASH}", "warm-up, not measured", "before: 1 s")
     assert tiles["", "rule"][2] == ""
     assert "limit failed" in user.read("[data-measure=leader_changes]")
 
