@@ -133,7 +133,7 @@ def test_steps_and_elections_can_be_chosen_and_an_edit_keeps_the_chosen_step(use
     assert network.locator("img").count() == 0
 
     user.press("Show step 2 in the timeline", ".work")
-    panel.get_by_text("Messages of step 2").first.wait_for()
+    panel.filter(has_text="step 2").wait_for()
     user.press("Switch: fault 1")
     network.locator(".events .of-fault").first.wait_for(state="detached", timeout=120_000)
     assert "step 2" in panel.inner_text()
