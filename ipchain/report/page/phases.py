@@ -11,7 +11,7 @@ from ipchain.report.data.phase_model import PhaseDiagram
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.visible_text import escape_controls
 
-STYLES: Final = ("charts/phases.css",)
+STYLES: Final = ("charts/phase_panel.css",)
 """What a page with these panels adds to its stylesheet."""
 
 _ELECTION_KEYS: Final = {
@@ -75,8 +75,11 @@ def _describe_outcome(diagram: PhaseDiagram, words: Localizer) -> str:
 
     office = words.get_office_name(diagram.office)
     length = format_latency(diagram.took_us, words)
+    has_altered = any(arrow.is_altered for phase in diagram.phases for arrow in phase.arrows)
+    legend = words.say("phases.altered") if has_altered else ""
     if diagram.outcome == "elected":
-        return words.say("phases.elected", office=office, length=length, kind=format_phase_name(diagram.phases[0]))
+        kind = format_phase_name(diagram.phases[0])
+        return words.sentences(words.say("phases.elected", office=office, length=length, kind=kind), legend)
 
     sentences = []
     if diagram.subject == "slowest":
@@ -88,7 +91,7 @@ def _describe_outcome(diagram: PhaseDiagram, words: Localizer) -> str:
         sentences.append(words.say("phases.rolled-back"))
     if not diagram.phases:
         sentences.append(words.say("phases.no-messages"))
-    return words.sentences(*sentences)
+    return words.sentences(*sentences, legend)
 
 
 def _describe_fate(diagram: PhaseDiagram, office: str, length: str, words: Localizer) -> str:
