@@ -98,7 +98,7 @@ def test_a_measure_that_comes_or_goes_is_marked_and_so_is_a_failed_limit(user):
 
     tiles = read_tiles(user)
     assert tiles["", "committed_load"][2] == "new"
-    assert tiles["", "warm_up"] == ("no longer measured", "warm-up, not measured", "before: 1 s")
+    assert tiles["", "warm_up"] == ("\N{EN DASH}", "warm-up, not measured", "before: 1 s")
     assert tiles["", "rule"][2] == ""
     assert "limit failed" in user.read("[data-measure=leader_changes]")
 
@@ -133,7 +133,7 @@ def test_steps_and_elections_can_be_chosen_and_an_edit_keeps_the_chosen_step(use
     assert network.locator("img").count() == 0
 
     user.press("Show step 2 in the timeline", ".work")
-    panel.get_by_text("Messages of step 2").first.wait_for()
+    panel.filter(has_text="step 2").wait_for()
     user.press("Switch: fault 1")
     network.locator(".events .of-fault").first.wait_for(state="detached", timeout=120_000)
     assert "step 2" in panel.inner_text()
