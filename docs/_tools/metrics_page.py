@@ -106,7 +106,7 @@ It is the longest of these, and so about 2 to 4 s with the default settings:
 
 A queue lengthens latencies, but not the gaps between commits.
 So for `downtime` the last item is three times the median gap before the first fault, if there are five or more.
-After twenty or more such gaps, the first two items count only up to twice the longest gap, or 1 s.
+If a gap includes a failover of the leader, only that item and 1 s then apply.
 
 ## Statistics and filters
 

@@ -1,8 +1,8 @@
 """Measures downtime: the periods in which the ledger did not serve its clients.
 
 The ledger is down while a request waits at a running office and nothing is committed, and while every office is down.
-A period counts in full if it outlasts an ordinary gap between commits or contains such a total outage. The election of
-the first leader is start-up, not downtime, unless a fault interferes with it.
+A period counts in full if it outlasts an ordinary gap between commits or contains such a total outage. The bar is lower
+for a period with a failover. The election of the first leader is start-up, not downtime, unless a fault interferes.
 """
 
 from bisect import bisect_left, bisect_right
@@ -37,10 +37,6 @@ _MIN_OBSERVED_GAPS: Final = 5
 
 _OBSERVED_MARGIN: Final = 3
 """A gap is ordinary up to this multiple of the median. Unlike the latency, it does not grow with a queue."""
-
-_MIN_GAPS_FOR_BOUND: Final = 20
-_LONGEST_GAP_MARGIN: Final = 2
-"""After so many undisturbed gaps, a gap is ordinary only up to this multiple of the longest of them."""
 
 
 class Downtime(NamedTuple):
@@ -90,12 +86,15 @@ def find_downtime(folds: Folds, end: Micros) -> Downtime:
 
     waits = _iter_waits(requests, uptimes, _find_end_of_start_up(folds), end)
     gaps = _split_at_commits(merge_windows((*outages, *waits)), folds)
-    ordinary_us = _find_ordinary_gap(gaps, requests, end)
+    ordinary_us, ordinary_failover_us = _find_ordinary_gaps(gaps, requests, end)
+    failover_times = _list_failover_times(folds)
     outage_starts = [start for start, _ in outages]
     periods = []
     for since, until in gaps:
         has_outage = bisect_left(outage_starts, since) < bisect_left(outage_starts, until)
-        if has_outage or until - since > ordinary_us:
+        has_failover = bisect_right(failover_times, since) < bisect_right(failover_times, until)
+        limit_us = ordinary_failover_us if has_failover else ordinary_us
+        if has_outage or until - since > limit_us:
             periods.append((since, until))
 
     if not gaps or gaps[-1][1] < end:
@@ -132,21 +131,33 @@ def _split_at_commits(periods: Sequence[Window], folds: Folds) -> list[Window]:
     return gaps
 
 
-def _find_ordinary_gap(gaps: Sequence[Window], requests: RequestTracker, end: Micros) -> Micros:
-    """Return the ordinary latency of the settings, corrected by the gaps before the first fault.
+def _find_ordinary_gaps(gaps: Sequence[Window], requests: RequestTracker, end: Micros) -> tuple[Micros, Micros]:
+    """Return how long a gap may be without a failover, and with one.
 
-    A pipelined protocol commits far more often than its latency suggests, so that alone would hide its stalls.
+    The generous latency of the settings keeps a ledger that a fault merely slows from looking down. But a pipelined
+    protocol can replace its leader within that time, so a failover is judged by the gaps before the first fault alone.
     """
     classifier = requests.classifier
+    estimated_us = classifier.estimated_latency_us
     undisturbed_until = end if classifier.first_fault_at is None else classifier.first_fault_at
     lengths_us = [until - since for since, until in gaps if until < undisturbed_until]
     if len(lengths_us) < _MIN_OBSERVED_GAPS:
-        return classifier.estimated_latency_us
+        return estimated_us, estimated_us
 
-    expected_us = classifier.estimated_latency_us
-    if classifier.first_fault_at is not None and len(lengths_us) >= _MIN_GAPS_FOR_BOUND:
-        expected_us = min(expected_us, max(MIN_ORDINARY_LATENCY_US, _LONGEST_GAP_MARGIN * max(lengths_us)))
-    return max(expected_us, _OBSERVED_MARGIN * median_low(lengths_us))
+    observed_us = _OBSERVED_MARGIN * median_low(lengths_us)
+    return max(estimated_us, observed_us), max(MIN_ORDINARY_LATENCY_US, observed_us)
+
+
+def _list_failover_times(folds: Folds) -> list[Micros]:
+    """List when a lost leader was replaced or came back, from the first fault on."""
+    first_fault_at = get_request_tracker(folds).classifier.first_fault_at
+    if first_fault_at is None:
+        return []
+    return [
+        tenure.since
+        for tenure in folds.get_or_create(Leadership).tenures
+        if tenure.since >= first_fault_at and tenure.cause not in {"first", "rotation", "continuation"}
+    ]
 
 
 def _list_total_outages(uptimes: Mapping[OfficeId, Sequence[Window]], end: Micros) -> list[Window]:

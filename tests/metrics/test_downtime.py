@@ -127,3 +127,19 @@ def test_a_stall_of_a_pipelined_protocol_is_downtime_although_its_ordinary_laten
     faults = [{"at": "10 s", "for": "3 s", "crash": "leader"}]
     result = run(duration="16 s", consensus=consensus, load=[{**LOAD, "rate": "10 / s"}], faults=faults)
     assert 2 * SECOND <= result.metrics["downtime"].max <= 3 * SECOND
+
+
+@pytest.mark.slow
+def test_a_ledger_that_a_fault_only_slows_down_has_no_downtime():
+    """Without QO, each quorum needs the distant QP. The leader stays, and commits at the pace that this link allows."""
+    links = [{"between": [office, "QP"], "delay": "600 ms"} for office in ("QM", "QN", "QO")]
+    result = run(
+        duration="20 s",
+        consensus={"protocol": "pbft", "block_interval": "100 ms", "first_leader": "QM"},
+        network={"delay": "5 ms", "links": links},
+        load=[{**LOAD, "at_offices": ["QM"], "until": "16 s"}],
+        faults=[{"at": "8 s", "crash": "QO"}],
+    )
+    assert result.metrics["time_to_final"].max > SECOND
+    assert result.metrics["leader_changes"].total == 0
+    assert result.metrics["downtime"].total == 0
