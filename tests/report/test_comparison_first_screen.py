@@ -203,6 +203,44 @@ def test_unserved_requests_come_first_and_downtime_gets_a_column_although_it_is_
     assert re.fullmatch(r"≥ 7\.\d+ s", columns["Mean downtime"][1])
 
 
+def test_the_shading_says_so_if_the_faults_differ_between_options_or_runs():
+    def read_note(page_data):
+        return next(table for table in build_comparison_sheet(page_data, "en").tables if table.id == "throughput").note
+
+    results = compare(CRASH)._made
+    first_run, *other_runs = results.runs
+    later_faults = tuple(replace(period, since_us=5 * SECOND) for period in first_run.curves.faults)
+    late_run = replace(first_run, curves=replace(first_run.curves, faults=later_faults))
+    varied = replace_fields(results, runs=(late_run, *other_runs))
+
+    assert read_note(gather(CRASH)) == ""
+    assert read_note(gather(STALL)) == wording("comparison.faults-vary")
+    assert read_note(gather_comparison(varied, gather(CRASH).summary, "")) == wording("comparison.faults-vary")
+
+
+def test_an_option_without_requests_has_no_downtime_of_zero_and_the_figures_count_their_options():
+    sheet = build_sheet(
+        "ipchain: 1\ntitle: Idle\nduration: 6 s\noffices: 3\nnetwork: {delay: 5 ms}\n"
+        "consensus: {protocol: hub, block_interval: 10 ms, first_leader: QM}\n"
+        "faults: [{at: 2 s, for: 2 s, crash: QM}]\n"
+        "variants: {load: {busy: [{rate: 10 / s, at_offices: [QN]}], idle: []}}\n"
+        "compare: {axes: {load: [busy, idle]}, seeds: 1, metrics: [commit_latency.p95]}\n"
+    )
+
+    assert read_columns(sheet.tables[0])["Mean downtime"][1] == wording("charts.no_samples")
+    assert all("1 of 2 options" in figure.subtitle for figure in sheet.tables[1:3])
+
+
+def test_requests_in_flight_explain_why_a_healthy_option_commits_less_than_all():
+    (grid, *_) = build_sheet(
+        "ipchain: 1\ntitle: Busy\nduration: 3 s\noffices: 3\nconsensus: hub\n"
+        "load: {rate: 10 / s, arrivals: evenly-spaced}\nsweep: {network.delay: [200 ms, 300 ms]}\ncompare: {seeds: 1}\n"
+    ).tables
+
+    assert "100 %" not in read_columns(grid)["Committed ¹"]
+    assert "still in flight" in grid.footnotes[0]
+
+
 def test_a_failure_takes_the_headline_and_every_option_stays_in_the_table():
     sheet = build_sheet(
         QUIET + "sweep: {consensus: [hub, raft], offices: [3, 4]}\ncompare: {seeds: 1}\nask: {metric: commit_latency}\n"

@@ -38,7 +38,8 @@ class CellCurves(Struct, frozen=True, kw_only=True):
 
     `distribution` pairs latencies with the share of all requests that were committed within them. Each share is at
     most one percentage point too low, and the last is exact: it is below 1 if requests were pending. `faults` has each
-    occurrence of a fault, from its earliest start to its latest end. The other fields pool those of `RunCurves`;
+    occurrence of a fault, from its earliest start to its latest end; `do_faults_vary` unless all runs had the same.
+    `downtime` omits the runs in which no request could have revealed any. The other fields pool those of `RunCurves`;
     `decided_by_crash` has the statistics that most runs name.
     """
 
@@ -51,6 +52,7 @@ class CellCurves(Struct, frozen=True, kw_only=True):
     downtime: tuple[RunDowntime, ...]
     at_crashed_office: int
     decided_by_crash: tuple[str, ...]
+    do_faults_vary: bool = False
 
     @property
     def request_count(self) -> int:
@@ -75,10 +77,11 @@ def pool_curves(runs: Sequence[FinishedRun]) -> CellCurves | None:
         downtime=tuple(
             RunDowntime(run.seed, run.curves.downtime, "downtime.total" in run.lower_bounds)
             for run in runs
-            if run.curves
+            if run.curves and "downtime.total" in run.figures
         ),
         at_crashed_office=sum(curve.at_crashed_office for curve in curves),
         decided_by_crash=tuple(name for name, count in statistic_counts.items() if 2 * count > len(curves)),
+        do_faults_vary=len({curve.faults for curve in curves}) > 1,
     )
 
 

@@ -151,7 +151,7 @@ def _draw_downtime(option: OptionCurves, scale: LinearScale, top: float, height:
     yield text(0, top + height / 2, name, f"words{option.series}")
 
     runs = option.curves.downtime
-    row_height = (height - 6) / len(runs)
+    row_height = (height - 6) / max(1, len(runs))
     for index, run in enumerate(runs):
         for since_us, until_us in run.periods:
             left = scale.to_coordinate(since_us)

@@ -3,7 +3,7 @@
     summary.json  summary.md  report.html  junit.xml  scenario.yaml  scenario.resolved.yaml  provenance.json
     data/runs.csv  data/expectations.csv  data/records.jsonl     every run, as tables and as stored records
     data/comparison.json                                         the data of the page
-    data/cells.svg  data/plot-1.svg                              its charts
+    data/cells.svg  data/latency.svg  data/plot-1.svg ...        its tables and charts
     raft+equal/scenario.resolved.yaml                            one folder for each cell (combination of variants)
     raft+equal/seed-07/ ...                                      runs that were requested with --trace
     data/advice.json  exclusions/  choice.yaml                   only if its runs are trials for a needs file

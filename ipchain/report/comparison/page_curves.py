@@ -45,20 +45,28 @@ def _concerns_performance(page_data: ComparisonPageData) -> bool:
 def draw_curves(page_data: ComparisonPageData, words: Localizer) -> Iterator[ChartBlock]:
     """Draw the throughput if there was enough load, and the distribution of commit latency."""
     cells = select_drawn_cells(page_data)
-    if not cells or page_data.focus is None:
+    focus = page_data.focus
+    if not cells or focus is None:
         return
-    names = FocusNamer(page_data.focus, page_data.summary, words)
+    names = FocusNamer(focus, page_data.summary, words)
     options = [OptionCurves(names.name_line(cell), index, page_data.curves[cell]) for index, cell in enumerate(cells)]
     fixed_settings = names.describe_fixed_settings(cells[0])
-    run_count = min(option.curves.run_count for option in options)
+
+    def describe_scope(drawn_options: Sequence[OptionCurves], runs_key: str) -> str:
+        option_count = len(focus.cells)
+        selection = ""
+        if len(drawn_options) < option_count:
+            selection = words.say("comparison.some-options", count=len(drawn_options), total=option_count)
+        runs = words.say(runs_key, count=min(option.curves.run_count for option in drawn_options))
+        return words.join_list(filter(None, (fixed_settings, selection, runs)))
 
     loaded_options = [option for option in options if option.curves.slots]
     if any(_count_offered_requests(option.curves) >= _MIN_REQUESTS for option in loaded_options):
-        scope = words.join_list(filter(None, (fixed_settings, words.say("comparison.mean-of-runs", count=run_count))))
+        scope = describe_scope(loaded_options, "comparison.mean-of-runs")
         yield _draw_throughput(loaded_options, page_data, scope, words)
 
-    scope = words.join_list(filter(None, (fixed_settings, words.say("comparison.runs-pooled", count=run_count))))
-    yield _draw_distribution([option for option in options if option.curves.request_count], scope, words)
+    measured_options = [option for option in options if option.curves.request_count]
+    yield _draw_distribution(measured_options, describe_scope(measured_options, "comparison.runs-pooled"), words)
 
 
 def _count_offered_requests(curves: CellCurves) -> float:
@@ -97,7 +105,15 @@ def _draw_throughput(
     finding = words.sentences(*peaks)
     size, content = draw_option_throughput(options, bands, words)
     svg = build_svg("throughput", title, finding, size, content)
-    return ChartBlock("throughput", title, finding, svg, table, subtitle=scope, is_narrow=True)
+    note = words.say("comparison.faults-vary") if _do_faults_vary(options) else ""
+    return ChartBlock("throughput", title, finding, svg, table, note, subtitle=scope, is_narrow=True)
+
+
+def _do_faults_vary(options: Sequence[OptionCurves]) -> bool:
+    """Return whether the runs differ in their faults or their times, within an option or between options."""
+    if any(option.curves.do_faults_vary for option in options):
+        return True
+    return len({option.curves.faults for option in options}) > 1
 
 
 def _draw_distribution(options: Sequence[OptionCurves], scope: str, words: Localizer) -> ChartBlock:

@@ -52,6 +52,7 @@ class NoteWriter:
             *self._note_unequal_timeouts(),
             *self._note_crashed_office(),
             *self._note_restated_inputs(),
+            *self._note_requests_in_flight(),
         ]
 
     def _note_unserved_requests(self) -> Iterator[ColumnNote]:
@@ -127,3 +128,11 @@ class NoteWriter:
     def _note_restated_inputs(self) -> Iterator[ColumnNote]:
         if text := describe_restated_inputs(self._summary, self._words):
             yield ColumnNote(text, lambda column: column.metric in {"days_to_effect", "holder_requests"})
+
+    def _note_requests_in_flight(self) -> Iterator[ColumnNote]:
+        """Explain why a healthy option commits less than 100 % if its load lasts to the end."""
+        accounts = [cell.requests for cell in self._summary.cells if cell.requests and not has_unserved_load(cell)]
+        pending_count = sum(account.pending for account in accounts)
+        if pending_count and COMMITTED_SHARE in self._columns:
+            text = self._words.say("comparison.note-in-flight", count=pending_count)
+            yield ColumnNote(text, lambda column: column == COMMITTED_SHARE)

@@ -171,6 +171,9 @@ def _build_downtime_column(page_data: ComparisonPageData, cells: Sequence[str], 
     fields = {}
     for cell in cells:
         runs = page_data.curves[cell].downtime
+        if not runs:
+            fields[cell] = GridCell(words.say("charts.no_samples"))
+            continue
         totals_us = [sum_window_lengths(run.periods) for run in runs]
         text = format_localized_amount(fmean(totals_us), "us", words)
         if any(run.is_lower_bound for run in runs):
