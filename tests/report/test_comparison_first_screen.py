@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from wording import wording
 
 import ipchain
+from ipchain.cli.app import main
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.comparisons.pooled_curves import pool_curves
@@ -22,6 +23,7 @@ from ipchain.metrics.requests import RequestTracker
 from ipchain.names import SECOND
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
+from ipchain.report.comparison.folder import read_comparison
 from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
 from ipchain.report.comparison.qualifications import describe_qualifications
 from ipchain.report.page.sheet import export_sheet_figures
@@ -322,6 +324,21 @@ def test_a_metric_that_only_a_limit_names_has_a_column(metrics):
 
     assert heading in [each.en for each in compare(text).answer.table.headings]
     assert heading in build_sheet(text).tables[0].headings
+
+
+def test_a_stored_comparison_keeps_the_metrics_over_which_its_p_values_were_adjusted(tmp_path, monkeypatch):
+    path = tmp_path / "limited.ipchain.yaml"
+    path.write_text(
+        QUIET + "sweep: {consensus: [hub, raft]}\ncompare: {seeds: 1, metrics: [messages_per_entry]}\n"
+        "expect: [{limit: {metric: replication_lag, stat: max, below: 100}}]\n"
+    )
+    monkeypatch.chdir(tmp_path)
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr("ipchain.scenario.loader.add_limited_metrics", lambda scenario, *_: scenario)
+        main(["run", str(path), "--jobs", "1"])
+
+    stored = read_comparison(tmp_path / "runs" / "limited")
+    assert [metric.name for metric in stored.plan.figures] == ["messages_per_final.mean"]
 
 
 def test_swept_ranges_are_labelled_with_their_values():

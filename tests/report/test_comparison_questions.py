@@ -381,6 +381,12 @@ def test_overlapping_runs_show_a_difference_only_if_a_test_over_all_pairs_finds_
     assert (pattern("compared.overlap").search(answer) is None) is is_shown
 
 
+def test_an_option_whose_runs_vary_does_not_hide_a_clear_difference_between_the_others():
+    values = {"a": (1, 1, 7), "b": (4, 4, 4), "c": (5, 5, 5)}
+    answer = planted(lambda cell, seed: values[cell][seed % 3], "count", seeds=3, x="abc")
+    assert answer.endswith("but the runs can rank only b against c.")
+
+
 def test_negative_values_have_neither_bars_nor_a_factor():
     def value(cell, _):
         return -2 if cell == "a" else 4

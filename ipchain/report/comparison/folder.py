@@ -15,7 +15,7 @@ The records and the scenario suffice to analyse the comparison again, with anoth
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path, PurePath
 from typing import Final, Literal
@@ -61,6 +61,7 @@ from ipchain.report.tables import encode_csv
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored
+from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import encode_json_file
 
@@ -168,7 +169,7 @@ def read_comparison(folder: Path) -> Comparison:
         text, stored_registers=result_folder.read_stored_registers(), reader_release=find_reader_release(result_folder)
     )
     return rebuild_comparison(
-        load_stored(text, resolved_yaml),
+        _keep_stored_metrics(load_stored(text, resolved_yaml), summary),
         tuple(runs),
         cells=origin.cells,
         seeds=origin.seeds,
@@ -177,6 +178,16 @@ def read_comparison(folder: Path) -> Comparison:
         strict=summary.strict,
         ended=summary.ended,
     )
+
+
+def _keep_stored_metrics(scenario: Scenario, summary: ComparisonSummary) -> Scenario:
+    """Drop the metrics that only a later release compares. They would change every adjusted p-value."""
+    plan = scenario.compare
+    if plan is None or plan.needs:
+        return scenario
+    stored_names = {metric.name for metric in summary.figures}
+    metrics = tuple(metric for metric in plan.figures if metric.name in stored_names)
+    return replace(scenario, compare=msgspec.structs.replace(plan, figures=metrics or plan.figures))
 
 
 class _StoredSummary(msgspec.Struct):

@@ -7,7 +7,7 @@ A cell's estimate is the median or the mean over its runs, whichever leads.
 
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
-from itertools import pairwise
+from itertools import combinations, pairwise
 from math import comb
 from statistics import fmean
 from typing import Final
@@ -156,15 +156,34 @@ class _MetricAnswerWriter:
         cells = sorted(self._estimates, key=self._estimates.__getitem__)
         if not 2 < len(cells) <= _MAX_LISTED_GROUPS or not self._are_distinct(cells[:1], cells[-1:], len(cells)):
             return ""
-        label_cell = self._variants.label_cell
         pairs = tuple(
-            self._say("comparison.unranked-pair", lower=label_cell(lower), higher=label_cell(higher))
+            self._name_pair(lower, higher)
             for lower, higher in pairwise(cells)
             if self._do_runs_vary([lower, higher]) and not self._are_distinct([lower], [higher], len(cells))
         )
         if not pairs:
             return ""
         return self._say("comparison.unranked", pairs=self._variants.join_with_or(pairs, "compared.or-else"))
+
+    def _list_ranked_pairs(self) -> list[str]:
+        """Name the pairs of cells that differ clearly, if there are few cells."""
+        cells = sorted(self._estimates, key=self._estimates.__getitem__)
+        if len(cells) > _MAX_LISTED_GROUPS:
+            return []
+        return [
+            self._name_pair(lower, higher)
+            for lower, higher in combinations(cells, 2)
+            if lower not in self._lower_bound_cells and self._are_distinct([lower], [higher], len(cells))
+        ]
+
+    def _name_pair(self, lower: str, higher: str) -> str:
+        """Name two cells, without the variants that all cells share."""
+        axes = [axis.key for axis in self._summary.axes if len(self._group_by_axes([axis.key])) > 1]
+
+        def label_cell(cell: str) -> str:
+            return " · ".join(self._variants.label_variant(axis, self._choices[cell][axis]) for axis in axes)
+
+        return self._say("comparison.unranked-pair", lower=label_cell(lower), higher=label_cell(higher))
 
     # ---- which cells are named ------------------------------------------------------------------
 
@@ -270,6 +289,8 @@ class _MetricAnswerWriter:
         if not self._lower_bound_cells.isdisjoint(lowest):
             return self._say("compared.order-unknown", what=clause)
         if not self._are_distinct(lowest, highest, len(groups)):
+            if ranked_pairs := self._list_ranked_pairs():
+                return self._say("compared.overlap-except", what=clause, pairs=self._words.join_list(ranked_pairs))
             return self._say("compared.overlap", what=clause)
 
         low_estimate = self._pool_estimates(lowest)
