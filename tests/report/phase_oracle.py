@@ -255,6 +255,9 @@ class _Comparison:
             reached = [times[office] for office in offices if office in times]
             if text.text in {"down", "paused"}:
                 is_true = self.facts.is_out_of_service(lane, diagram.until_us)
+            elif text.text == "other block":
+                commits = (event for _, event in self.facts.events["BlockCommitted"] if event.office == lane)
+                is_true = not reached and any(event.height == self.block.height for event in commits)
             elif text.text == "\N{EN DASH}":
                 is_true = not reached
             elif " of " in text.text:

@@ -154,6 +154,15 @@ def test_a_lost_relay_is_followed_by_the_one_that_reached_the_leader():
 
 
 @pytest.mark.slow
+def test_the_relay_of_a_later_request_is_not_shown_as_a_message_of_the_step():
+    later = FILING.replace("filing", "later").replace("nova", "luna").replace("3 s", "3.2 s")
+    result = run_filing(faults="{at: 2 s, until: 3.1 s, partition: {isolate: JP}}", steps=f"{FILING}, {later}")
+    later_relay = find_diagram(result, "later").phases[0]
+    assert later_relay.kind == "Relay"
+    assert later_relay.first_us not in [phase.first_us for phase in find_diagram(result).phases]
+
+
+@pytest.mark.slow
 def test_many_offices_share_a_lane_but_keep_their_counts():
     result = run_filing(faults="{at: 2 s, crash: leader}", offices="[AU, BR, CA, CN, EM, GB, JP, KR, SG, US]")
     diagram = find_diagram(result)
@@ -340,6 +349,7 @@ PLANTED_BUGS = {
     "count: 33 of the 34": lambda diagram: replace(diagram, period_messages=34),
     "commit: US is labelled 1": lambda diagram: change_last_lane(diagram, reached_us=diagram.origin_us + 1_000_000),
     "commit: US is labelled down": lambda diagram: change_last_lane(diagram, outage="down"),
+    "commit: US is labelled other block": lambda diagram: change_last_lane(diagram, has_other_block=True),
     "commit: Block 9": lambda diagram: replace(diagram, height=9),
     "caption": lambda diagram: replace(diagram, took_us=2 * diagram.took_us),
 }

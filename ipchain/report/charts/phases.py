@@ -154,6 +154,8 @@ class _Drawing:
     def _describe_result(self, lane: Lane) -> str:
         if lane.outage:
             return self._words.say(_OUTAGE_KEYS[lane.outage])
+        if lane.has_other_block:
+            return self._words.say("phases.other-block")
         if lane.reached_us is None:
             return "\N{EN DASH}"
         if lane.reached < lane.size:
@@ -296,7 +298,7 @@ class _Drawing:
 
         squares = []
         for lane, y, result in zip(diagram.lanes, self._lane_ys, self._results, strict=True):
-            class_ = "seq-fault" if lane.outage else "quiet"
+            class_ = "seq-fault" if lane.outage or lane.has_other_block else "quiet"
             if lane.reached:
                 squares.append((x + 5, y))
                 class_ = f"name {colour}" if lane.office == diagram.office else colour

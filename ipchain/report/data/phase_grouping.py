@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, pairwise
 from operator import attrgetter, itemgetter
 from typing import Final
@@ -67,12 +67,19 @@ class PhaseGrouper:
         return [*((office,) for office in offices if office in named_offices), others]
 
     def build_lanes(
-        self, lanes: LaneOffices, period: Period, reached_at: Mapping[OfficeId, Micros]
+        self,
+        lanes: LaneOffices,
+        period: Period,
+        reached_at: Mapping[OfficeId, Micros],
+        forked_offices: Collection[OfficeId] = (),
     ) -> tuple[Lane, ...]:
         """Describe how each lane ends. `reached_at` has the time at which each office committed or entered."""
         byzantine_spans = (span for span in self._list_faults_in(period) if span.fault.effect == "byzantine")
         byzantine_offices = {office for span in byzantine_spans for office in span.targets}
-        return tuple(self._build_lane(offices, period.until_us, reached_at, byzantine_offices) for offices in lanes)
+        return tuple(
+            self._build_lane(offices, period.until_us, reached_at, byzantine_offices, forked_offices)
+            for offices in lanes
+        )
 
     def build_phases(self, messages: Sequence[Message], lanes: LaneOffices, origin_us: Micros) -> tuple[Phase, ...]:
         """Group the messages into phases, in the order of their first message."""
@@ -116,6 +123,7 @@ class PhaseGrouper:
         end_us: Micros,
         reached_at: Mapping[OfficeId, Micros],
         byzantine_offices: set[OfficeId],
+        forked_offices: Collection[OfficeId],
     ) -> Lane:
         times = [reached_at[office] for office in offices if office in reached_at]
         reached_us = max(times, default=None)
@@ -127,7 +135,13 @@ class PhaseGrouper:
         outage = self._find_outage(office, end_us)
         if outage and (reached_us is None or reached_us > end_us):
             return Lane(office=office, outage=outage, is_byzantine=is_byzantine)
-        return Lane(office=office, reached=len(times), reached_us=reached_us, is_byzantine=is_byzantine)
+        return Lane(
+            office=office,
+            reached=len(times),
+            reached_us=reached_us,
+            is_byzantine=is_byzantine,
+            has_other_block=office in forked_offices,
+        )
 
     def _list_faults_in(self, period: Period) -> list[FaultSpan]:
         return [

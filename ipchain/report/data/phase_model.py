@@ -60,7 +60,8 @@ class Lane(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """One office, or the `size` offices without a lane of their own, for which `office` is empty.
 
     `reached` of them committed the block or entered the round, the last at `reached_us`. An office that was out of
-    service at the end of the period, and had not got there, has an `outage` instead.
+    service at the end of the period, and had not got there, has an `outage` instead. One that
+    `has_other_block` committed a different block at the same height.
     """
 
     office: OfficeId
@@ -69,6 +70,7 @@ class Lane(Struct, frozen=True, kw_only=True, omit_defaults=True):
     reached_us: Micros | None = None
     outage: Outage = ""
     is_byzantine: bool = False
+    has_other_block: bool = False
 
 
 class PhaseDiagram(Struct, frozen=True, kw_only=True, omit_defaults=True):

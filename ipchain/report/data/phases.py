@@ -162,7 +162,8 @@ class _DiagramBuilder:
         period = self._reader.read_period(since_us, until_us, prefers_end=block is not None)
 
         by_vote = block is not None and self._reader.are_votes_matched(period, block.event.batch)
-        messages = _select_for_request(period.messages, timeline.office, block, by_vote=by_vote)
+        alone_until_us = self._find_next_competitor(timeline)
+        messages = _select_for_request(period.messages, timeline.office, block, alone_until_us, by_vote=by_vote)
         if timeline.fate == "refused" and block is None:
             messages = []  # consensus did not decide it
         consensus_messages = [message for message in messages if message.family not in {"entry", "election"}]
@@ -173,6 +174,7 @@ class _DiagramBuilder:
         end_of_wait_us = _find_end_of_wait(self._run, timeline)
         ordered_us = min(block.committed_at.values()) if block else end_of_wait_us
         has_losses = any(message.arrival_us is None for message in messages)
+        forked_offices = self._find_forked_offices(block) if block else set()
         return PhaseDiagram(
             subject="step" if request.step else "slowest",
             outcome=self._find_outcome(timeline),
@@ -191,7 +193,7 @@ class _DiagramBuilder:
             is_exact=has_only_votes and not is_excerpt,
             spans_election=self._has_election_between(since_us, ordered_us),
             spans_partition=has_losses and self._grouper.has_healed(since_us, end_of_wait_us),
-            lanes=self._grouper.build_lanes(lanes, period, block.committed_at if block else {}),
+            lanes=self._grouper.build_lanes(lanes, period, block.committed_at if block else {}, forked_offices),
             phases=self._grouper.build_phases(messages, lanes, timeline.due_at),
         )
 
@@ -243,6 +245,22 @@ class _DiagramBuilder:
         own_blocks = [block for block in blocks if timeline.office in block.committed_at]
         return next(iter(own_blocks or blocks), None)
 
+    def _find_next_competitor(self, timeline: RequestTimeline) -> Micros:
+        """Find from when another request waited at the same office. The end of the run if none did."""
+        submission_times = (
+            other.submitted_at
+            for other in self._run.request_timings
+            if other.office == timeline.office
+            and other is not timeline
+            and _find_end_of_wait(self._run, other) > timeline.submitted_at
+        )
+        return min(submission_times, default=self._run.end_us)
+
+    def _find_forked_offices(self, block: _Block) -> set[OfficeId]:
+        """Find the offices that committed only other blocks at this block's height."""
+        rivals = (other for other in self._blocks.values() if other.event.height == block.event.height)
+        return {office for rival in rivals for office in rival.committed_at} - block.committed_at.keys()
+
     def _find_end_of_messages(self, timeline: RequestTimeline, block: _Block | None) -> Micros:
         if block is None:
             return _find_end_of_wait(self._run, timeline)
@@ -271,21 +289,28 @@ def _is_vote_to_replace(vote: VoteCast, leader: LeaderTenure | None) -> bool:
     return vote.phase in {"timeout", "give-up"} or vote.choice == NIL_NAME
 
 
-def _select_relays(messages: Sequence[Message], office: OfficeId, proposer: OfficeId) -> list[Message]:
-    """Select the office's first relay to each peer, and the first that reached the proposer of the block."""
+def _select_relays(
+    messages: Sequence[Message], office: OfficeId, proposer: OfficeId, alone_until_us: Micros
+) -> list[Message]:
+    """Select the office's first relay to each peer, and the first that reached the proposer of the block.
+
+    `Sent` names no entry, so from `alone_until_us` on, a repeated relay may be that of another request.
+    """
     relays = [message for message in messages if message.sender == office and message.family == "entry"]
     first_by_receiver = {relay.receiver: relay for relay in reversed(relays)}
-    at_proposer = [relay for relay in relays if relay.receiver == proposer and relay.arrival_us is not None]
+    own_relays = (relay for relay in relays if relay.sent_us < alone_until_us)
+    at_proposer = [relay for relay in own_relays if relay.receiver == proposer and relay.arrival_us is not None]
     return [*first_by_receiver.values(), *at_proposer[:1]]
 
 
 def _select_for_request(
-    messages: Sequence[Message], office: OfficeId, block: _Block | None, *, by_vote: bool
+    messages: Sequence[Message], office: OfficeId, block: _Block | None, alone_until_us: Micros, *, by_vote: bool
 ) -> list[Message]:
     """Select the request's relays, the election messages, and the consensus messages that may be for the block."""
     batch = block.event.batch if block else None
     first_commit_us = min(block.committed_at.values()) if block else None
-    relay_ids = set(map(id, _select_relays(messages, office, block.event.proposer if block else office)))
+    proposer = block.event.proposer if block else office
+    relay_ids = set(map(id, _select_relays(messages, office, proposer, alone_until_us)))
     has_proposal: set[OfficeId] = set()
 
     selected = []
