@@ -29,6 +29,8 @@ from ipchain.trace.journal import Reader, build_dispatching_reader, feed_readers
 Window = tuple[Micros, Micros]
 """A half-open period of a run: from, until."""
 
+_Edge = TypeVar("_Edge", bound=float)
+
 _WINDOW_END: Final = itemgetter(1)
 
 ValueAndCount = tuple[Fraction | None, int]
@@ -282,9 +284,9 @@ def sum_window_lengths(windows: Sequence[Window]) -> Micros:
     return sum(last - first for first, last in windows)
 
 
-def merge_windows(windows: Iterable[Window]) -> list[Window]:
-    """Sort the windows, and join those that overlap or touch."""
-    merged: list[Window] = []
+def merge_windows(windows: Iterable[tuple[_Edge, _Edge]]) -> list[tuple[_Edge, _Edge]]:
+    """Sort the windows, and join those that overlap or touch. They may be in time, or on a chart's axis."""
+    merged: list[tuple[_Edge, _Edge]] = []
     for first, last in sorted(windows):
         if merged and first <= merged[-1][1]:
             earlier_first, earlier_last = merged[-1]

@@ -135,6 +135,24 @@ def test_faults_states_and_the_limit_are_named():
 
 
 @pytest.mark.slow
+def test_the_latency_axis_reaches_a_round_value_that_is_near():
+    ticks = find_all(read_chart("tour").svg, "latency-tick")
+    assert [tick.text.split() for tick in ticks] == [["100", "ms"], ["1", "s"], ["10", "s"]]
+
+
+@pytest.mark.slow
+def test_a_slow_request_of_the_warm_up_is_not_over_the_limit():
+    more = "measure: {warm_up: 15 s}\nexpect: [{limit: {metric: commit_latency, stat: max, below: 2 s}}]"
+    text = write_scenario(steps=(FILING.replace("2 s", "7 s"), SALE % "18 s"), more=more)
+    result, summary, data = run_scenario(scenario_of(text), keep_messages=False)
+    chart = Chart(render_network_view(data, "en"), result.ended_at_us)
+    assert max(data.latency.points.took_us) > 2 * SECOND
+    assert chart.list_marks("over-limit") == []
+    assert chart.list_marks("latency-limit")[0][0] == pytest.approx(chart.x(15 * SECOND), abs=0.2)
+    assert check(result, summary, data) == []
+
+
+@pytest.mark.slow
 def test_of_many_offices_the_leaders_and_the_filing_office_have_lanes():
     result, _, data = run_case("many-down")
     *own_lanes, others = read_chart("many-down").lanes.items()

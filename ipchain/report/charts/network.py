@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 from markupsafe import Markup
 
 from ipchain.metrics.legal_calendar import LegalCalendar
+from ipchain.metrics.metric import merge_windows
 from ipchain.names import DAY, Micros
 from ipchain.report.charts.formatting import format_time_tick
 from ipchain.report.charts.network_lanes import ELECTION_RADIUS, LANE_HEIGHT, draw_lane, name_lane
@@ -22,7 +23,6 @@ from ipchain.report.charts.network_layout import (
     LabelPlacer,
     find_span,
     measure_label,
-    merge_spans,
     spread_positions,
 )
 from ipchain.report.charts.scale import LinearScale, choose_time_step, list_time_ticks
@@ -135,7 +135,7 @@ def _place_elections(elections: Sequence[ElectionMark], scale: LinearScale) -> d
 def _shade_faults(bands: Sequence[FaultBand], scale: LinearScale, bottom: float) -> Iterator[Markup]:
     ends = (int(scale.high) if band.until_us is None else band.until_us for band in bands)
     spans = (find_span(scale, band.since_us, end, MIN_FAULT_WIDTH) for band, end in zip(bands, ends, strict=True))
-    for left, right in merge_spans(spans):
+    for left, right in merge_windows(spans):
         yield rect(left, 1, right - left, bottom - 1, "fault-band")
 
 

@@ -6,10 +6,10 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.metrics.metric import Window
+from ipchain.metrics.metric import Window, merge_windows
 from ipchain.names import MILLISECOND, Micros
 from ipchain.report.charts.formatting import floor_log10, format_duration_tick, format_latency
-from ipchain.report.charts.network_layout import MIN_FAULT_WIDTH, LabelPlacer, find_span, measure_label, merge_spans
+from ipchain.report.charts.network_layout import MIN_FAULT_WIDTH, LabelPlacer, find_span, measure_label
 from ipchain.report.charts.scale import LinearScale, LogScale
 from ipchain.report.charts.svg import EMPTY, XY, build_dot_path, build_shape_path, element, line, rect, text
 from ipchain.report.data.latency import LatencyPoints, RequestOutcome
@@ -35,12 +35,13 @@ _SHAPES: Final = {
 }
 
 
-def classify_request(outcome: RequestOutcome, latency_us: Micros, limit: LatencyLimit | None) -> str:
+def classify_request(due_us: Micros, latency_us: Micros, outcome: RequestOutcome, limit: LatencyLimit | None) -> str:
     """Return the kind of a request's mark, which is its CSS class and its sentence in the legend."""
     if outcome != "final":
         return "pending" if outcome == "open" else "refused"
-    is_over_limit = limit is not None and limit.covers_all and latency_us > limit.high_us
-    return "over-limit" if is_over_limit else "request"
+    if limit is None or not limit.covers_all or due_us < limit.since_us:
+        return "request"
+    return "over-limit" if latency_us > limit.high_us else "request"
 
 
 def draw_latency_panel(
@@ -62,7 +63,7 @@ def draw_latency_panel(
         key = "network-view.limit" if chart.limit.covers_all else "network-view.partial-limit"
         amount = words.localize_units(format_readable_time(chart.limit.high_us))
         label = words.say(key, stat=chart.limit.stat, amount=amount)
-        parts.append(line(x_scale.start, y, x_scale.stop, y, "latency-limit"))
+        parts.append(line(x_scale.to_coordinate(chart.limit.since_us), y, x_scale.stop, y, "latency-limit"))
         parts.append(labels.place(label, [(x_scale.stop, y - 9)], "alarm-label halo"))
     parts += _draw_downtime(chart.downtime, x_scale, bottom, labels, words)
     if len(points.due_us) <= _MAX_LARGE_DOTS:
@@ -78,7 +79,7 @@ def _build_scale(latencies_us: Sequence[Micros], top: float, bottom: float) -> L
     longest_us = max(*latencies_us, low + 1)
     next_tick = next((tick for tick in _ROUND_LATENCIES_US if tick >= longest_us), longest_us)
     has_two_ticks = sum(low <= tick <= longest_us for tick in _ROUND_LATENCIES_US) > 1
-    high = min(next_tick, 2 * longest_us) if has_two_ticks else next_tick
+    high = 2 * longest_us if has_two_ticks and next_tick > 4 * longest_us else next_tick
     return LogScale(low, high, bottom, top)
 
 
@@ -92,10 +93,10 @@ def _draw_axis(y_scale: LogScale, x_scale: LinearScale, words: Localizer) -> Ite
         yield line(x_scale.start, y, x_scale.stop, y, "gridline")
         yield text(x_scale.start - 5, y, format_duration_tick(tick_us), "latency-tick", "end")
 
-    # Turned upright, the title stays clear of the tick labels however many there are.
+    # Set vertically, the title stays clear of the tick labels however many there are.
     middle = round((y_scale.start + y_scale.stop) / 2) - 4
     title = text(0, 0, words.say("network-view.latency"), "heading", "middle")
-    yield element("g", title, transform=f"translate(8 {middle})rotate(-90)")
+    yield element("g", element("g", title, class_="axis-title"), transform=f"translate(8 {middle})")
 
 
 def _draw_requests(
@@ -105,7 +106,7 @@ def _draw_requests(
     positions: dict[str, dict[XY, None]] = defaultdict(dict)
     for due_us, took_us, outcome in zip(points.due_us, points.took_us, points.fates, strict=True):
         position = round(x_scale.to_coordinate(due_us)), round(y_scale.to_coordinate(took_us))
-        positions[classify_request(outcome, took_us, limit)][position] = None
+        positions[classify_request(due_us, took_us, outcome, limit)][position] = None
 
     size = " large" if len(points.due_us) <= _MAX_LARGE_DOTS else ""
     for kind, marks in positions.items():
@@ -117,7 +118,7 @@ def _draw_downtime(
     periods: Sequence[Window], scale: LinearScale, bottom: float, labels: LabelPlacer, words: Localizer
 ) -> Iterator[Markup]:
     """Draw the periods on the time axis, and label the longest."""
-    for left, right in merge_spans(find_span(scale, since, until, MIN_FAULT_WIDTH) for since, until in periods):
+    for left, right in merge_windows(find_span(scale, since, until, MIN_FAULT_WIDTH) for since, until in periods):
         yield rect(left, bottom - 4, right - left, 4, "downtime")
 
     longest_first = sorted(periods, key=lambda period: period[0] - period[1])

@@ -88,14 +88,3 @@ def spread_positions(wanted: Sequence[float], distance: float, left: float, righ
             members = clusters.pop()[1] + members
         clusters.append((start, members))
     return [start + distance * index for start, members in clusters for index in range(len(members))]
-
-
-def merge_spans(spans: Iterable[tuple[float, float]]) -> list[tuple[float, float]]:
-    """Merge the spans that touch, which bounds their number by the width of the chart."""
-    merged: list[tuple[float, float]] = []
-    for left, right in sorted(spans):
-        if merged and left <= merged[-1][1]:
-            merged[-1] = merged[-1][0], max(merged[-1][1], right)
-        else:
-            merged.append((left, right))
-    return merged

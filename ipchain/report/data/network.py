@@ -31,7 +31,7 @@ from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import Partition
 from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
-from ipchain.trace import BlockCommitted, CalendarJumped, Refounded
+from ipchain.trace import BlockCommitted, CalendarJumped, FaultBegan, FaultEnded, Refounded
 
 MAX_LANES: Final = 8
 """With more offices, the last lane stands for all that have none of their own."""
@@ -83,11 +83,15 @@ class Lane(Struct, frozen=True):
 
 
 class LatencyLimit(Struct, frozen=True):
-    """An expectation's upper bound on a statistic of the commit latency. It may cover only some of the requests."""
+    """An expectation's upper bound on a statistic of the commit latency.
+
+    It applies to the requests that are due from `since_us`, the end of the warm-up, and may cover only some of those.
+    """
 
     stat: str
     high_us: Micros
     covers_all: bool
+    since_us: Micros = 0
 
 
 class NetworkChartData(Struct, frozen=True, kw_only=True):
@@ -174,13 +178,19 @@ def _list_conditions(run: RunFacts) -> dict[OfficeId, list[LanePeriod]]:
     conditions = OfficeConditions(run.scenario)
     periods: dict[OfficeId, list[LanePeriod]] = {office: [] for office in run.profiles}
     current: dict[OfficeId, tuple[LaneState | None, int | None]] = dict.fromkeys(run.profiles, (None, None))
+    partitions = {span.fault.id: span.fault.what for span in run.faults if isinstance(span.fault.what, Partition)}
+    active_partitions: dict[str, Partition] = {}
     for now, records in groupby(run.trace.only(*OfficeConditions.watches), key=itemgetter(0)):
         for _, event in records:
             conditions.observe(event)
+            if isinstance(event, FaultBegan) and event.fault in partitions:
+                active_partitions[event.fault] = partitions[event.fault]
+            elif isinstance(event, FaultEnded):
+                active_partitions.pop(event.fault, None)
 
         for office, office_periods in periods.items():
             state = _STATE_OF_CONDITION.get(conditions.find_condition(office))
-            side = _find_side(run, office, now) if state == "cut-off" else None
+            side = _find_side(office, active_partitions.values(), len(periods)) if state == "cut-off" else None
             if (state, side) == current[office]:
                 continue
             if current[office][0] is not None:
@@ -191,14 +201,14 @@ def _list_conditions(run: RunFacts) -> dict[OfficeId, list[LanePeriod]]:
     return periods
 
 
-def _find_side(run: RunFacts, office: OfficeId, now: Micros) -> int | None:
+def _find_side(office: OfficeId, partitions: Collection[Partition], office_count: int) -> int | None:
     """Find the office's group in the only active partition. None if one group has a majority: all others are apart."""
-    partitions = [
-        span.fault.what for span in run.faults if isinstance(span.fault.what, Partition) and span.is_active_at(now)
-    ]
-    if len(partitions) != 1 or any(2 * len(group) > len(run.profiles) for group in partitions[0].groups):
+    if len(partitions) != 1:
         return None
-    return next((side for side, group in enumerate(partitions[0].groups) if office in group), None)
+    (partition,) = partitions
+    if any(2 * len(group) > office_count for group in partition.groups):
+        return None
+    return next((side for side, group in enumerate(partition.groups) if office in group), None)
 
 
 def _assign_lanes(
@@ -292,6 +302,6 @@ def _find_latency_limit(run: RunFacts) -> LatencyLimit | None:
         covers_all = not any(filters) and not expectation.outside_faults
         has_failed = verdict.finding is Finding.DOES_NOT_HOLD
         if covers_all or has_failed:
-            limit = LatencyLimit(check.stat, int(check.high), covers_all)
+            limit = LatencyLimit(check.stat, int(check.high), covers_all, run.scenario.warm_up_us)
             candidates.append(((not has_failed, not covers_all, limit.high_us), limit))
     return min(candidates, key=itemgetter(0))[1] if candidates else None
