@@ -7,7 +7,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 from network_cases import TEXTS, run_case, run_scenario, write_scenario
-from page_reader import PAPER, PHONE, Reading, opened_browser, scenario_of, serious_findings
+from page_reader import PAPER, PHONE, Reading, opened_browser, read_page, scenario_of, serious_findings, text_of
 
 from ipchain.report.data.phases import MAX_DIAGRAMS
 from ipchain.report.data.run import RunData
@@ -43,6 +43,21 @@ def test_the_demo_lists_its_steps_among_the_events_of_the_network():
 def test_a_byzantine_behaviour_has_a_line_of_its_own():
     assert 'turns Byzantine</span> <small class="done">it sends conflicting proposals' in render("under-load")
     assert "拜占庭" in re.search(r'data-row="attack".*?<small', render("under-load", "zh"))[0]
+
+
+def test_the_slowest_step_has_the_same_latency_in_the_measures_the_chart_the_list_and_its_panel():
+    body = read_page(run_case("lying-office")[2])
+    (maximum,) = re.findall(r"(\d+\sms)\s*commit latency \(max\)", text_of(body))
+    view = render("lying-office")
+    assert all(
+        wording.format(maximum) in view for wording in ("{}, step 2", "committed after {}", "Committed after {}")
+    )
+
+
+def test_after_a_fork_the_panel_names_the_office_that_committed_another_block():
+    diagram = run_case("lying-office")[2].phases.diagrams[0]
+    assert [(lane.reached, lane.has_other_block) for lane in diagram.lanes].count((0, True)) == 1
+    assert ">other block</text>" in render("lying-office")
 
 
 def test_the_demo_does_not_call_a_step_a_request():
@@ -188,8 +203,15 @@ def test_on_a_phone_the_chart_scrolls_and_choosing_in_it_does_not_move_the_page(
         assert (read_open_panel(page), page.evaluate("scrollY")) == ("Messages of step 1", scrolled)
 
 
-COLLISIONS = """() => {
-  const chart = document.querySelector('.network-chart'), frame = chart.getBoundingClientRect();
+def test_the_detail_of_a_row_has_a_line_of_its_own(open_page):
+    with open_page("tour") as reading:
+        details = reading.page.locator(".events small")
+        indents = details.evaluate_all("all => all.map((small) => small.offsetLeft - small.parentNode.offsetLeft)")
+        assert set(indents) == {0}
+
+
+COLLISIONS = """(chart) => {
+  const frame = chart.getBoundingClientRect();
   const boxes = [...chart.querySelectorAll('text')].map((text) => [text.textContent, text.getBoundingClientRect()]);
   const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0
     && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 4;  // a box is higher than its letters
@@ -204,13 +226,14 @@ COLLISIONS = """() => {
 @pytest.mark.parametrize("name", ["tour", "under-load", "many-down", "many-steps", "year", "stalled", "lying-office"])
 def test_no_label_covers_another_or_leaves_the_chart(open_page, name, language):
     with open_page(name, language) as reading:
-        assert reading.page.evaluate(COLLISIONS) == []
+        for drawing in (".network-chart", ".network-panel:visible svg"):
+            assert reading.page.locator(drawing).evaluate(COLLISIONS) == []
 
 
 def test_the_check_for_collisions_finds_two_labels_at_one_place(open_page):
     with open_page("tour") as reading:
         reading.page.locator(".lane text").first.evaluate("text => text.after(text.cloneNode(true))")
-        assert reading.page.evaluate(COLLISIONS) == [["CIPO", "CIPO"]]
+        assert reading.page.locator(".network-chart").evaluate(COLLISIONS) == [["CIPO", "CIPO"]]
 
 
 @pytest.mark.parametrize(

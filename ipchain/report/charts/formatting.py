@@ -56,9 +56,8 @@ def format_duration_tick(length_us: Micros) -> str:
 
 
 def format_latency(length_us: Micros, words: Localizer) -> str:
-    """Format a duration to the millisecond below a second, and otherwise to two digits: `206 ms`, `4.4 s`."""
-    rounded_us = round(length_us, -3) if length_us < SECOND else round_duration(length_us)
-    return words.localize_units(format_readable_time(rounded_us or length_us))
+    """Format a duration, rounded like the measures above the chart: `210 ms`, `4.4 s`."""
+    return words.localize_units(format_readable_time(round_duration(length_us)))
 
 
 def format_number_tick(value: float) -> str:

@@ -49,7 +49,6 @@ _CROSS_SPACING: Final = 12
 _SQUARE: Final = "m-5-5h10v10h-10z"
 
 _ROUND_KEYS: Final = {"term": "phases.term", "view": "phases.view", "round": "phases.round", "turn": "phases.turn"}
-_OUTAGE_KEYS: Final = {"down": "phases.down", "paused": "phases.paused"}
 
 
 class _Column(NamedTuple):
@@ -81,7 +80,7 @@ class _Drawing:
 
         lane_height = _LANE_HEIGHT if len(diagram.lanes) <= 5 else _CROWDED_LANE_HEIGHT
         self._lane_ys = [_FIRST_LANE_Y + lane_height * index for index in range(len(diagram.lanes))]
-        self._bottom = self._lane_ys[-1] + 10
+        self._bottom = self._lane_ys[-1] + (20 if diagram.lanes[-1].is_byzantine else 10)
         self._footer_y = self._bottom + 15
 
         self._names = [truncate_to_fit(self._name_lane(lane), _MAX_LABEL_WIDTH, _FONT_SIZE) for lane in diagram.lanes]
@@ -114,7 +113,7 @@ class _Drawing:
     def _name_lane(self, lane: Lane) -> str:
         if lane.office:
             return self._words.get_office_name(lane.office)
-        return self._words.say("phases.others", count=lane.size)
+        return self._words.say("network-view.others", count=lane.size)
 
     def _measure_offset(self, at_us: Micros) -> Micros:
         return self._words.clock.measure(self._diagram.origin_us, at_us)
@@ -153,7 +152,7 @@ class _Drawing:
 
     def _describe_result(self, lane: Lane) -> str:
         if lane.outage:
-            return self._words.say(_OUTAGE_KEYS[lane.outage])
+            return self._words.say(f"network-view.{lane.outage}")
         if lane.has_other_block:
             return self._words.say("phases.other-block")
         if lane.reached_us is None:
@@ -231,7 +230,7 @@ class _Drawing:
             is_faulty = lane.is_byzantine or bool(lane.outage)
             yield _write(_MARGIN, y + 4, self._names[index], "name seq-fault" if is_faulty else "name")
             if lane.is_byzantine:
-                yield _write(_MARGIN, y + 16, self._words.say("phases.byzantine"), "seq-fault")
+                yield _write(_MARGIN, y + 16, self._words.say("network-view.byzantine"), "seq-fault")
             for class_, start, end in self._list_lane_segments(index):
                 paths[class_] += f"M{start} {y}H{end}"
 
