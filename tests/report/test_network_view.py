@@ -62,7 +62,7 @@ def test_after_a_fork_the_panel_names_the_office_that_committed_another_block():
 
 def test_the_demo_does_not_call_a_step_a_request():
     page = render_run_page(run_case("tour")[2], "en").decode()
-    assert "6 of 6 steps succeeded" in page
+    assert "Every step succeeded." in page
     assert "6 of 6 requests" not in page
     assert len(page.encode()) <= 350_000
 

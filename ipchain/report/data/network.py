@@ -220,9 +220,8 @@ def _assign_lanes(
         return [(office,) for office in offices]
 
     leaders = [tenure.office for tenure in tenures if tenure.cause != "rotation"]
-    faulty = [
-        office for office in offices if any(period.state not in ("leader", "disturbed") for period in periods[office])
-    ]
+    states = {office: set(map(attrgetter("state"), periods[office])) for office in offices}
+    faulty = [office for office in offices if states[office] - {"leader", "disturbed"}]
     filing = [step.office for step in run.scenario.written_steps if step.office in run.profiles]
     # Take from the three lists in turn, so that none of them crowds out another.
     in_turn = chain.from_iterable(zip_longest(*map(dict.fromkeys, (leaders, faulty, filing))))
