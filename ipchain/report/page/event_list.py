@@ -58,7 +58,7 @@ class EventRow(Struct, frozen=True, kw_only=True):
 def list_event_rows(source: NetworkSource, say: SectionLocalizer) -> list[EventRow]:
     """List all rows in the order of time. Each message diagram has exactly one."""
     sheet = source.first_sheet
-    sheet_rows = {(row.kind, row.id): row for row in (*sheet.rows, *sheet.others)} if sheet else {}
+    sheet_rows: _SheetRows = {(row.kind, row.id): row for row in (*sheet.rows, *sheet.others)} if sheet else {}
     rows = [*_list_step_rows(source, sheet_rows, say), *_list_network_rows(source, sheet_rows, say)]
 
     shown_choices = {row.choice for row in rows}
