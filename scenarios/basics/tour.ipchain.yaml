@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy tour
 ipchain: 1
-title: Where does an assignment bind third parties, if it is filed during a leader crash?
+title: A trade mark is assigned during a leader crash
 description: >
   Four offices share one ledger. A trade mark is registered at EUIPO and UKIPO. Just before it is
   assigned, the leader crashes. The new owner then grants a licence, and the offices vote on a rule.

@@ -26,7 +26,7 @@ STAMPS = {
     "holds": "Holds",
     "does-not-hold": "Failed",
     "not-tested": "Not tested",
-    "nothing-to-judge": "Nothing to check",
+    "nothing-to-judge": "Nothing to judge",
 }
 TILE = re.compile(r'<li data-measure="(\w+)".*?<b[^>]*>([^<]*).*?<span>([^<]*)</span>')
 CONSTITUTION_TILES = {"motions", "rule", "blockers"}

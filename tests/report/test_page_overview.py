@@ -9,8 +9,11 @@ from page_reader import dossier, read_body, read_page, text_of, texts
 
 import ipchain
 from ipchain.experiment.runner import run
+from ipchain.report.data import ledgers
 from ipchain.report.data.run import collect_run_data
+from ipchain.report.page.ledgers import render_ledgers_page
 from ipchain.report.page.render import render_run_page
+from ipchain.report.result_folder import ResultFolder
 from ipchain.scenario.loader import load
 
 pytestmark = pytest.mark.slow
@@ -26,6 +29,19 @@ steps:
   - {id: filing, at: 2 s, register: {right: nova, kind: trade-mark, words: NOVA, at_office: JP, owner: Ann}}
   - {id: sale, at: 8 s, assign: {right: nova, at_office: JP, from: Ann, to: Bob}}
 ask: {owner: nova}
+"""
+TWO_MARKS = """\
+ipchain: 1
+title: A mark of two offices is sold, and renewed too early
+duration: 20 s
+offices: [EM, GB]
+parties: [Ann, Bob]
+steps:
+  - {at: 1 s, register: {right: nova, kind: trade-mark, words: NOVA, at_office: EM, owner: Ann}}
+  - extend: {right: nova, at_office: EM, to: [GB], route: direct}
+  - jump: 6 months
+  - {id: sale, assign: {right: nova, at_office: EM, from: Ann, to: Bob}}
+  - {id: renewal, renew: {right: nova, at_office: EM}}
 """
 PARTITION = "faults: [{at: 6 s, for: 9 s, partition: [[EM, GB], [JP, US]]}]\n"
 OUTAGE = "faults: [{at: 6 s, crash: [EM, GB]}]\n"
@@ -165,3 +181,46 @@ def test_several_ledgers_get_the_verdict_and_the_measures_of_each():
     assert read_class(page, "stamp") == ["Broken"]
     assert "2 expect a violation, which occurred." in read_class(page, "counts")[0]
     assert [tile.get("data-ledger") for tile in page.iterfind(".//li[@data-measure='requests']")] == ["west", "east"]
+
+
+def test_an_interrupted_run_of_several_ledgers_says_that_its_results_are_partial(tmp_path):
+    folder = ipchain.run("stolen-signers").save(tmp_path)
+    data = ResultFolder(folder).json(ledgers.FILE, ledgers.LedgersData)
+    summary = replace(data.summary, ended="interrupted", ended_at_us=20_000_000)
+    data = replace(data, summary=summary, must_hold=replace(data.must_hold, strict=True))
+    early_end, strict_mode, *_ = read_class(read_body(render_ledgers_page(data, "en")), "warning")
+    assert early_end.startswith("The run was interrupted at 0:20 of ")
+    assert strict_mode.startswith("In strict mode")
+
+
+def run_two_marks(extra_yaml):
+    return collect_run_data(run(ipchain.load(TWO_MARKS + extra_yaml).value))
+
+
+def test_the_sources_and_the_order_follow_the_statements_of_a_file_without_a_question():
+    expectations = "expect: [{always: agreement}, {legal_effect: {of: sale, in: [EM], not_in: [GB]}}]\n"
+    data = run_two_marks(expectations)
+    assert "Trade Marks Act 1994 s. 25(3)" in read_class(read_page(data), "sources")[0]
+    assert list_parts(data)[2:] == ["grounds", "network-view"]
+
+
+def test_the_sources_cover_every_statement():
+    expectations = "expect: [{outcome: {step: renewal, is: refused}}, {legal_effect: {of: sale, in: [EM]}}]\n"
+    sources = read_class(read_page(run_two_marks(expectations)), "sources")[0]
+    assert "EUTMR Art. 53" in sources
+    assert "EUTMR Art. 27(1)" in sources
+
+
+def test_an_answer_below_the_headline_lists_its_jurisdictions_too():
+    page = read_page(run_two_marks("ask: [{outcome: sale}, {legal_effect: sale}]\n"))
+    in_eu, in_uk = texts(page, "header//ul/li")
+    assert in_eu.endswith("against third parties in the EU.")
+    assert in_uk.startswith("In the United Kingdom, it binds only")
+
+
+def test_statements_share_the_headline_since_the_first_alone_would_answer_the_title_with_yes():
+    data = run_shipped("ru-renewed-twice-at-once")
+    accepted, refused = texts(read_page(data), "header/ul/li")
+    assert accepted == "Rospatent accepted the renewal of NOVA."
+    assert refused.startswith("At another attempt, the renewal of NOVA was refused")
+    assert refused in read_tab(data)

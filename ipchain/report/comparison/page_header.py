@@ -18,7 +18,7 @@ from ipchain.report.comparison.metric_questions import (
 from ipchain.report.comparison.overview import REGISTER_STATE_KEYS
 from ipchain.report.comparison.page_tables import is_narrowed
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
-from ipchain.report.page.frame import HeaderQuestion, PageHeader, VerdictBar
+from ipchain.report.page.frame import PageHeader, VerdictBar
 from ipchain.report.page.verdict import choose_banner, translate_territorial_note
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.localized import LocalizedText, in_every_language
@@ -64,9 +64,7 @@ def build_header(page_data: ComparisonPageData, answer: ComparisonAnswer, words:
         tab=f"{answer.tab(words.language)} · {translate_text(summary.title, words.language)}",
         question=summary.title,
         answer=_split_headline(headline),
-        asked=[
-            HeaderQuestion(QuestionLayout(question, (reply,), (), (), (), ()), "", ()) for question, reply in replies
-        ],
+        asked=[QuestionLayout(question, (reply,), (), (), (), ()) for question, reply in replies],
         is_alarm=has_failed,
         banner=choose_banner(summary.note, words, is_live=summary.made_from.transport != "simulated"),
         verdict=_build_verdict_bar(summary, answer, words),

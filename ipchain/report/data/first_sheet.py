@@ -5,14 +5,16 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.expected_subjects import reply_on_expected_subjects
 from ipchain.answers.layout import lay_out_answer
-from ipchain.answers.model import Answer, Tone, list_reported_answers
+from ipchain.answers.model import Answer, QuestionReply, Tone, join_sentences, list_reported_answers, split_sentences
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row, RowKind, list_rows_of_run
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.scenario.completing.questions import list_questions
+from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence, iter_clauses
@@ -77,9 +79,17 @@ def _list_sources(run: RunFacts, answer: Answer | None) -> LocalizedText | None:
     if answer is None:
         return None
     main_text = " ".join(ground.en for question in lay_out_answer(answer).questions for ground in question.main_grounds)
-    grounds = tuple(reply_to(run, question).grounds for question in list_questions(run.scenario))
+    grounds = tuple(reply.grounds for reply in _list_reported_replies(run, answer))
     citations = dict.fromkeys(citation for citation in _find_citations(grounds) if citation in main_text)
     return as_sentence(join_clauses(citations)) if citations else None
+
+
+def _list_reported_replies(run: RunFacts, answer: Answer) -> list[QuestionReply]:
+    """Reply again to what the report shows. Unlike the answer's texts, a reply tells its citations from the rest."""
+    if not answer.statements:
+        return [reply_to(run, question) for question in list_questions(run.scenario)]
+    failure, _ = split_sentences(answer)
+    return list(reply_on_expected_subjects(run, answer.questions[0], join_sentences(failure, ENGLISH)).values())
 
 
 def _find_citations(fact: object) -> Iterator[Sentence]:

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib.resources import files
-from typing import Final, Literal, NamedTuple
+from typing import Final, Literal
 
 from jinja2 import Environment, FileSystemBytecodeCache, PackageLoader, StrictUndefined
 from jinja2.bccache import Bucket
@@ -32,14 +32,6 @@ from ipchain.version import VERSION
 
 STYLES: Final = ("page/assets/page.css", "charts/style.css")
 SCRIPTS: Final = ("page/assets/page.js",)
-
-
-class HeaderQuestion(NamedTuple):
-    """A question with its answer, as the header shows it."""
-
-    layout: QuestionLayout
-    short: str = ""
-    cited_rows: Sequence[object] = ()
 
 
 VerdictTone = Literal["holds", "failed", "undecided"]
@@ -71,7 +63,7 @@ class PageHeader(Struct, frozen=True):
     lines: Sequence[tuple[str, str]] = ()
     is_alarm: bool = False
     banner: str = ""
-    asked: Sequence[HeaderQuestion] = ()
+    asked: Sequence[QuestionLayout] = ()
     verdict: VerdictBar | None = None
     summary: Markup = Markup()
 

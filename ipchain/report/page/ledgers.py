@@ -86,6 +86,7 @@ def _build_overview(data: LedgersData, answer: Answer, say: SectionLocalizer) ->
         tiles=data.tiles,
         states_law=bool(data.steps),
         picture=picture_html,
+        notices=overview.describe_early_end(summary, say),
     )
 
 

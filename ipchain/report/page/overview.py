@@ -1,6 +1,7 @@
 """The parts of a run's page that one ledger and several share: the header, the measures and the legal position.
 
 The headline is a failure of the ledger, or else the first failed check, or else the answer to the first question.
+A file without a question has statements instead. They share the headline, because one alone could mislead.
 """
 
 from collections.abc import Container, Iterable, Sequence
@@ -13,6 +14,7 @@ from msgspec import Struct
 from ipchain.answers.layout import AnswerLayout, QuestionLayout, lay_out_answer
 from ipchain.answers.model import Answer, list_reported_answers
 from ipchain.report.data.first_sheet import FirstSheet, FirstSheetRow
+from ipchain.report.data.head import RunHeader
 from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.document.blocks import Content, Link, StyledText, TextWithCaveats
 from ipchain.report.measure_tiles import MeasureTile
@@ -21,6 +23,9 @@ from ipchain.report.page.failure_summary import find_first_failed_check, format_
 from ipchain.report.page.frame import PageHeader, render_template
 from ipchain.report.page.verdict import build_verdict_bar, choose_banner, find_ledger_state, translate_territorial_note
 from ipchain.report.page.writer import SectionLocalizer
+from ipchain.report.summary import Summary
+from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.translation import translate_text
 
 STYLES: Final = ("page/assets/overview.css",)
@@ -83,7 +88,7 @@ class _Headline(NamedTuple):
 
     text: str
     explanations: Sequence[Content] = ()
-    parts: Sequence[str] = ()
+    parts: Sequence[LocalizedText] = ()
 
 
 def build_header(run: RunOverview, say: SectionLocalizer) -> PageHeader:
@@ -97,12 +102,10 @@ def build_header(run: RunOverview, say: SectionLocalizer) -> PageHeader:
     questions = layout.questions
     lead_question = ""
     if headline is None and questions:
-        first_question, *other_questions = questions
-        questions = tuple(other_questions)
-        lead_question = say.said(first_question.question)
-        answer_text, *caveats = map(say.said, first_question.answer)
-        parts = [say.said(part) for part in first_question.parts]
-        headline = _Headline(answer_text, [TextWithCaveats(caveat) for caveat in caveats], parts)
+        leading_answers = [question for question in questions if not question.question.en] or [questions[0]]
+        questions = tuple(question for question in questions if question not in leading_answers)
+        lead_question = say.said(leading_answers[0].question)
+        headline = _join_answers(leading_answers, say)
 
     subject = title if headline is None else headline.text
     tab = subject if bar.tone == "holds" else say("page.tab", verdict=bar.label, title=subject)
@@ -128,6 +131,14 @@ def build_header(run: RunOverview, say: SectionLocalizer) -> PageHeader:
         verdict=bar,
         summary=summary,
     )
+
+
+def _join_answers(answers: Sequence[QuestionLayout], say: SectionLocalizer) -> _Headline:
+    """Make one headline of these answers. It is a list if there are several, or if jurisdictions differ."""
+    text = say.sentences(*(say.said(layout.answer[0]) for layout in answers))
+    caveats = [TextWithCaveats(say.said(caveat)) for layout in answers for caveat in layout.answer[1:]]
+    parts = [part for layout in answers for part in layout.parts or layout.answer[:1]]
+    return _Headline(text, caveats, parts if len(parts) > 1 else ())
 
 
 def _describe_failure(run: RunOverview, say: SectionLocalizer) -> _Headline | None:
@@ -169,9 +180,21 @@ def _link_to_check(run: RunOverview, check: CheckData, say: SectionLocalizer) ->
     return StyledText(Link(label, f"#{format_check_anchor(run.results, check)}"), "note")
 
 
+def describe_early_end(run: RunHeader | Summary, say: SectionLocalizer) -> tuple[str, ...]:
+    """Say when and why the run ended before its planned end. Empty if it completed."""
+    if run.ended == "completed":
+        return ()
+    time = format_run_time(run.ended_at_us, run.clock)
+    planned = format_run_time(run.duration_us, run.clock)
+    return (say(f"verdict.{run.ended}", time=time, planned=planned),)
+
+
 def _list_warnings(run: RunOverview, say: SectionLocalizer) -> list[str]:
     """List what a reader must know before relying on the headline."""
-    warnings = [*map(say.said, run.layout.omissions), *run.notices, *translate_territorial_note(run.note, say)]
+    warnings = [*map(say.said, run.layout.omissions), *run.notices]
+    if run.results.strict:
+        warnings.append(say("verdict.strict"))
+    warnings += translate_territorial_note(run.note, say)
     rows = (*run.sheet.rows, *run.sheet.others) if run.sheet else ()
     if switched_off := [say.said(row.name) for row in rows if row.is_off and row.kind != "setting"]:
         warnings.append(say("overview.switched-off", names=say.join_list(switched_off)))

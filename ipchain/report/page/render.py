@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from markupsafe import Markup
 
+from ipchain.answers.model import list_reported_answers
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import SectionFinding
 from ipchain.report.page import diagram, failure_summary, network_view, overview, picture
@@ -76,19 +77,9 @@ def _build_overview(run: RunData, say: SectionLocalizer) -> RunOverview:
         tiles=run.tiles,
         states_law=states_law(run),
         picture=picture_html,
-        notices=tuple(_list_notices(run, say)),
+        notices=(*map(say.said, head.notices), *overview.describe_early_end(head, say)),
         law_notes=(examination_note,) if examination_note else (),
     )
-
-
-def _list_notices(run: RunData, say: SectionLocalizer) -> Iterator[str]:
-    """Yield the run's own notices, then say if it ended early or was judged in strict mode."""
-    head = run.head
-    yield from map(say.said, head.notices)
-    if head.ended != "completed":
-        yield say(f"verdict.{head.ended}", time=say.time(head.ended_at_us), planned=say.time(head.duration_us))
-    if run.must_hold.strict:
-        yield say("verdict.strict")
 
 
 def _puts_law_first(run: RunData, reader: Reader | None) -> bool:
@@ -97,7 +88,7 @@ def _puts_law_first(run: RunData, reader: Reader | None) -> bool:
         return True
     if run.story.faults or run.story.background:
         return False
-    questions = run.answer.questions if run.answer else ()
+    questions = list_reported_answers(run.answer) if run.answer else ()
     if not questions:
         return states_law(run)
     return any(question.kind in LEGAL_QUESTION_KINDS for question in questions)
