@@ -34,7 +34,7 @@ def test_the_demo_has_the_measures_of_all_three_topics():
         ("4.4 s", "downtime"),
         ("1", "leader change"),
         ("9 of 9", "committed"),
-        ("Effective in 3 of 5", "target jurisdictions of 3 transactions"),
+        ("Effective in 3 of 5", "jurisdictions, over 3 transactions"),
         ("0 days", "time to effect (max)"),
         ("1 of 3", "effective at UKIPO"),
         ("1 of 1", "motion adopted"),
