@@ -15,7 +15,7 @@ PROTOCOLS: Final = ("raft", "pbft")
 
 
 def draw_diagrams(protocol: str) -> dict[str, bytes]:
-    """Draw the step with the fewest phases, which is a plain round, and the last change of leader. Return the files by name."""
+    """Return the SVG files by name: the step with the fewest phases, which is a plain round, and the last election."""
     scenario = load("tour", overrides=[f"consensus.protocol={protocol}"])
     data = collect_run_data(run(scenario))
     assert data.phases is not None

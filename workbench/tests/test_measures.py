@@ -90,8 +90,9 @@ def test_a_switch_marks_the_changed_measures_with_their_earlier_values_until_it_
 
 def test_a_measure_that_comes_or_goes_is_marked_and_so_is_a_failed_limit(user):
     open_link(user, f"{LEADER_CRASH}measure: {{warm_up: 1 s}}\n")
-    additions = "load: [{register: {kind: trade-mark}, rate: 2 / min}]\nexpect: [{limit: {metric: leader_changes, at_most: 0}}]\n"
-    rewrite(user, lambda _: LEADER_CRASH + additions)
+    load = "load: [{register: {kind: trade-mark}, rate: 2 / min}]\n"
+    limit = "expect: [{limit: {metric: leader_changes, at_most: 0}}]\n"
+    rewrite(user, lambda _: LEADER_CRASH + load + limit)
     user.answer()
 
     tiles = read_tiles(user)
