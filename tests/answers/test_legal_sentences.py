@@ -303,7 +303,7 @@ def test_a_frozen_mark_is_sold_after_unfreeze():
 def test_upheld_without_an_opposition_gets_advice_and_the_answer_says_that_the_patent_ended():
     assert [one.code for one in examine(path_of("upheld-ends-patent"))[1]] == ["W640"]
     (asked,) = answer_to(result_of("upheld-ends-patent")).questions
-    assert re.match(r"No: the patent .* never came into force.*\(status: discontinued\)", asked.answer.en)
+    assert re.match(r"No: the patent never came into force.*\(status: discontinued\)", asked.answer.en)
 
 
 @pytest.mark.slow
