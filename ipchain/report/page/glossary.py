@@ -11,6 +11,8 @@ from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.glossary import load_glossary
 
 _CODE_SPAN: Final = re.compile(r"`([^`]*)`")
+_WORD_START: Final = re.compile(r"(?<![\w-])")
+_WORD_END: Final = re.compile(r"(?:s|es)?(?![\w-])")
 
 
 def build_glossary(text: str, language: Language, *, concerns_voting: bool = True) -> DescriptionList:
@@ -31,20 +33,31 @@ def _find_terms(text: str, terms: Iterable[str], *, has_spaces: bool) -> set[str
     remaining_text = text.casefold()
     used_terms = set()
     for term in sorted(dict.fromkeys(terms), key=len, reverse=True):
-        folded_term = term.casefold()
-        if folded_term not in remaining_text:
-            continue
-        remaining_text, count = re.subn(_build_pattern(folded_term, has_spaces=has_spaces), "|", remaining_text)
-        if count:
+        pieces = _split_at_term(remaining_text, term.casefold(), has_spaces=has_spaces)
+        if len(pieces) > 1:
             used_terms.add(term)
+            remaining_text = "|".join(pieces)
     return used_terms
 
 
-def _build_pattern(term: str, *, has_spaces: bool) -> str:
-    """Build the pattern of a term. In a language with spaces, it matches only whole words, and their plurals."""
-    literal = re.escape(term)
-    # The search is much faster if the pattern begins with the literal, so the word's start is checked afterwards.
-    return rf"{literal}(?<![\w-]{literal})(?:s|es)?(?![\w-])" if has_spaces else literal
+def _split_at_term(text: str, term: str, *, has_spaces: bool) -> list[str]:
+    """Split a text at each use of a term. In a language with spaces, only whole words and their plurals count.
+
+    A pattern for each term would be shorter, but compiling them all costs more than the search.
+    """
+    if not has_spaces:
+        return text.split(term)
+
+    pieces = []
+    piece_start = 0
+    position = text.find(term)
+    while position >= 0:
+        word_end = _WORD_END.match(text, position + len(term))
+        if word_end and _WORD_START.match(text, position):
+            pieces.append(text[piece_start:position])
+            piece_start = word_end.end()
+        position = text.find(term, max(piece_start, position + 1))
+    return [*pieces, text[piece_start:]]
 
 
 @cache

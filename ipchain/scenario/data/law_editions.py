@@ -305,19 +305,26 @@ def _read_editions() -> Mapping[str, Mapping[str, FactsByPath]]:
     A row also holds for all later editions. A row with empty cells removes its fact, and a cell `=` repeats the text
     of the previous edition.
     """
-    editions: dict[str, dict[str, dict[str, tuple[str, ...]]]] = {edition: {} for edition in EDITIONS}
     _header, *rows = csv.reader(
         (find_shipped_folder("nodes") / "law-editions.csv").read_text(encoding="utf-8").splitlines()
     )
-    for first_edition, office_key, path, *cells in rows:
-        for edition in EDITIONS[EDITIONS.index(first_edition) :]:
-            facts = editions[edition].setdefault(office_key, {})
+    rows_by_edition: dict[str, list[list[str]]] = {edition: [] for edition in EDITIONS}
+    for row in rows:
+        rows_by_edition[row[0]].append(row)
+
+    editions = {}
+    facts_by_office: dict[str, dict[str, tuple[str, ...]]] = {}
+    for edition, edition_rows in rows_by_edition.items():
+        facts_by_office = {office_key: dict(facts) for office_key, facts in facts_by_office.items()}
+        for _, office_key, path, *cells in edition_rows:
+            facts = facts_by_office.setdefault(office_key, {})
             if "=" in cells:
                 facts[path] = tuple(old if new == "=" else new for old, new in zip(facts[path], cells, strict=True))
             elif any(cells):
                 facts[path] = tuple(cells)
             else:
                 del facts[path]
+        editions[edition] = facts_by_office
     return editions
 
 
