@@ -10,13 +10,11 @@ exactly once, and all copies must be equal.
 """
 
 import argparse
-import io
 import json
 import os
 import signal
 import subprocess
 import sys
-import tarfile
 import tempfile
 import threading
 import time
@@ -51,8 +49,8 @@ class Outcome(NamedTuple):
 def extract_commit(commit, folder):
     """Write the package and its data, as of this commit, into the folder."""
     command = ("git", "archive", commit, "ipchain", "nodes", "scenarios")
-    with tarfile.open(fileobj=io.BytesIO(subprocess.check_output(command, cwd=ROOT))) as archive:
-        archive.extractall(folder, filter="data")
+    folder.mkdir(exist_ok=True)
+    subprocess.run(("tar", "-x", "-C", folder), input=subprocess.check_output(command, cwd=ROOT), check=True)
     return folder
 
 
