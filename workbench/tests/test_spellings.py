@@ -9,7 +9,7 @@ import ipchain
 from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_shipped_scenarios
 from ipchain.scenario.needs.reading import NEEDS_FILE
 from ipchain.scenario.reading.repair import parse_with_repairs
-from ipchain.scenario.reading.translation import translate_tree
+from ipchain.scenario.reading.translation import translate_setting, translate_tree
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.settings import strip_positions
 from ipchain.vocabulary import to_id, to_name
@@ -57,7 +57,13 @@ STORY_WITH_NAMES = (
 
 def translate(text, lookup):
     tree = parse_with_repairs(text.encode(), "file", allow_large=True).tree
-    return strip_positions(translate_tree(tree, NEEDS_FILE if tree.get("filings") else TOP_LEVEL_KEYS, lookup))
+    data = strip_positions(translate_tree(tree, NEEDS_FILE if tree.get("filings") else TOP_LEVEL_KEYS, lookup))
+    # The loader reads these two short forms in other steps; the page reads them with the names.
+    if "sweep" in data:
+        data["sweep"] = {translate_setting(path, lookup): values for path, values in data["sweep"].items()}
+    if isinstance(data.get("load"), dict):
+        data["load"] = [data["load"]]
+    return data
 
 
 def format_yaml(data):
