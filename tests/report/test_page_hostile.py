@@ -254,9 +254,9 @@ def test_an_attack_that_got_through_would_be_counted(browser, tmp_path, written)
     planted.write_bytes(content.replace(b"harmless words", b"<b onclick=x>harmless words</b>"))
     with Reading(browser, harmless) as one, Reading(browser, planted) as other:
         expected, found = one.page.evaluate(COUNT), other.page.evaluate(COUNT)
-        assert found["xhtml:b"] > 0
+        assert found["xhtml:b"] > expected.get("xhtml:b", 0)
         assert found["attribute onclick"] == 1
-        assert "xhtml:b" not in expected
+        assert "attribute onclick" not in expected
 
 
 @pytest.mark.slow
