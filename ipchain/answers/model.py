@@ -288,7 +288,7 @@ class Answer(Struct, frozen=True, kw_only=True):
     statements: Annotated[
         tuple[Asked, ...], Meta(description="without 'ask': what the run shows on the subjects of its expectations")
     ] = ()
-    """What reports show in place of `questions` if the scenario has no `ask`: the subjects of its expectations.
+    """The subjects of the expectations, which reports show in place of `questions` if the scenario has no `ask`.
 
     The `answer` of each is a statement without Yes or No, and its `question` is then empty.
     """
