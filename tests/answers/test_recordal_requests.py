@@ -11,6 +11,7 @@ import ipchain
 from ipchain.answers.rows import list_rows_of_run
 from ipchain.answers.suspects import list_candidate_changes
 from ipchain.api.result import reading_of
+from ipchain.report.measure_tiles import build_measure_tiles
 from ipchain.report.timeline.condense import condense_timeline
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.explain import explain_scenario
@@ -176,11 +177,11 @@ def test_the_page_tells_the_day_of_a_request_and_what_was_not_forwarded():
 
 
 @pytest.mark.slow
-def test_the_workbench_shows_the_line_on_interoperability():
-    summary, _ = reading_of(run())
+def test_the_workbench_shows_the_measures_of_interoperability():
+    _, facts = reading_of(run())
+    tiles = [tile for tile in build_measure_tiles(facts) if tile.topic == "interoperability"]
 
     view = Workbench().play("sale", STORY + QUESTIONS, {}).answer
 
-    ((label, line),) = view.facts
-    assert label.en == "Interoperability"
-    assert line == next(line.text for line in summary.measures if line.topic == "interoperability")
+    assert any(tile.has_value for tile in tiles)
+    assert [tile for tile in view.tiles if tile.topic == "interoperability"] == tiles

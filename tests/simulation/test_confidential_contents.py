@@ -58,7 +58,8 @@ def test_the_page_says_who_confirmed_the_text_and_why_another_office_had_nothing
     for language in ("en", "zh"):
         told = render_run_page(dossier, language).decode()
         assert wording("unread.not-named", language) in told
-        assert "Royalty" not in told
+        assert "Royalty:" not in told  # the definition of a metric has the word too
+        assert "net sales" not in told
     (shown,) = [step for step in dossier.story.steps if step.by_office]
     assert shown.by_office == (("DE", "valid"), ("CH", "valid"))
 
