@@ -12,6 +12,8 @@ Source: SVG 2, sections 9.3 (paths) and 5.8 (title and desc).
 import re
 import unicodedata
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
+from itertools import accumulate
 from typing import Final, Literal, Protocol
 
 from markupsafe import Markup, escape
@@ -28,6 +30,7 @@ _WIDE_CHARACTER_CLASSES: Final = frozenset("WF")
 _NARROW_LETTERS: Final = frozenset("iljtfrI.,:;'|!()[] -1")
 
 
+@lru_cache(maxsize=1024)  # a chart tries the same few labels for each of its faults and bars
 def estimate_text_width(label: str, size: float = PHONE_FONT_SIZE) -> float:
     """Estimate the width of a text at this font size, in units of the drawing."""
     return size * sum(_estimate_em_width(letter) for letter in label)
@@ -37,11 +40,14 @@ def truncate_to_fit(label: str, max_width: float, size: float = PHONE_FONT_SIZE)
     """Shorten a text with an ellipsis until it fits. Return an empty string if not even one letter does."""
     if estimate_text_width(label, size) <= max_width:
         return label
-    for length in range(len(label) - 1, 0, -1):
-        shortened = label[:length].rstrip() + "…"
-        if estimate_text_width(shortened, size) <= max_width:
-            return shortened
-    return ""
+
+    ellipsis_em = _estimate_em_width("…")
+    length = 0
+    for prefix_em in accumulate(map(_estimate_em_width, label)):
+        if size * (prefix_em + ellipsis_em) > max_width:
+            break
+        length += 1
+    return label[:length].rstrip() + "…" if length else ""
 
 
 def wrap_to_fit(paragraph: str, max_width: float, size: float = DESKTOP_FONT_SIZE) -> list[str]:
