@@ -131,7 +131,7 @@ def test_a_test_that_passes_with_a_split_register_says_so_in_the_last_line(tests
     assert ran.ret == 0
     assert "1 with a split register" in ran.outlines[-1]
     assert any(line.startswith("liar.ipchain.yaml::liar[seed=1]: The ledger forked") for line in ran.outlines)
-    assert any("AURORA is in force" in line for line in ran.outlines) == (flag == "-v")
+    assert any("]: It held throughout" in line for line in ran.outlines) == (flag == "-v")
     assert any(map(pattern("answer.split-lacks", other="Meridia").search, ran.outlines))
     assert any(line.startswith("  Because: ") for line in ran.outlines) == (flag == "-v")
 
