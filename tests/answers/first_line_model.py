@@ -97,7 +97,10 @@ def is_named_rightly(run, name):
         marks = (f'"{code}"', f"filed by {owner.removesuffix(' (invented)')}", f"filed at {office}")
         is_numbered = str(name).startswith(f"{mark} (") and str(name).endswith(f" application at {office})")
         kind = {"gi": "geographical indication", "secret": "trade secret"}.get(filing.kind.value, filing.kind.value)
-        by_kind = f'the {kind.replace("-", " ")} "{code}"'
+        bare_kind = f"the {kind.replace('-', ' ')}"
+        if str(name) == bare_kind:
+            return len(run.filings) == 1
+        by_kind = f'{bare_kind} "{code}"'
         return is_numbered or str(name) in {mark, by_kind, *(f"{mark} ({one})" for one in marks)}
     step = run.steps[code]
     key, truth = act_of(run.source_of(step))
