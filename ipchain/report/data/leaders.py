@@ -59,6 +59,8 @@ def list_leader_periods(run: RunFacts, tenures: Iterable[LeaderTenure]) -> list[
     model = MODELS[run.scenario.consensus.model]
     periods = []
     for tenure in tenures:
+        if tenure.cause == "resumption" and tenure.until == tenure.since:
+            continue  # it stepped down on the messages that had waited during its pause
         until_us = run.end_us if tenure.until is None else tenure.until
         periods.append(LeaderPeriod(tenure.office, model.strip_epoch(tenure.round), tenure.since, until_us))
     return periods
