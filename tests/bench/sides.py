@@ -143,18 +143,21 @@ def open_sides(against: str) -> Iterator[list[Side]]:
 
 @contextmanager
 def checkout(against: str) -> Iterator[Path]:
-    """The folder of this name, or else a temporary one with the files of this commit."""
+    """The folder of this name, or else a temporary clone at this commit.
+
+    It is a clone like this tree, because every run in a clone asks git for its commit, which takes 3 % of the demo.
+    """
     if (Path(against) / "ipchain").is_dir():
         yield Path(against).resolve()
         return
-    archive = subprocess.run(
-        ["git", "-C", ROOT, "archive", "--end-of-options", against], check=False, capture_output=True
-    )
-    if archive.returncode:
+    find_commit = ["git", "-C", ROOT, "rev-parse", "--verify", "--end-of-options", f"{against}^{{commit}}"]
+    commit = subprocess.run(find_commit, check=False, capture_output=True, text=True)
+    if commit.returncode:
         sys.exit(
             f"{against} is neither a folder with `ipchain/` nor a commit of this clone.\n"
             "In a shallow clone, run `git fetch --unshallow`. Or name another with --against COMMIT_OR_FOLDER."
         )
     with tempfile.TemporaryDirectory(prefix="ipchain-bench-") as folder:
-        subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+        subprocess.run(["git", "clone", "--quiet", "--shared", "--no-checkout", ROOT, folder], check=True)
+        subprocess.run(["git", "-C", folder, "checkout", "--quiet", "--detach", commit.stdout.strip()], check=True)
         yield Path(folder).resolve()
