@@ -27,6 +27,12 @@ def replaceable(kind: Kind) -> Kind:
     return kind
 
 
+def get_struct_defaults(kind: type[Struct]) -> dict[str, Any]:
+    """Return the default of each field that has one. As in a dataclass, a factory does not count."""
+    defaults = zip(reversed(kind.__struct_fields__), reversed(kind.__struct_defaults__), strict=False)
+    return {name: default for name, default in defaults if default is not NODEFAULT and not hasattr(default, "factory")}
+
+
 def reads_old_pickles(kind: Dataclass) -> Dataclass:
     """Let a frozen dataclass with slots fill the fields that a pickle lacks with their defaults. They must be last."""
     # A decorator, because before Python 3.11.4 `dataclass` replaces a method of this name.

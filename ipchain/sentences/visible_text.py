@@ -66,6 +66,8 @@ _MARKDOWN_ESCAPES: Final = {code: f"\\{chr(code)}" for code in b"\\`*_{}[]<>#|~!
 
 def escape_controls(text: str) -> str:
     """Escape every control character and direction mark, which also puts the text on one line."""
+    if type(text) is str and text.isascii() and text.isprintable():  # most text, and much faster to tell
+        return text
     return text.translate(_ESCAPES)
 
 

@@ -42,10 +42,9 @@ from ipchain.encoding import hexadecimal
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId, Signature
 from ipchain.trace import TURN_OVER, LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
+from ipchain.trace.events import NIL_NAME
 
 Rule = Callable[[Micros, list[Effect]], bool]
-
-NIL_NAME: Final = "nil"
 
 PHASES: Final[Mapping[type[Proposal | Vote], str]] = {Proposal: PROPOSAL, Prevote: PREVOTE, Precommit: PRECOMMIT}
 

@@ -185,8 +185,12 @@ def _list_label_positions(point: XY, width: float, height: int) -> Iterator[tupl
 
 def _score_position(box: _Box, occupied: Sequence[_Box], size: XY) -> float:
     """Return the area that a label covers, plus three times its area outside the map. Lower is better."""
+    left, top, right, bottom = box
+    touched = (
+        other for other in occupied if other[0] < right and left < other[2] and other[1] < bottom and top < other[3]
+    )
     outside = _overlap_area(box, box) - _overlap_area(box, (0, 0, *size))
-    return 3 * outside + sum(_overlap_area(box, obstacle) for obstacle in occupied)
+    return 3 * outside + sum(_overlap_area(box, obstacle) for obstacle in touched)
 
 
 def _overlap_area(first: _Box, second: _Box) -> float:

@@ -10,13 +10,12 @@ from itertools import pairwise
 from operator import itemgetter
 from typing import Final, NamedTuple, TypeVar, cast
 
-from ipchain.consensus.tendermint.algorithm import NIL_NAME
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.report.charts.message_families import get_family_id
 from ipchain.report.data.messages import ARRIVED, MessageLog, may_delay_delivery
 from ipchain.trace import NEVER, Event, Lost, Sent, VoteCast
-from ipchain.trace.events import Lied
+from ipchain.trace.events import NIL_NAME, Lied
 from ipchain.trace.packed_messages import PackedMessages
 
 MAX_PERIOD_MESSAGES: Final = 60_000

@@ -12,7 +12,6 @@ from typing import Final, NamedTuple
 from ipchain.answers.model import Answer
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.consensus.tendermint.algorithm import NIL_NAME
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.leadership import LeaderTenure
 from ipchain.metrics.requests import RequestTimeline
@@ -24,6 +23,7 @@ from ipchain.scenario.sections.expectations import Eventually, Limit
 from ipchain.scenario.sections.expectations import Outcome as OutcomeCheck
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.trace import BlockCommitted, RoundEntered, VoteCast
+from ipchain.trace.events import NIL_NAME
 
 MAX_DIAGRAMS: Final = 12
 

@@ -119,7 +119,8 @@ def render_framed_page(
     header = render_template("header.html.j2", words, authors_language, top=top)
     if with_glossary:
         bodies = [body for _, _, body in rendered_sections]
-        plain_text = re.sub(r"<[^>]*>", " ", " ".join((header, first, *bodies)))
+        passages = re.split(r"<[^>]*>", " ".join((header, first, *bodies)))
+        plain_text = "\n".join(dict.fromkeys(passages))  # each term is searched for, and most cells repeat
         blocks: list[Block] = [
             SectionFinding(words.say("glossary.lead")),
             glossary.build_glossary(plain_text, words.language, concerns_voting=concerns_voting),

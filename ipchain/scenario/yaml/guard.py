@@ -247,7 +247,7 @@ def _find_event_overflow(source: Source, text: str, limits: TextLimits) -> Posit
     """
     if len(source.lines) > limits.max_events:
         return Position(source, limits.max_events + 1, 1)
-    if 2 * len(text) <= limits.max_events:
+    if 2 * sum(map(text.count, ",[{:")) <= limits.max_events:
         return None
 
     events_by_punctuation = 0
