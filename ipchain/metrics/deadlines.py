@@ -6,10 +6,10 @@ Four kinds of claim have a time limit that the office's profile or a treaty stat
 - `renewal`: a renewal, before the end of the paid term, or of the grace period where the office has one;
 - `refusal`: an office's refusal of an extension, within its Madrid refusal period from the request, last day included.
 
-Without delay, a claim is made on the legal date on which it was due. With delay, it is made on the date on which its
-own office made it final, or from which it counts under `dated_by: receipt`. A claim that is refused for a reason other
-than time is not counted. One that is open when the run ends is left out while it can still be in time. Time limits are
-read from the registers right before the claim.
+Without delay, a claim is made on the legal date on which it was due. With delay, it is made on the date from which the
+ledger counts it under `dated_by`. A claim that is refused for a reason other than time is not counted. One that is open
+when the run ends is left out while it can still be in time. Time limits are read from the registers right before the
+claim.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -27,7 +27,6 @@ from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.rights.actions import VERB_OF, Action, Answer, Oppose, Register, Renew
 from ipchain.rights.acts import get_act_kind
 from ipchain.rights.calendar import add_term, is_ordinal
-from ipchain.rights.clauses import LEDGER_DAY
 from ipchain.rights.entry_reader import find_effective_date
 from ipchain.rights.law import OfficeLaw, build_office_laws
 from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, Kind, LegalProfile, Term
@@ -76,7 +75,7 @@ class DeadlineClaim(Struct, frozen=True):
 
     @property
     def is_in_time(self) -> bool:
-        """True when it met the limit on the day it became final."""
+        """True when it met the limit on the day from which the ledger counts it."""
         return self.final_on is not None and self.final_on <= self.last_day
 
 
@@ -106,12 +105,10 @@ class _Deadline(NamedTuple):
 
 
 class _RequestDates(NamedTuple):
-    """When requests were due and became final, and the calendar that turns these moments into legal dates."""
+    """When requests were due, and the calendar that turns these moments into legal dates."""
 
     due_at: Mapping[tuple[OfficeId, str], Micros]
     """By office and reference."""
-    final_at: Mapping[str, Micros]
-    """By entry: when its own office executed it."""
     calendar: LegalCalendar
     end_of_run: date
 
@@ -144,14 +141,12 @@ def find_claims(
 
 def _read_request_dates(records: Iterable[tuple[Micros, Event]], calendar: LegalCalendar) -> _RequestDates:
     due_at: dict[tuple[OfficeId, str], Micros] = {}
-    final_at: dict[str, Micros] = {}
-    now: Micros = 0
+    end_us: Micros = 0
     for now, event in records:
+        end_us = now
         if type(event) is Requested:
             due_at.setdefault((event.office, event.request), event.due)
-        elif type(event) is EntryExecuted and event.office == event.signer:
-            final_at.setdefault(event.entry, now)
-    return _RequestDates(due_at, final_at, calendar, end_of_run=calendar.date_at(now))
+    return _RequestDates(due_at, calendar, end_of_run=calendar.date_at(end_us))
 
 
 def _find_ledger_claim(
@@ -171,21 +166,14 @@ def _find_ledger_claim(
     due_at = dates.due_at.get((entry.signer, entry.reference))
     due_on = entry_date if due_at is None else dates.calendar.date_at(due_at)
 
-    final_at = dates.final_at.get(entry.entry)
-    final_on = None if final_at is None else dates.calendar.date_at(final_at)
-    law = laws[entry.signer]
-    is_dated_by_receipt = law.dated_by.model == "receipt" and sort is not ClaimKind.REFUSAL
-    if final_on is not None and (is_dated_by_receipt or law.has(LEDGER_DAY)):
-        date_or_refusal = find_effective_date(reading, law, max(run.registers.today, entry_date))
-        if not isinstance(date_or_refusal, str):
-            final_on = date_or_refusal
+    ledger_day = max(run.registers.today, entry_date)
+    date_or_refusal = find_effective_date(reading, laws[entry.signer], ledger_day)
+    final_on = ledger_day if isinstance(date_or_refusal, str) else date_or_refusal
 
-    is_past_deadline = (final_on or dates.end_of_run) > last_day
+    is_past_deadline = final_on > last_day
     takes_effect = entry.outcome in EFFECTIVE_OUTCOMES and not entry.reason
     is_refused_as_late = entry.reason in _LATENESS_REASONS[sort] or entry.reason == "receipt-too-old"
     if not takes_effect and not (is_refused_as_late and is_past_deadline):
-        return None
-    if final_on is None and not is_past_deadline:
         return None
     return DeadlineClaim(sort, entry.signer, entry.right, due_on, final_on, last_day)
 

@@ -19,6 +19,7 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
+from ipchain.trace import StepDecided
 
 HEAD = """\
 ipchain: 1
@@ -167,6 +168,28 @@ def test_what_was_not_measured_has_no_value_and_its_limit_says_why(name):
     verdict = verdict_on(result, name)
     assert verdict.finding is Finding.NOT_TESTED
     assert str(verdict.observed).startswith("not measured: ")
+
+
+@pytest.mark.parametrize(("law", "share"), [("2027-01", 1), ("2027-04", 0)])
+def test_a_deadline_is_met_if_the_ledger_treats_the_claim_as_in_time(law, share):
+    """The renewal is committed on the day after the grace period. Under 2027-01 the idle ledger still accepts it."""
+    text = f"""\
+law: {law}
+offices: [EM, DE, CH]
+consensus: {{model: raft, first_leader: EM}}
+duration: 20 s
+dated_by: order
+steps:
+  - {{at: 2 s, register: {{right: mark, kind: trade-mark, at_office: DE, owner: aurora, nice_classes: [9]}}}}
+  - {{at: 5 s, jump: 2036-07-15}}
+  - {{id: renewal, at: 8 s, renew: {{right: mark, at_office: DE}}}}
+  - {{at: 9 s, jump: 1 day}}
+faults: [{{at: 7 s, for: 4 s, partition: {{isolate: DE}}}}]
+"""
+    result = run(read(text))
+    (renewal,) = (event for _, event in result.trace.only(StepDecided) if event.step == "renewal")
+    assert (renewal.reason == "") == bool(share)
+    assert values_of(result)["deadlines_met"] == share
 
 
 def test_a_single_office_has_no_copies_that_could_diverge():
