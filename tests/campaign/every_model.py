@@ -24,7 +24,7 @@ _BYZANTINE = ("pbft", "hotstuff", "tendermint")
 
 LESS = {
     ("basics/forgetful-disk", "hub"): ["four-offices-go-on", "registers-agree-after-faults"],
-    ("basics/leader-crash", "hub"): ["not-long-without-a-leader"],
+    ("basics/leader-crash", "hub"): ["a-new-leader-is-found", "not-long-without-a-leader"],
     **{("governance/few-validators", model): ["all-wait-for-the-validators"] for model in ("raft", "authority", "hub")},
     ("governance/new-voting-key", "raft"): ["no-vote-under-an-ended-key"],
     ("rights/cable-cut", "hub"): [
