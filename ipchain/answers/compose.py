@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from ipchain.answers import deadlines, failures, faults
+from ipchain.answers import deadlines, duties, failures, faults
 from ipchain.answers.assumed import mark_as_assumed, summarise_assumptions
 from ipchain.answers.bottlenecks import (
     coincides_with_waiting,
@@ -53,7 +53,7 @@ _TOPIC_BY_QUESTION_KIND: Final[dict[QuestionKind, Topic]] = {
 
 _REMARKS_IN_ANSWERS: Final[dict[QuestionKind, tuple[str, ...]]] = {
     "status": ("keeps-classes",),
-    "owed": ("royalty-owed", "royalty-settled"),
+    "owed": duties.ROYALTY_BALANCES,
 }
 """The keys of the remarks on a right that the answer to each kind of question contains."""
 

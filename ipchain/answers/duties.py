@@ -6,6 +6,7 @@ An `DutyAccount` holds the state of one such duty. This module turns accounts in
 
 from collections.abc import Iterable, Iterator
 from datetime import date
+from typing import Final
 
 from ipchain.answers.legal_names import ground_clause, name_all, name_law
 from ipchain.answers.states import qualify_uncertain_end
@@ -24,6 +25,9 @@ from ipchain.sentences.sentence import Sentence
 _STATES_BY_URGENCY = ("missed", "overdue", "stopped", "due", "running", "upcoming", "unknown")
 """Accounts in any other state are not reported."""
 
+ROYALTY_BALANCES: Final = ("royalty-owed", "royalty-settled", "royalty-overpaid")
+"""The keys of the clauses that the answer to `owed` contains."""
+
 
 def describe_defaults(run: RunFacts, right: str) -> Iterator[Sentence]:
     """Describe the fees and declarations on a right that were missed or are overdue."""
@@ -36,7 +40,7 @@ def explain_debt(run: RunFacts, accounts: Iterable[DutyAccount]) -> Iterator[Sen
     """Explain the state of these accounts. Omit royalty balances, which the answer itself already states."""
     for account in _rank_by_urgency(run, accounts):
         for clause in _describe_account(run, account):
-            if clause.key not in {"royalty-owed", "royalty-settled"}:
+            if clause.key not in ROYALTY_BALANCES:
                 yield clause
 
 

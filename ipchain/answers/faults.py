@@ -290,12 +290,32 @@ def _find_block_arrival_times(run: RunFacts) -> dict[OfficeId, dict[Height, Micr
 
 def _describe_leaderless_time(run: RunFacts) -> Iterator[Sentence]:
     """Give the longest time without a leader that began during a fault, if it lasted at least half a second."""
-    vacancies = run.leadership.list_vacancies(run.end_us)
-    durations = [
-        run.clock.measure(start_us, end_us)
-        for start_us, end_us in vacancies
+    vacancies = [
+        (start_us, end_us)
+        for start_us, end_us in run.leadership.list_vacancies(run.end_us)
         if start_us and describe_active_fault(run, start_us, None)
     ]
-    longest_us = max(durations, default=0)
-    if longest_us >= SECOND // 2:
-        yield answer_clause("nobody-led", length=round_duration(longest_us))
+    start_us, end_us = max(vacancies, key=lambda vacancy: run.clock.measure(*vacancy), default=(0, 0))
+    length_us = run.clock.measure(start_us, end_us)
+    if length_us < SECOND // 2:
+        return
+
+    length = round_duration(length_us)
+    if down_validators := _list_validators_missing_from_quorum(run, (start_us + end_us) // 2):
+        offices = run.names.offices(down_validators)
+        yield answer_clause("too-few-validators", offices=offices, count=len(down_validators), length=length)
+    else:
+        yield answer_clause("nobody-led", length=length)
+
+
+def _list_validators_missing_from_quorum(run: RunFacts, at_us: Micros) -> list[OfficeId]:
+    """List the validators that were down at this time, if the others were no quorum. A hub needs none."""
+    if run.scenario.consensus.model == "hub":
+        return []
+    tolerance = run.validator_history.find_tolerance_at(at_us)
+    down_validators = [
+        office
+        for office, downtimes in run.downtimes.items()
+        if office in tolerance.powers and any(since_us <= at_us < until_us for since_us, until_us in downtimes)
+    ]
+    return [] if tolerance.assess(down_validators).is_live else down_validators

@@ -315,6 +315,14 @@ def nobody_led(run, _said):
             yield from ({"length": about(one.at - end.at)} for one in [x for x in chosen if x.place > end.place][:1])
 
 
+@rule("too-few-validators")
+def too_few_validators(run, said):
+    stopped = {event.office for event in run.of("OfficeStopped")}
+    if said["offices"] <= stopped:
+        for facts in nobody_led(run, said):
+            yield {**facts, "offices": said["offices"], "count": len(said["offices"])}
+
+
 @rule("import-done", "import-unreadable")
 def imported(run, said):
     (began,) = run.of("ImportBegan", office=said["office"])
