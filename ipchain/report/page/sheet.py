@@ -104,7 +104,8 @@ def _export_figure(table: ComparisonGrid | ChartBlock, sheet: SheetPage, words: 
     if isinstance(table, ComparisonGrid):
         drawing, title, footnotes = draw_grid(table), table.title, table.footnotes
     else:
-        drawing, title, footnotes = table.svg, " · ".join(filter(None, (table.title, table.subtitle))), ()
+        drawing, footnotes = table.svg, ()
+        title = " · ".join(filter(None, (table.title, table.subtitle)))
     notice = sheet.header.banner or words.say("page.simulated")
     notes = [note for note in (*footnotes, table.note, notice, sheet.print_header) if note]
     return f"{table.id}.svg", export_standalone_svg(drawing, title, notes)
