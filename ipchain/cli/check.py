@@ -24,7 +24,7 @@ from ipchain.problems import (
 )
 from ipchain.report.folder import check_writable, write_atomically
 from ipchain.report.github import is_github_actions
-from ipchain.scenario.checking.estimate import estimate_run_cost, sum_sequential_costs
+from ipchain.scenario.checking.estimate import estimate_comparison_cost, estimate_run_cost
 from ipchain.scenario.checking.left_out import describe_law_simplifications
 from ipchain.scenario.describing.explain import describe_date_jumps, describe_votes
 from ipchain.scenario.describing.law_changes import describe_law_changes
@@ -157,7 +157,5 @@ def describe_run_cost(scenario: Scenario) -> str:
     """Describe the estimated resources that a run needs; for a comparison, those of all its runs."""
     if scenario.compare is None:
         return f"A run needs roughly {estimate_run_cost(scenario)}."
-    cell_estimates = [estimate_run_cost(cell) for cell in load_all_cells(scenario, allow_large=True)]
-    return (
-        f"On one processor its runs need roughly {sum_sequential_costs(cell_estimates * len(scenario.compare.seeds))}."
-    )
+    cost = estimate_comparison_cost(load_all_cells(scenario, allow_large=True), len(scenario.compare.seeds))
+    return f"On one processor its runs need roughly {cost}."

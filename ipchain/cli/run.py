@@ -39,7 +39,12 @@ from ipchain.metrics.warm_up import choose_warm_up
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.report.summary import combine_summaries
-from ipchain.scenario.checking.estimate import RunCostEstimate, estimate_run_cost, sum_sequential_costs
+from ipchain.scenario.checking.estimate import (
+    RunCostEstimate,
+    estimate_comparison_cost,
+    estimate_run_cost,
+    sum_sequential_costs,
+)
 from ipchain.scenario.loader import load_all_cells
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_tolerance_by_ledger, format_consensus_models
@@ -56,13 +61,15 @@ if TYPE_CHECKING:
 def print_plan(
     planned: Sequence[tuple[PlannedRun, Scenario]],
     comparisons: Sequence[PlannedComparison],
-    runs: Path,
+    settings: RunSettings,
     *,
     as_json: bool,
 ) -> Exit:
     """Print the plan for `--dry-run`: every run, the timeline of each scenario once, and the estimated cost."""
+    comparison_costs = [_estimate_comparison(comparison, settings) for comparison in comparisons]
     if as_json:
-        rows = [*(_build_run_row(run, scenario) for run, scenario in planned), *map(_build_comparison_row, comparisons)]
+        rows = [_build_run_row(run, scenario) for run, scenario in planned]
+        rows += map(_build_comparison_row, comparisons, comparison_costs)
         print_json(msgspec.json.format(msgspec.json.encode(rows), indent=2))
         return Exit.SUCCESS
     described_scenarios: set[str] = set()
@@ -81,11 +88,9 @@ def print_plan(
         _print_comparison_plan(comparison)
     run_count = len(planned) + sum(len(comparison.cells) * len(comparison.seeds) for comparison in comparisons)
     run_count_text = format_count(run_count, "run")
-    cost = sum_sequential_costs(
-        [*(estimate_run_cost(scenario) for _, scenario in planned), *map(_estimate_comparison, comparisons)]
-    )
+    cost = sum_sequential_costs([*(estimate_run_cost(scenario) for _, scenario in planned), *comparison_costs])
     print(f"Simulated on one processor, this needs roughly {cost}.")
-    print(escape_controls(f"{run_count_text} would be kept below {runs}. Nothing was run."))
+    print(escape_controls(f"{run_count_text} would be kept below {settings.runs_folder}. Nothing was run."))
     return Exit.SUCCESS
 
 
@@ -108,17 +113,13 @@ def _print_timeline(scenario: Scenario) -> None:
         print(escape_controls(f"  {line}"))
 
 
-def _estimate_comparison(comparison: PlannedComparison) -> RunCostEstimate:
+def _estimate_comparison(comparison: PlannedComparison, settings: RunSettings) -> RunCostEstimate:
     selected_cells = {cell.choice for cell in comparison.cells}
-    estimates = [
-        estimate_run_cost(cell)
-        for cell in load_all_cells(comparison.scenario, allow_large=True)
-        if cell.cell in selected_cells
-    ]
-    return sum_sequential_costs(estimates * len(comparison.seeds))
+    cells = [cell for cell in load_all_cells(comparison.scenario, allow_large=True) if cell.cell in selected_cells]
+    return estimate_comparison_cost(cells, len(comparison.seeds), keeps_all_traces=settings.keep_trace == "all")
 
 
-def _build_comparison_row(comparison: PlannedComparison) -> dict[str, object]:
+def _build_comparison_row(comparison: PlannedComparison, cost: RunCostEstimate) -> dict[str, object]:
     return {
         "scenario": comparison.name_or_path,
         "name": comparison.scenario.name,
@@ -127,7 +128,7 @@ def _build_comparison_row(comparison: PlannedComparison) -> dict[str, object]:
         "overrides": list(comparison.selection.overrides),
         "baseline": comparison.plan.baseline.name,
         "metrics": [metric.name for metric in comparison.plan.figures],
-        "estimate": _estimate_comparison(comparison)._asdict(),
+        "estimate": cost._asdict(),
     }
 
 
@@ -245,7 +246,7 @@ def _run(
     comparisons = [comparison for batch in batches for comparison in batch.comparisons]
     print_problems(check_flags(batches, flags, files), "text")
     if flags.dry_run:
-        return print_plan(planned, comparisons, files.runs_folder, as_json=output.json)
+        return print_plan(planned, comparisons, settings, as_json=output.json)
 
     prepare_runs_folder(files.runs_folder)
     reports.check_writable()

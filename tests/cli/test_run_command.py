@@ -298,6 +298,16 @@ def test_a_dry_run_tells_the_plan_and_leaves_nothing(here):
     assert [row["seed"] for row in rows] == [1, 2, 3]
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("traces", ["failures", "all"])
+def test_a_dry_run_estimates_the_disk_that_a_comparison_takes(traces, tmp_path):
+    command = ("run", "crash-recovery", "--where", "offices=4", "--seeds", "1-2", "--trace", traces)
+    (plan,) = json.loads(ipchain(*command, "--dry-run", "--json", cwd=tmp_path).out)
+    ipchain(*command, cwd=tmp_path)
+    used_bytes = sum(path.lstat().st_size for path in (tmp_path / "runs").rglob("*"))
+    assert used_bytes / 3 < plan["estimate"]["disk_bytes"] < 3 * used_bytes
+
+
 # ---- what is left ----------------------------------------------------------------------------------
 
 

@@ -60,6 +60,9 @@ UNIT_COSTS: Final = {
 }
 """The cost of one unit of each field of `WorkEstimate`. `tests/bench/bench_estimate.py` checks them."""
 
+_COMPARED_RUN_BYTES: Final = 30_000
+"""What a comparison stores of a run that gets no folder: its rows in the tables, and in the cache."""
+
 _HEARTBEATS_PER_BLOCK: Final = 4
 """How many heartbeats are simulated around a block when idle time is skipped."""
 
@@ -80,6 +83,18 @@ def sum_sequential_costs(estimates: Iterable[RunCostEstimate]) -> RunCostEstimat
     """Combine the costs of runs that follow one another: time and disk add up, and memory is reused."""
     time_us, memory_bytes, disk_bytes = zip(*estimates, strict=True)
     return RunCostEstimate(sum(time_us), max(memory_bytes), sum(disk_bytes))
+
+
+def estimate_comparison_cost(
+    cells: Iterable[Scenario], seed_count: int, *, keeps_all_traces: bool = False
+) -> RunCostEstimate:
+    """Estimate the cost of running each cell with each seed. The folders of failed runs are not foreseen."""
+    estimates = [estimate_run_cost(cell) for cell in cells] * seed_count
+    total = sum_sequential_costs(estimates)
+    folder_bytes = total.disk_bytes if keeps_all_traces else 0
+    return total._replace(
+        disk_bytes=UNIT_COSTS["runs"].disk_bytes + len(estimates) * _COMPARED_RUN_BYTES + folder_bytes
+    )
 
 
 def estimate_progress(scenario: Scenario, now: Micros) -> float:
