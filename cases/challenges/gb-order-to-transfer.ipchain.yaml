@@ -20,5 +20,5 @@ steps:
   - id: order
     assign: {right: nova, at_office: QP, from: lumen, to: umbra, share: 1/2, ordered: yes}
 expect:
-  - outcome: {step: sale, is: refused, because: consent-missing}
   - outcome: {step: order, is: committed}
+  - outcome: {step: sale, is: refused, because: consent-missing}

@@ -17,5 +17,5 @@ steps:
   - id: descriptive
     challenge: {right: nova, at_office: KR, by: umbra, ground: invalidity, absolute: yes}
 expect:
-  - outcome: {step: earlier-right, is: refused, because: challenge-too-late}
   - outcome: {step: descriptive, is: pending}
+  - outcome: {step: earlier-right, is: refused, because: challenge-too-late}

@@ -18,5 +18,5 @@ steps:
   - jump: 184 days  # Friday 2028-09-01
   - decide: {challenge: attack, at_office: GB, upheld: yes}
 expect:
-  - at_end: {right: nova, status: cancelled, at_offices: [GB]}
   - at_end: {right: nova, status: registered, at_offices: [CH, DE]}
+  - at_end: {right: nova, status: cancelled, at_offices: [GB]}

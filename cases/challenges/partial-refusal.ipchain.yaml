@@ -21,6 +21,6 @@ steps:
   - id: software
     license: {right: nova, at_office: CN, from: lumen, to: umbra, territory: [CN], part_of: [9]}
 expect:
+  - at_end: {right: nova, classes: [25], at_offices: [CN]}
   - outcome: {step: clothing, is: committed}
   - outcome: {step: software, is: refused}
-  - at_end: {right: nova, classes: [25], at_offices: [CN]}

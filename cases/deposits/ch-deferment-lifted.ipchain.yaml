@@ -21,7 +21,7 @@ steps:
   - id: asked
     publish: {contents_of: drawing, at_office: CH, by: lumen}
 expect:
+  - outcome: {step: asked, is: committed}
   - outcome: {step: unasked, is: refused, because: not-due-for-release}
   - outcome: {step: by-a-rival, is: refused, because: not-owner}
-  - outcome: {step: asked, is: committed}
   - confidential: {of: drawing, read_by: [CH, DE]}

@@ -1,7 +1,7 @@
 ipchain: 1
-title: Is a deferred Swiss design published if it is given up before its day?
+title: Who can read a deferred Swiss design that is given up before its day of publication?
 description: |
-  In law: no, it stays secret for good.
+  In law: only the office; it stays secret for good.
   Source: DesG Art. 26(3)
 law: 2027-01
 calendar: 2026-01-13  # Tuesday

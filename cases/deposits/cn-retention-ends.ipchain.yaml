@@ -18,6 +18,6 @@ steps:
   - id: too-late
     disclose: {contents_of: address, at_office: CN, to: [JP]}
 expect:
+  - confidential: {of: address, read_by: []}
   - outcome: {step: last-day, is: valid}
   - outcome: {step: too-late, is: refused, because: erased}
-  - confidential: {of: address, read_by: []}

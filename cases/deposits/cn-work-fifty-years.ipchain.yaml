@@ -20,5 +20,5 @@ steps:
   - id: too-late
     license: {right: poem, at_office: CN, from: ada, to: umbra, territory: [CN]}
 expect:
-  - outcome: {step: last-day, is: committed}
   - outcome: {step: too-late, is: refused, because: life-cycle}
+  - outcome: {step: last-day, is: committed}

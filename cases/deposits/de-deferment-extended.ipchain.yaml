@@ -19,7 +19,7 @@ steps:
     pay: {right: lamp, at_office: DE, by: lumen, for: extension-fee}
   - jump: 1 day  # Friday 2028-07-14
 expect:
+  - confidential: {of: drawing, read_by: [DE, CH]}
   - outcome: {step: unasked, is: refused, because: not-due-for-release}
   - outcome: {step: fee, is: committed}
   - at_end: {right: lamp, status: registered}
-  - confidential: {of: drawing, read_by: [DE, CH]}

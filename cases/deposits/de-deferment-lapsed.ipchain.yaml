@@ -20,7 +20,7 @@ steps:
   - id: fee
     pay: {right: lamp, at_office: DE, by: lumen, for: extension-fee}
 expect:
+  - at_end: {right: lamp, status: expired}
   - outcome: {step: last-day, is: committed}
   - outcome: {step: fee, is: refused}
-  - at_end: {right: lamp, status: expired}
   - confidential: {of: drawing, read_by: [DE]}

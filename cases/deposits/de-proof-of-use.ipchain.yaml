@@ -19,5 +19,5 @@ steps:
   - id: decision
     decide: {challenge: attack, at_office: DE, upheld: yes}
 expect:
-  - outcome: {step: decision, is: refused, because: use-on-record}
   - at_end: {right: nova, status: registered}
+  - outcome: {step: decision, is: refused, because: use-on-record}

@@ -22,6 +22,6 @@ steps:
   - id: after-it
     license: {right: glaze, at_office: DE, from: ada, to: umbra, territory: [DE]}
 expect:
+  - at_end: {right: glaze, status: ceased}
   - outcome: {step: before, is: committed}
   - outcome: {step: after-it, is: refused, because: life-cycle}
-  - at_end: {right: glaze, status: ceased}

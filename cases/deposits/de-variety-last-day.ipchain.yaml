@@ -22,5 +22,5 @@ steps:
   - id: too-late
     license: {right: barley, at_office: DE, from: ada, to: umbra, territory: [DE]}
 expect:
-  - outcome: {step: last-day, is: committed}
   - outcome: {step: too-late, is: refused, because: life-cycle}
+  - outcome: {step: last-day, is: committed}

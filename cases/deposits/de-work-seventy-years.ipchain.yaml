@@ -25,7 +25,7 @@ steps:
   - id: too-late
     license: {right: novel, at_office: DE, from: ada, to: umbra, territory: [DE]}
 expect:
+  - at_end: {right: novel, status: ceased}
   - outcome: {step: sale, is: refused, because: not-transferable}
   - outcome: {step: last-day, is: committed}
   - outcome: {step: too-late, is: refused, because: life-cycle}
-  - at_end: {right: novel, status: ceased}

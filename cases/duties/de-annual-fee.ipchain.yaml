@@ -30,10 +30,10 @@ steps:
   - id: day-after
     pay: {right: lathe, at_office: DE, by: lumen, for: annual-fee, amount: 120 EUR}
 expect:
+  - outcome: {step: day-after, is: refused, because: life-cycle}
   - outcome: {step: plain, is: committed}
   - outcome: {step: without-surcharge, is: refused, because: amount-short}
   - outcome: {step: last-day, is: committed}
-  - outcome: {step: day-after, is: refused, because: life-cycle}
   - at_end: {right: drill, status: in-force}
   - at_end: {right: saw, status: in-force}
   - at_end: {right: lathe, status: ceased}

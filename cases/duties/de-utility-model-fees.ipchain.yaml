@@ -17,6 +17,6 @@ steps:
     pay: {right: drill, at_office: DE, by: lumen, for: annual-fee, amount: 210 EUR}
   - jump: 1160 days  # Monday 2032-04-05
 expect:
-  - outcome: {step: first, is: committed}
   - owed: {by: lumen, to: DE, exactly: 400 EUR}
+  - outcome: {step: first, is: committed}
   - at_end: {right: drill, status: in-force}

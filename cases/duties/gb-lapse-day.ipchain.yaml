@@ -23,8 +23,8 @@ steps:
     pay: {right: drill, at_office: GB, for: annual-fee}
   - jump: 1 day  # Tuesday 2026-12-01
 expect:
+  - at_end: {right: pump, status: ceased}
   - outcome: {step: last-day, is: committed}
   - at_end: {right: drill, status: in-force}
-  - at_end: {right: pump, status: ceased}
   - owed: {by: birch, to: alder, exactly: 10 GBP}
   - at_end: {right: pump, last_day: 2026-05-10}

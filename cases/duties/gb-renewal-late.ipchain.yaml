@@ -20,5 +20,5 @@ steps:
     pay: {right: drill, at_office: GB, by: lumen, for: annual-fee, amount: 90 GBP}
   - jump: 48 days  # Thursday 2030-08-15
 expect:
-  - outcome: {step: free-month, is: committed}
   - owed: {by: lumen, to: GB, exactly: 154 GBP}
+  - outcome: {step: free-month, is: committed}

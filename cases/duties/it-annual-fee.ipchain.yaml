@@ -19,5 +19,5 @@ steps:
     pay: {right: drill, at_office: IT, by: lumen, for: annual-fee, amount: 60 EUR}
   - jump: 30 days  # Wednesday 2018-05-30
 expect:
-  - outcome: {step: in-time, is: committed}
   - owed: {by: lumen, to: IT, exactly: 160 EUR}
+  - outcome: {step: in-time, is: committed}

@@ -21,7 +21,7 @@ steps:
   - id: day-after
     pay: {right: saw, at_office: JP, by: lumen, for: annual-fee}
 expect:
-  - outcome: {step: last-day, is: committed}
   - outcome: {step: day-after, is: refused, because: life-cycle}
+  - outcome: {step: last-day, is: committed}
   - at_end: {right: drill, status: in-force}
   - at_end: {right: saw, status: ceased}

@@ -23,8 +23,8 @@ steps:
     pay: {right: nova, at_office: US, by: lumen, for: declaration-of-use, amount: 425 USD}
   - jump: 121 days  # Wednesday 2032-09-01
 expect:
+  - at_end: {right: orbit, status: cancelled}
   - outcome: {step: fifth-year, is: refused, because: too-early}
   - outcome: {step: stranger, is: refused, because: not-owner}
   - outcome: {step: in-grace, is: committed}
   - at_end: {right: nova, status: registered}
-  - at_end: {right: orbit, status: cancelled}

@@ -1,7 +1,7 @@
 ipchain: 1
-title: Is a royalty owed for use after a US patent has expired?
+title: What does a licensee owe at 1,000 USD a quarter for the last year of a US patent and the time after it?
 description: |
-  In law: no, even if the licence says so. The year before the expiry is owed.
+  In law: only the year before the expiry, even if the licence claims more.
   Source: Kimble v. Marvel (2015), read in law firms' summaries
 law: 2027-01
 calendar: 2026-01-13  # Tuesday

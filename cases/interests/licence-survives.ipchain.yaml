@@ -17,5 +17,5 @@ steps:
     license: {right: nova, at_office: DE, from: lumen, to: umbra, territory: [DE]}
   - assign: {right: nova, at_office: DE, from: lumen, to: borealis}
 expect:
-  - at_end: {right: nova, owner: borealis, licensees: [umbra]}
   - legal_effect: {of: licence, in: [DE]}
+  - at_end: {right: nova, owner: borealis, licensees: [umbra]}

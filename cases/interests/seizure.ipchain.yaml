@@ -19,5 +19,5 @@ steps:
   - id: sale
     assign: {right: nova, at_office: CH, from: lumen, to: borealis}
 expect:
-  - outcome: {step: restraint, is: committed}
   - outcome: {step: sale, is: refused, because: frozen}
+  - outcome: {step: restraint, is: committed}

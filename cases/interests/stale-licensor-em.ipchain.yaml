@@ -17,5 +17,5 @@ steps:
   - id: licence
     license: {right: nova, at_office: EM, from: lumen, to: umbra, territory: [EM], signed: 2026-06-01}
 expect:
-  - outcome: {step: licence, is: refused}
   - legal_effect: {of: licence, not_in: [EM]}
+  - outcome: {step: licence, is: refused}

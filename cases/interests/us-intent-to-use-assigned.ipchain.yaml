@@ -1,7 +1,7 @@
 ipchain: 1
-title: Can a US intent-to-use application be assigned before any use, without the business?
+title: What happens if a US intent-to-use application is assigned before any use, without the business?
 description: |
-  In law: no, and the registration that follows is void. The model records the sale, and says what it leaves out.
+  In law: the assignment is forbidden, and the registration that follows is void. The model records the sale, and says what it leaves out.
   Source: 15 USC 1060(a)(1) (unverified)
   Not modelled: intent-to-use
 calendar: 2026-01-13  # Tuesday

@@ -23,5 +23,5 @@ steps:
   - id: fifth
     renew: {right: lamp, at_office: DE}
 expect:
-  - outcome: {step: fourth, is: committed}
   - outcome: {step: fifth, is: refused}
+  - outcome: {step: fourth, is: committed}

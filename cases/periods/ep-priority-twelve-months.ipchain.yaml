@@ -16,5 +16,5 @@ steps:
   - jump: 1 day  # Thursday 2027-02-11
   - register: {right: pump-ep, kind: patent, at_office: EP, owner: lumen, words: Pump, priority_of: pump}
 expect:
-  - priority_date: {right: drill-ep, day: 2026-02-10}
   - priority_date: {right: pump-ep, day: 2027-02-11}
+  - priority_date: {right: drill-ep, day: 2026-02-10}

@@ -19,5 +19,5 @@ steps:
   - register: {right: orbit-gb, kind: trade-mark, at_office: GB, owner: lumen, words: ORBIT, nice_classes: [9],
       priority_of: orbit}
 expect:
-  - priority_date: {right: nova-gb, day: 2026-01-14}
   - priority_date: {right: orbit-gb, day: 2026-07-15}
+  - priority_date: {right: nova-gb, day: 2026-01-14}

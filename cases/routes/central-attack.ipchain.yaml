@@ -21,5 +21,5 @@ steps:
   - id: licence
     license: {right: nova, at_office: GB, from: lumen, to: umbra, territory: [GB]}
 expect:
-  - outcome: {step: licence, is: refused}
   - at_end: {right: nova, status: cancelled, at_offices: [GB]}
+  - outcome: {step: licence, is: refused}

@@ -17,5 +17,5 @@ steps:
   - register: {right: nova-ch, kind: trade-mark, at_office: CH, owner: lumen, words: NOVA, nice_classes: [9],
       priority_of: nova}
 expect:
-  - outcome: {step: refusal, is: committed}
   - priority_date: {right: nova-ch, day: 2026-01-13}
+  - outcome: {step: refusal, is: committed}

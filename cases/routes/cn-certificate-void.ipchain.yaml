@@ -20,5 +20,5 @@ steps:
   - id: after
     verify: {certificate_of: certificate, at_office: CN}
 expect:
-  - outcome: {step: before, is: valid}
   - outcome: {step: after, is: outdated}
+  - outcome: {step: before, is: valid}

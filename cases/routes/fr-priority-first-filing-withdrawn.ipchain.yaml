@@ -17,5 +17,5 @@ steps:
   - register: {right: nova-fr, kind: trade-mark, at_office: FR, owner: lumen, words: NOVA, nice_classes: [9],
       priority_of: nova}
 expect:
-  - outcome: {step: withdrawal, is: committed}
   - priority_date: {right: nova-fr, day: 2026-01-13}
+  - outcome: {step: withdrawal, is: committed}

@@ -21,5 +21,5 @@ steps:
     challenge: {right: drill, at_office: GB, by: umbra, ground: invalidity}
   - decide: {challenge: attack, at_office: GB, upheld: yes}
 expect:
-  - at_end: {right: drill, status: ceased, at_offices: [GB]}
   - at_end: {right: drill, status: in-force, at_offices: [JP]}
+  - at_end: {right: drill, status: ceased, at_offices: [GB]}

@@ -23,5 +23,5 @@ steps:
   # Any entry, so that the ledger reaches this day.
   - register: {right: other, kind: trade-mark, at_office: JP, owner: vesta, words: OTHER, nice_classes: [1]}
 expect:
-  - outcome: {step: before, is: committed}
   - at_end: {right: drill, status: ceased, at_offices: [JP]}
+  - outcome: {step: before, is: committed}

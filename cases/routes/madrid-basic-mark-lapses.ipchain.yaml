@@ -17,5 +17,5 @@ steps:
   # Any entry, so that the ledger reaches this day.
   - register: {right: other, kind: trade-mark, at_office: CH, owner: vesta, words: OTHER, nice_classes: [1]}
 expect:
-  - at_end: {right: nova, status: expired, at_offices: [DE]}
   - at_end: {right: nova, status: cancelled, at_offices: [CH]}
+  - at_end: {right: nova, status: expired, at_offices: [DE]}

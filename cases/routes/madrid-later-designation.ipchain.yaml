@@ -18,6 +18,6 @@ steps:
   # Any entry, so that the ledger reaches this day.
   - register: {right: other, kind: trade-mark, at_office: CH, owner: vesta, words: OTHER, nice_classes: [1]}
 expect:
+  - at_end: {right: nova, status: expired, at_offices: [CH]}
   - outcome: {step: designation, is: accepted}
   - priority_date: {right: nova, at_office: CH, day: 2033-03-10}
-  - at_end: {right: nova, status: expired, at_offices: [CH]}

@@ -18,5 +18,5 @@ steps:
   - id: licence
     license: {right: nova, at_office: IB, from: lumen, to: umbra, territory: [GB]}
 expect:
-  - outcome: {step: licence, is: committed}
   - at_end: {right: nova, status: registered, at_offices: [GB]}
+  - outcome: {step: licence, is: committed}

@@ -22,6 +22,6 @@ steps:
   - id: late
     extend: {right: orbit, at_office: DE, to: [CN], claims_priority: yes}
 expect:
-  - outcome: {step: in-time, is: accepted}
   - priority_date: {right: nova, at_office: CN, day: 2026-01-13}
+  - outcome: {step: in-time, is: accepted}
   - outcome: {step: late, is: refused}

@@ -21,5 +21,5 @@ steps:
   - jump: 2031-09-02
   - decide: {challenge: opp, at_office: EM, upheld: yes}
 expect:
-  - outcome: {step: opp, is: pending}
   - at_end: {right: nova, status: cancelled, at_offices: [CH]}
+  - outcome: {step: opp, is: pending}

@@ -17,5 +17,5 @@ steps:
   - register: {right: nova-jp, kind: trade-mark, at_office: JP, owner: lumen, words: NOVA, nice_classes: [9],
       priority_of: nova-em}
 expect:
-  - priority_date: {right: nova-em, day: 2026-01-13}
   - priority_date: {right: nova-jp, day: 2026-12-01}
+  - priority_date: {right: nova-em, day: 2026-01-13}

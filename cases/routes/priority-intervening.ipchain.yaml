@@ -18,5 +18,5 @@ steps:
     register: {right: nova-cn, kind: trade-mark, at_office: CN, owner: lumen, words: NOVA, nice_classes: [9],
       priority_of: nova}
 expect:
-  - outcome: {step: claim, is: committed}
   - priority_date: {right: nova-cn, day: 2026-01-13}
+  - outcome: {step: claim, is: committed}

@@ -23,5 +23,5 @@ steps:
     register: {right: nova-us, kind: trade-mark, at_office: US, owner: lumen, words: NOVA, nice_classes: [9],
       transforms: nova}
 expect:
-  - outcome: {step: transformation, is: committed}
   - priority_date: {right: nova-us, day: 2026-03-10}
+  - outcome: {step: transformation, is: committed}
