@@ -190,7 +190,7 @@ def _list_addressed_offices(run: RunFacts, step: Step) -> Sequence[str]:
 def _describe_failure_reason(run: RunFacts, step: Step) -> Sentence:
     result = run.step_results[step.id]
     code_by_office = rights.find_refusing_offices(run, step)
-    if not code_by_office or not result.reason:
+    if not any(code_by_office.values()):
         return describe_reason_code(result.reason or result.outcome, step.verb)
 
     reasons = (describe_refusal_reason(run, step, code, office) for office, code in code_by_office.items())

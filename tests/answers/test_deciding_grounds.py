@@ -211,3 +211,8 @@ ask: {{metric: time_to_final}}
     grounds = " ".join(list_grounds(question))
     assert ("the validators EUIPO and UKIPO were down, the others were no quorum" in grounds) == is_quorum_lost
     assert "the ledger had no leader" in grounds
+
+
+def test_a_refused_designation_has_the_reason_of_the_designated_office():
+    (statement,) = run_case("periods/ca-madrid-refusal-in-time").answer.statements
+    assert "was refused, because another owner had an earlier mark" in statement.answer.en
