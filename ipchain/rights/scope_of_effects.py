@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from ipchain.names import OfficeId, RightId
 from ipchain.rights import scope
-from ipchain.rights.actions import VERB_OF, Assign, Extend, License, Pledge
+from ipchain.rights.actions import VERB_OF, Answer, Assign, Extend, License, Pledge
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, LegalEffect, RecordalRoute
 from ipchain.rights.legal_profile import Confidence, Kind, LegalProfile
 from ipchain.rights.recorded_act import RecordedAct
@@ -33,11 +33,7 @@ def limit_effects_to_scope(
     office = profile.office
     office_acts = [act for _, act in acts.list_for(office)]
     listed_references = {view.reference for view in views}
-    extension_positions = {
-        act.action.right: position
-        for position, act in enumerate(office_acts)
-        if isinstance(act.action, Extend) and not act.refusal
-    }
+    extension_positions = _find_extension_positions(office_acts)
     for position, act in enumerate(office_acts):
         if act.reference in listed_references or not isinstance(act.action, Assign | License | Pledge):
             continue
@@ -54,6 +50,19 @@ def limit_effects_to_scope(
         positions = {act.reference: position for position, act in enumerate(office_acts)}
         limited_views.sort(key=lambda view: positions[view.reference])
     return tuple(limited_views)
+
+
+def _find_extension_positions(acts: Sequence[RecordedAct]) -> dict[str, int]:
+    """Map each right to the position of its last extension. One that moved here has only the office's answer."""
+    positions: dict[str, int] = {}
+    for position, act in enumerate(acts):
+        if act.refusal:
+            continue
+        if isinstance(act.action, Extend):
+            positions[act.action.right] = position
+        elif isinstance(act.action, Answer):
+            positions.setdefault(act.action.right, position)
+    return positions
 
 
 def _limit_views(

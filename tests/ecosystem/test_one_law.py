@@ -272,7 +272,9 @@ class TestDrawnStories:
         assert {same_law.STEP_OF.get(verb, verb) for verb in ACTS} - drawn == {"answer", "import"}
 
     @pytest.mark.slow
-    @pytest.mark.parametrize("seeds", [range(1, 7), pytest.param(range(7, 31), marks=pytest.mark.broad)], ids=str)
+    @pytest.mark.parametrize(
+        "seeds", [(*range(1, 7), 16), pytest.param(range(7, 31), marks=pytest.mark.broad)], ids=str
+    )
     def test_with_pauses_the_law_is_that_of_one_ledger(self, seeds):
         assert [(seed, one) for seed in seeds for one in same_law.with_pauses(seed)] == []
 
