@@ -309,13 +309,13 @@ def _describe_leaderless_time(run: RunFacts) -> Iterator[Sentence]:
 
 
 def _list_validators_missing_from_quorum(run: RunFacts, at_us: Micros) -> list[OfficeId]:
-    """List the validators that were down at this time, if the others were no quorum. A hub needs none."""
+    """List the validators that were down at this time, if the others did not form a quorum. A hub needs none."""
     if run.scenario.consensus.model == "hub":
         return []
     tolerance = run.validator_history.find_tolerance_at(at_us)
-    down_validators = [
-        office
-        for office, downtimes in run.downtimes.items()
-        if office in tolerance.powers and any(since_us <= at_us < until_us for since_us, until_us in downtimes)
-    ]
+    down_validators = [office for office in tolerance.powers if _is_down(run, office, at_us)]
     return [] if tolerance.assess(down_validators).is_live else down_validators
+
+
+def _is_down(run: RunFacts, office: OfficeId, at_us: Micros) -> bool:
+    return any(since_us <= at_us < until_us for since_us, until_us in run.downtimes.get(office, ()))

@@ -209,7 +209,7 @@ ask: {{metric: time_to_final}}
 """
     (question,) = ipchain.run(ipchain.load_text(text)).answer.questions
     grounds = " ".join(list_grounds(question))
-    assert ("the validators EUIPO and UKIPO were down, the others were no quorum" in grounds) == is_quorum_lost
+    assert ("the validators EUIPO and UKIPO were down, the others did not form a quorum" in grounds) == is_quorum_lost
     assert "the ledger had no leader" in grounds
 
 

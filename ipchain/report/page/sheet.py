@@ -102,10 +102,13 @@ def export_sheet_figures(sheet: SheetPage, language: Language) -> Iterator[tuple
 
 def _export_figure(table: ComparisonGrid | ChartBlock, sheet: SheetPage, words: Localizer) -> tuple[str, bytes]:
     if isinstance(table, ComparisonGrid):
-        drawing, title, footnotes = draw_grid(table), table.title, table.footnotes
+        drawing = draw_grid(table)
+        title = table.title
+        footnotes = table.footnotes
     else:
-        drawing, footnotes = table.svg, ()
+        drawing = table.svg
         title = " · ".join(filter(None, (table.title, table.subtitle)))
+        footnotes = ()
     notice = sheet.header.banner or words.say("page.simulated")
     notes = [note for note in (*footnotes, table.note, notice, sheet.print_header) if note]
     return f"{table.id}.svg", export_standalone_svg(drawing, title, notes)

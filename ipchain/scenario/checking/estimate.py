@@ -91,10 +91,9 @@ def estimate_comparison_cost(
     """Estimate the cost of running each cell with each seed. The folders of failed runs are not foreseen."""
     estimates = [estimate_run_cost(cell) for cell in cells] * seed_count
     total = sum_sequential_costs(estimates)
-    folder_bytes = total.disk_bytes if keeps_all_traces else 0
-    return total._replace(
-        disk_bytes=UNIT_COSTS["runs"].disk_bytes + len(estimates) * _COMPARED_RUN_BYTES + folder_bytes
-    )
+    comparison_bytes = UNIT_COSTS["runs"].disk_bytes + len(estimates) * _COMPARED_RUN_BYTES
+    run_folder_bytes = total.disk_bytes if keeps_all_traces else 0
+    return total._replace(disk_bytes=comparison_bytes + run_folder_bytes)
 
 
 def estimate_progress(scenario: Scenario, now: Micros) -> float:
