@@ -7,7 +7,6 @@ repeats only what has changed. `npm ci` must have run in `workbench/`.
 """
 
 import argparse
-import gzip
 import hashlib
 import json
 import re
@@ -91,7 +90,7 @@ def main() -> None:
 
 def _parts(seeds: int, only: set[str]) -> dict[str, tuple[Path, Make]]:
     """By name, the folder of each part and what makes it. The slowest come first."""
-    python = _digest(MODULES / "pyodide" / "package.json", RUNTIME / "compile.mjs", HERE / "build.py")
+    python = _digest(MODULES / "pyodide" / "package.json", *sorted(RUNTIME.glob("*.mjs")), HERE / "build.py")
     package = _digest(*(ROOT / name for name in ("ipchain", "nodes", "scenarios", "cases", "pyproject.toml")))
     parts: dict[str, tuple[str, Make]] = {
         "ipchain": (python + package, _ipchain),
@@ -171,13 +170,14 @@ def _compiled(archives: Iterable[Path], folder: Path) -> Path:
 
 
 def _pack(folder: Path, target: Path) -> None:
-    """A line with the names and sizes of the files, then their contents, all in gzip.
+    """A line with the names and sizes of the files, then their contents, all in one Zstandard frame.
 
-    The worker unpacks that much faster than Python does a zip. A name in `.gz` would let some servers inflate it.
+    The worker unpacks that much faster than Python does a zip. With gzip, the archives would be 2 MB larger.
     """
     contents = {file.relative_to(folder).as_posix(): file.read_bytes() for file in _files(folder)}
     index = json.dumps([(name, len(content)) for name, content in contents.items()])
-    target.write_bytes(gzip.compress(b"".join((index.encode(), b"\n", *contents.values())), 9, mtime=0))
+    target.write_bytes(b"".join((index.encode(), b"\n", *contents.values())))
+    subprocess.run(("node", RUNTIME / "compress.mjs", target), check=True)
 
 
 def _zip(folder: Path, target: Path, inside: str = "") -> None:

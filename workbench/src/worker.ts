@@ -1,6 +1,7 @@
 // The web worker that runs Python. It answers one request at a time with `Workbench.call` of ipchain/workbench/calls.py.
 import sodium from "libsodium-wrappers";
 import { loadPyodide, type PyodideAPI, type PyodideConfig } from "pyodide";
+import type { PyProxy } from "pyodide/ffi";
 import lock from "pyodide/pyodide-lock.json";
 // @ts-expect-error The module has no types. Bundled here, it needs no web server that knows the ending .mjs.
 import createPyodideModule from "pyodide/pyodide.asm.mjs";
@@ -22,6 +23,19 @@ export type Message =
   | { is: "error"; cause: string };
 
 type Call = (name: string, argumentsJson: string, files: Request["files"]) => string;
+
+interface Archive {
+  file: string;
+  frame: Uint8Array;
+}
+
+const ZSTANDARD_MAGIC = "\x28\xb5\x2f\xfd";
+
+const DECOMPRESS_SCRIPT = `
+from compression import zstd
+
+lambda frame: zstd.decompress(frame.to_bytes())
+`;
 
 const START_SCRIPT = `
 import gc
@@ -55,7 +69,7 @@ async function start(): Promise<Call> {
   await sodium.ready;
   pyodide.registerJsModule("sodium", sodium);
   const packages = pyodide.runPython("import site; site.getsitepackages()[0]") as string;
-  for (const content of archives) unpack(pyodide, content, packages);
+  for (const archive of archives) unpack(pyodide, decompress(pyodide, archive), packages);
   reportLoading();
   const started = pyodide.runPython(START_SCRIPT) as (
     progress: (done: number, total: number, trial?: string) => void,
@@ -94,17 +108,27 @@ async function loadPython(): Promise<PyodideAPI> {
   });
 }
 
-async function downloadArchive(file: string): Promise<ArrayBuffer> {
-  const packed = await download(address(file), "\x1f\x8b", reportLoading);
-  return new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer().catch(() => {
-    throw new NotServed(address(file), `${packed.size} B`);
-  });
+async function downloadArchive(file: string): Promise<Archive> {
+  const frame = await download(address(file), ZSTANDARD_MAGIC, reportLoading);
+  return { file, frame: new Uint8Array(await frame.arrayBuffer()) };
+}
+
+/** Python decompresses, since not every browser can read Zstandard. */
+function decompress(pyodide: PyodideAPI, { file, frame }: Archive): Uint8Array {
+  const decompressFrame = pyodide.runPython(DECOMPRESS_SCRIPT) as (frame: Uint8Array) => PyProxy;
+  try {
+    const content = decompressFrame(frame);
+    const bytes = content.toJs() as Uint8Array;
+    content.destroy();
+    return bytes;
+  } catch {
+    throw new NotServed(address(file), `${frame.length} B`);
+  }
 }
 
 /** The counterpart of `_pack` in build.py. */
-function unpack(pyodide: PyodideAPI, archive: ArrayBuffer, folder: string): void {
+function unpack(pyodide: PyodideAPI, bytes: Uint8Array, folder: string): void {
   const system = pyodide.FS as { mkdirTree(path: string): void; writeFile(path: string, bytes: Uint8Array): void };
-  const bytes = new Uint8Array(archive);
   let offset = bytes.indexOf("\n".charCodeAt(0)) + 1;
   for (const [name, size] of JSON.parse(new TextDecoder().decode(bytes.subarray(0, offset))) as [string, number][]) {
     const path = `${folder}/${name}`;
