@@ -33,5 +33,3 @@ expect:
   - at_end: {right: nova/2, status: cancelled, last_day: 2029-03-05, at_offices: [JP]}
   - at_end: {right: nova, status: registered, classes: [25], at_offices: [JP, GB]}
   - at_end: {right: neo, owner: birch, classes: [9], at_offices: [JP]}
-ask:
-  - status: nova
