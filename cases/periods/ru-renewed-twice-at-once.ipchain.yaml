@@ -16,5 +16,5 @@ steps:
   - id: second
     renew: {right: nova, at_office: RU}
 expect:
-  - outcome: {step: second, is: refused}
   - outcome: {step: first, is: committed}
+  - outcome: {step: second, is: refused}
