@@ -13,7 +13,7 @@ import sys
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from sides import Side, open_sides, run_commands_in_slices
+from sides import LAST_RELEASE, Side, open_sides, run_commands_in_slices
 
 DEMO = ("run", "tour", "--signatures", "ed25519")
 COMPARISON = ("run", "raft-and-pbft", "--seeds", "1-3", "--jobs", "1")
@@ -29,7 +29,7 @@ class Limit(NamedTuple):
 
 
 LIMITS_BY_COMMIT = {
-    "48a63052": (Limit(DEMO, DEMO, 1.1), Limit(COMPARISON, COMPARISON, 1.1)),
+    LAST_RELEASE: (Limit(DEMO, DEMO, 1.1), Limit(COMPARISON, COMPARISON, 1.1)),
     "a5fcb29b": (Limit(DEMO, ("run", "cable-cut"), 0.7),),
 }
 

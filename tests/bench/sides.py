@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 FIRST_RELEASE = "e59e4f6"
-LAST_RELEASE = "48a63052"
+LAST_RELEASE = "7d862bf3"
 
 PHASES_FILE = "phases.json"
 """A command may leave the processor time of its phases in this file."""

@@ -12,6 +12,7 @@ exactly once, and all copies must be equal.
 import argparse
 import json
 import os
+import runpy
 import signal
 import subprocess
 import sys
@@ -35,7 +36,8 @@ from ipchain.node.broker.held_port import ReservedPort
 from ipchain.version import VERSION
 
 ROOT = Path(__file__).resolve().parents[2]
-RELEASE_0_4_0 = "48a63052"
+LAST_RELEASE = "7d862bf3"
+FIRST_REPORTING_VERSION = (0, 5, 0)
 
 
 class Outcome(NamedTuple):
@@ -52,6 +54,12 @@ def extract_commit(commit, folder):
     folder.mkdir(exist_ok=True)
     subprocess.run(("tar", "-x", "-C", folder), input=subprocess.check_output(command, cwd=ROOT), check=True)
     return folder
+
+
+def read_reported_version(checkout):
+    """Return the version that the offices of this checkout report; None if they report none."""
+    version = runpy.run_path(checkout / "ipchain/version.py")["VERSION"]
+    return version if tuple(map(int, version.split("."))) >= FIRST_REPORTING_VERSION else None
 
 
 def wait_for(condition, what):
@@ -119,7 +127,7 @@ class MixedNetwork:
 
     def shows_true_versions(self):
         """Return whether each new gateway shows the versions that its office can know, and no others."""
-        versions = {office: VERSION if self.checkouts[office] == ROOT else None for office in self.gateways}
+        versions = {office: read_reported_version(self.checkouts[office]) for office in self.gateways}
         for office, gateway in self.gateways.items():
             if self.checkouts[f"gateway-{office}"] != ROOT:
                 continue
@@ -242,7 +250,7 @@ def find_faults(outcome):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--old", default=RELEASE_0_4_0, help="a commit or checkout of 0.4.0")
+    parser.add_argument("--old", default=LAST_RELEASE, help="a commit or checkout of 0.4.0 or later")
     parser.add_argument("--models", nargs="+", default=["raft", "pbft"])
     parser.add_argument("--filings", type=int, default=40)
     parser.add_argument("--back", action="store_true")

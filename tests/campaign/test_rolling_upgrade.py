@@ -1,4 +1,4 @@
-"""Upgrades from the real release 0.4.0: the commands of `docs/operate/upgrade.md`, and a slice of `rolling_upgrade`.
+"""Upgrades from real releases: the commands of `docs/operate/upgrade.md`, and a slice of `rolling_upgrade`.
 
 In the guide's commands, only paths are replaced. pip runs offline, and `Systemd` stands in for `systemctl`.
 """
@@ -17,7 +17,16 @@ from string import Template
 import pytest
 from gateway_harness import TOKEN, mark_named
 from node_network import PATIENCE_S
-from rolling_upgrade import RELEASE_0_4_0, ROOT, Gateway, extract_commit, find_faults, run_upgrade, wait_for
+from rolling_upgrade import (
+    LAST_RELEASE,
+    ROOT,
+    Gateway,
+    extract_commit,
+    find_faults,
+    read_reported_version,
+    run_upgrade,
+    wait_for,
+)
 from tools import default_environment, require
 
 from ipchain.node.broker.held_port import ReservedPort
@@ -26,17 +35,19 @@ from ipchain.version import VERSION
 pytestmark = pytest.mark.slow
 
 GUIDE = (ROOT / "docs" / "operate" / "upgrade.md").read_text(encoding="utf-8")
+RELEASE_0_4_0 = "48a63052"
+"""The last one whose offices report no version."""
 OFFICES = ("AU", "EM", "RU")
 OFFLINE_PIP = {"PIP_NO_INDEX": "1", "PIP_NO_DEPS": "1", "PIP_NO_BUILD_ISOLATION": "0", "PIP_NO_COMPILE": "0"}
 """pip reads 0 as "switch it off" for the last two."""
 
 
-@pytest.fixture(scope="module")
-def old_release(tmp_path_factory):
-    lookup = subprocess.run((require("git"), "cat-file", "-e", RELEASE_0_4_0), cwd=ROOT, check=False)
+@pytest.fixture(scope="module", params=[LAST_RELEASE, pytest.param(RELEASE_0_4_0, marks=pytest.mark.broad)])
+def old_release(request, tmp_path_factory):
+    lookup = subprocess.run((require("git"), "cat-file", "-e", request.param), cwd=ROOT, check=False)
     if lookup.returncode:
         pytest.skip("needs the repository's history")
-    return extract_commit(RELEASE_0_4_0, tmp_path_factory.mktemp("old"))
+    return extract_commit(request.param, tmp_path_factory.mktemp("old"))
 
 
 class Computer:
@@ -112,7 +123,7 @@ def install_old_release(computer, old_release):
 
 @pytest.fixture
 def deployment(tmp_path, old_release):
-    """A network of 0.4.0 as the setup leaves it, but with test keys. The offices report through the broker."""
+    """An old network as the setup leaves it, but with test keys. The offices report through the broker."""
     computer = Computer(tmp_path)
     install_old_release(computer, old_release)
     systemd = Systemd(computer)
@@ -139,7 +150,8 @@ def deployment(tmp_path, old_release):
             computer.run("/opt/ipchain/bin/ipchain network down", computer.home)
 
 
-def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment):
+def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment, old_release):
+    old_version = read_reported_version(old_release)
     computer, systemd, gateway = deployment
     install, switch, restart, check, go_back = (
         re.findall(r"^[#$] (.*)$", block, re.MULTILINE)
@@ -157,6 +169,9 @@ def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment):
         wait_for(lambda: gateway.fetch_status().get("ailment") == "", "a healthy office")
         wait_for(lambda: gateway.file(key, "register", mark_named(key)).json.get("state") == "final", key)
 
+    def fetch_member_versions():
+        return {member["office"]: member["version"] for member in gateway.fetch_status().get("members", ())}
+
     file_when_healthy("before")
     run_lines(install[0])
     (packages,) = computer.root.glob("opt/ipchain-*/lib/python*/site-packages")
@@ -168,20 +183,21 @@ def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment):
     wait_for(lambda: computer.run(status_line).returncode == 0, "a healthy network")
     text = computer.check(status_line)
     assert re.search(rf"EM .*version {VERSION}, .*healthy", text)
-    assert re.search(r"AU .*version not reported \(0\.4\.0 or earlier\), .*healthy", text)
+    old_label = old_version or "not reported (0.4.0 or earlier)"
+    assert re.search(rf"AU .*version {re.escape(old_label)}, .*healthy", text)
     reports = json.loads(computer.check(f"{status_line} --json"))["offices"]
-    versions = {"AU": None, "EM": VERSION, "RU": None}
+    versions = {"AU": old_version, "EM": VERSION, "RU": old_version}
     assert {office: report["version"] for office, report in reports.items()} == versions
     assert computer.check(f"/opt/ipchain/bin/{status_line}").count("healthy") == len(OFFICES)
 
     status = gateway.fetch_status()
     assert (status["version"], status["gateway_version"]) == (VERSION, VERSION)
-    assert {member["office"]: member["version"] for member in status["members"]} == versions
+    wait_for(lambda: fetch_member_versions() == versions, "the versions of the peers")
 
     run_lines(*go_back)
     file_when_healthy("back")
-    assert "gateway_version" not in gateway.fetch_status()
-    assert '"version"' not in (computer.root / "ipchain-office@EM.log").read_text().rpartition('"starting"')[2]
+    assert gateway.fetch_status().get("gateway_version") == old_version
+    assert f'"{VERSION}"' not in (computer.root / "ipchain-office@EM.log").read_text().rpartition('"starting"')[2]
     assert gateway.file("upgraded", "register", mark_named("other")).code == (409, "key-reused")
 
 

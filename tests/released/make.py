@@ -1,8 +1,10 @@
 """Write the folder of a release, with the code of that release: `PYTHONPATH=CHECKOUT python make.py COMMIT [PART...]`.
 
-Add the commit to `LAWS` in `releases.py` first. This needs Mosquitto, and Node.js with the workbench's packages.
+Add the commit to `LAWS` in `releases.py` first.
+This needs Mosquitto, and Node.js with the packages of CHECKOUT's workbench.
 
 - `scenarios`: `scenarios.tar.xz`, the shipped scenarios and cases.
+- `exit-codes`: `exit-codes.json`, what `ipchain run --strict` returns for each of them.
 - `names`: `names.json`, the public names and gateway routes, as far as no earlier release has the same row.
 - `types`: `types.json.xz`, the members of every class that those names lead to.
 - `pickles`: `pickles.json.xz`, what users can pickle.
@@ -31,10 +33,11 @@ from tempfile import TemporaryDirectory
 from unittest import mock
 
 import draws
+import exit_codes
 import pickled
 import public_names
 import public_types
-from releases import LAWS, RELEASED, pack
+from releases import LAWS, RELEASED, find_scenarios, pack, unpack
 
 from ipchain.cli.app import main
 from ipchain.node.broker.server import running_broker
@@ -50,11 +53,15 @@ LEFT_OUT = (
     "broker",
     "reserve",
     "latest",
+    "location",
     "report.html",
     "README.md",
     "__pycache__",
 )
-"""Certificates expire, broker settings hold paths, `reserve` has 16 MiB, and pages can be written again."""
+"""Certificates expire, `broker` and `location` describe the computer, `reserve` has 16 MiB, and pages are derived."""
+
+LARGE_PICKLES = ("events", "page")
+"""A table and a text, larger than all other pickles together. The releases up to 0.4.0 have samples of both."""
 
 OFFICES = ("EM", "JP", "PL", "US")
 BASE = """\
@@ -106,24 +113,7 @@ steps:
 expect:
   - {id: sold, outcome: {step: sale, is: final}}
 """
-DATED = """\
-ipchain: 1
-title: A mark is sold during an outage of two weeks
-offices: [EM, JP, PL, US]
-parties:
-  ann: {name: Ann (invented), home: PL}
-  bob: {name: Bob (invented), home: JP}
-steps:
-  - {id: filing, at: 2026-01-12, register: {right: mark, kind: trade-mark, at_office: JP, owner: ann}}
-  - {id: sale, at: 2026-09-08 09:30, assign: {right: mark, at_office: JP, from: ann, to: bob}}
-  - {id: licence, at: 2026-10-05, license: {right: mark, at_office: JP, from: bob, to: ann, territory: [JP]}}
-faults:
-  - {id: outage, at: 2026-09-01, until: 2026-09-15, partition: {isolate: JP}}
-ask: {legal_effect: sale}
-expect:
-  - {id: sold, outcome: {step: sale, is: final}}
-  - {id: owned, at_end: {right: mark, owner: bob}}
-"""
+PROCESSED = (RELEASED / "7d862bf3/clauses/processed.ipchain.yaml").read_text(encoding="utf-8")
 ASSUMED_LAW = """\
 ipchain: 1
 title: A mark is sold in Kenya, under rules that the user states
@@ -250,6 +240,12 @@ def write_scenarios(folder):
     pack(folder / "scenarios.tar.xz", [CHECKOUT / "cases", CHECKOUT / "scenarios"], LEFT_OUT)
 
 
+def write_exit_codes(folder):
+    unpack(folder / "scenarios.tar.xz", Path())
+    codes = {name: exit_codes.run_strictly(file) for name, file in find_scenarios(Path()).items()}
+    (folder / exit_codes.FILE_NAME).write_text(json.dumps(codes, indent=0) + "\n")
+
+
 def write_names(folder):
     earlier = {json.dumps(row) for one in takewhile(folder.name.__ne__, LAWS) for row in public_names.released(one)}
     rows = [row for row in map(json.dumps, public_names.rows()) if row not in earlier]
@@ -263,7 +259,7 @@ def write_types(folder):
 
 
 def write_pickles(folder):
-    objects = pickled.objects().items()
+    objects = [(kind, value) for kind, value in pickled.objects().items() if kind not in LARGE_PICKLES]
     stored = {kind: (b64encode(pickle.dumps(one)).decode(), pickled.facts(kind, one)) for kind, one in objects}
     (folder / "pickles.json.xz").write_bytes(lzma.compress(json.dumps(stored).encode()))
 
@@ -271,9 +267,11 @@ def write_pickles(folder):
 def write_runs():
     texts = {"sale": pickled.SCENARIO, "two": pickled.SCENARIO + pickled.COMPARED}
     shutil.copy(CHECKOUT / "scenarios/use-cases/office-joins.csv", "register.csv")
-    for name, text in (texts | {"ledgers": LEDGERS, "holdings": HOLDINGS, "dated": DATED}).items():
+    for name, text in (texts | {"ledgers": LEDGERS, "holdings": HOLDINGS, "processed": PROCESSED}).items():
         Path(f"{name}.ipchain.yaml").write_text(text)
-        run(f"run {name}.ipchain.yaml --jobs 1" + " --trace all" * (name != "two"))
+        trace = "none" if name in {"two", "processed"} else "all"  # their events would fill the archive
+        run(f"run {name}.ipchain.yaml --jobs 1 --trace {trace}")
+    run("certify processed.ipchain.yaml --out processed")
     run("archive runs/holdings-1 --out study.zip --author Nobody")
     Path("three.needs.yaml").write_text(NEEDS)
     run("advise three.needs.yaml --jobs 1 --runs advice")
@@ -288,8 +286,10 @@ def write_mapping():
 
 
 def write_table():
-    """Write the table that users correct in a spreadsheet, and what `ipchain import` reads back from it."""
+    """Write a table, correct its refused row as a user would, and store what `ipchain import` reads from it."""
     run(f"{IMPORT_REGISTER} --write-table table.csv", exit_code=1)  # one row is unreadable on purpose
+    table = Path("table.csv")
+    table.write_bytes(table.read_bytes().replace(b",See paper file,", b",registered,"))
     reading = public_names.printed(*IMPORT_TABLE.split())
     Path("table.reading.json").write_text(json.dumps({"command": IMPORT_TABLE, "reading": reading}, indent=1))
 
@@ -357,9 +357,8 @@ def write_network():
 
 
 def write_samples(folder):
-    with mock.patch("platform.platform", return_value="Linux"):
-        write_runs()
-        write_office_file()
+    write_runs()
+    write_office_file()
     write_mapping()
     write_table()
     write_bridge()
@@ -371,7 +370,7 @@ def write_samples(folder):
 
 def write_link(folder):
     name, text = "a design", f"{BASE}law: {LAWS[folder.name]}\n"
-    esbuild = RELEASED.parents[1] / "workbench/node_modules/.bin/esbuild"
+    esbuild = CHECKOUT / "workbench/node_modules/.bin/esbuild"
     source = CHECKOUT / "workbench/src/link.ts"
     subprocess.run([esbuild, source, "--bundle", "--format=esm", "--outfile=link.mjs"], check=True)
     script = f"""
@@ -395,6 +394,7 @@ def write_draws(folder):
 
 PARTS = {
     "scenarios": write_scenarios,
+    "exit-codes": write_exit_codes,
     "names": write_names,
     "types": write_types,
     "pickles": write_pickles,
@@ -407,5 +407,5 @@ if __name__ == "__main__":
     release, *parts = sys.argv[1:]
     (RELEASED / release).mkdir(exist_ok=True)
     for part in parts or [part for part in PARTS if part != "draws"]:
-        with TemporaryDirectory() as scratch, chdir(scratch):
+        with TemporaryDirectory() as scratch, chdir(scratch), mock.patch("platform.platform", return_value="Linux"):
             PARTS[part](RELEASED / release)

@@ -3,13 +3,14 @@
 Run this once, after `make.py`. It imports only what every release has, and `stored_ledgers.py` describes the format.
 """
 
+import re
 import sys
 from importlib import import_module
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import msgspec
-from releases import RELEASED, SUFFIX, find_scenarios, pack, select_runs, unpack_scenarios
+from releases import LAWS, RELEASED, SUFFIX, find_scenarios, pack, select_runs, unpack_scenarios
 
 from ipchain.experiment.runner import run
 from ipchain.scenario.loader import load
@@ -20,8 +21,9 @@ SCHEDULES = {
     "e59e4f6": FAULT_SCHEDULES,
     "1de8584b": FAULT_SCHEDULES,
     "02b1c81b": FAULT_SCHEDULES | {"hub": 20, "ledgers": 6},  # its legal stories are part of the fault schedules
+    **dict.fromkeys(("a5fcb29b", "48a63052"), FAULT_SCHEDULES | {"ledgers": 6, "law": 30}),
 }
-NEWER_SCHEDULES = FAULT_SCHEDULES | {"ledgers": 6, "law": 30}
+NEWER_SCHEDULES = dict.fromkeys(MODELS, 1) | {"ledgers": 1, "law": 10}
 """How many seeds of each target of `ipchain fuzz` are stored."""
 
 WRITERS = {"e59e4f6": "ipchain.scenario.resolved", "1de8584b": "ipchain.scenario.writer"}
@@ -69,11 +71,17 @@ def describe_ledgers(scenario, max_entries):
     return {name: describe_longest_copy(part, max_entries) for name, part in parts.items()}
 
 
+def names_older_edition(file, release):
+    """Return whether the scenario runs under an edition whose own release has stored ledgers."""
+    match = re.search(r"(?m)^law: ([\d-]+)", file.read_text(encoding="utf-8"))
+    return match is not None and match[1] < LAWS[release]
+
+
 def write_ledgers(release, scenarios, output):
     unpack_scenarios(release, scenarios)
     write_schedules(release, output / "drawn")
     for name, file in (find_scenarios(scenarios) | find_scenarios(output)).items():
-        if not name.startswith("scenarios/large/"):
+        if not name.startswith("scenarios/large/") and not names_older_edition(file, release):
             target = output / f"{name}.ledgers"
             target.parent.mkdir(parents=True, exist_ok=True)
             max_entries = MAX_ENTRIES_OF_LOAD if name.startswith(LOAD_SCENARIOS) else MAX_ENTRIES

@@ -15,6 +15,7 @@ from pathlib import Path
 
 import msgspec
 from cyclopts import App
+from manual_names import find_documented_names, read_manual
 from public_types import list_parameters
 
 import ipchain
@@ -157,6 +158,7 @@ def verdict_facts():
 
 
 def documented_names():
+    yield from find_documented_names(read_manual())
     yield from (f"ipchain:{name}" for name in ipchain.__all__ if not name.startswith("_"))
     yield from (f"ipchain.extend:{name}" for name in extend.__all__)
     for module, names in SINGLE_NAMES.items():

@@ -1,5 +1,6 @@
 """The releases that are pinned in this folder, and access to their scenarios."""
 
+import lzma
 import re
 import shutil
 import tarfile
@@ -14,6 +15,7 @@ LAWS = {
     "02b1c81b": "2027-01",
     "a5fcb29b": "2027-02",
     "48a63052": "2027-03",
+    "7d862bf3": "2027-04",
 }
 """The releases, oldest first, each with the edition that it gave to a file without `law`."""
 
@@ -31,13 +33,13 @@ def pack(archive, paths, left_out=()):
     """Archive these files and folders without owners and times, and without anything named in `left_out`."""
 
     def make_portable(member):
-        if set(Path(member.name).parts[1:]) & set(left_out):
+        if set(Path(member.name).parts) & set(left_out):
             return None
         member.uid = member.gid = member.mtime = 0
         member.uname = member.gname = ""
         return member
 
-    with tarfile.open(archive, "w:xz") as opened:
+    with tarfile.open(archive, "w:xz", preset=6 | lzma.PRESET_EXTREME) as opened:
         for path in sorted(paths):
             opened.add(path, path.name, filter=make_portable)
 

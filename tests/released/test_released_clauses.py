@@ -49,6 +49,8 @@ DETECTED_BY_LEDGER = {
     "change-of-name": "cases/interests/madrid-change-of-name",
     "correction-of-owner": "cases/interests/de-applicant-corrected",
     "corrections-2027-03": "cases/interests/jp-co-owner-dies",
+    # 2027-04
+    "corrections-2027-04": "clauses/processed",
 }
 DETECTED_BY_OUTCOME = {
     "forged-sale": "cases/challenges/de-forged-sale-undone",

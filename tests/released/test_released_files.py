@@ -34,7 +34,7 @@ from ipchain.workbench.calls import Workbench
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("EM", "JP", "PL", "US")
 
-VERSIONS = {"1de8584b": "0.1.0", "02b1c81b": "0.2.0", "a5fcb29b": "0.3.0", "48a63052": "0.4.0"}
+VERSIONS = {"1de8584b": "0.1.0", "02b1c81b": "0.2.0", "a5fcb29b": "0.3.0", "48a63052": "0.4.0", "7d862bf3": "0.5.0"}
 """The releases with an archive, a lock and columns, and the version that they wrote into them."""
 
 TITLES = {
@@ -48,9 +48,12 @@ RUNS = {
     **{(release, run): title for release in VERSIONS for run, title in TITLES.items()},
     ("48a63052", "dated-1"): "A mark is sold during an outage of two weeks",
     ("48a63052", "assumed-1"): "A mark is sold in Kenya, under rules that the user states",
+    ("7d862bf3", "assumed-1"): "A mark is sold in Kenya, under rules that the user states",
+    ("7d862bf3", "processed-1"): "Two offices take days to record one licence",
 }
 NETWORKS = [*(("e59e4f6", model) for model in MODELS), ("1de8584b", "raft"), *((name, "pbft") for name in VERSIONS)]
-SINCE_0_3 = ("a5fcb29b", "48a63052")
+SINCE_0_4 = ("48a63052", "7d862bf3")
+SINCE_0_3 = ("a5fcb29b", *SINCE_0_4)
 SINCE_0_2 = ("02b1c81b", *SINCE_0_3)
 
 
@@ -220,6 +223,17 @@ def test_a_certificate_file_is_genuine_until_a_letter_is_changed(command):
     assert ipchain.verify(file, "pbft/consortium.yaml").verdict != "genuine"
 
 
+@of("7d862bf3")
+@pytest.mark.usefixtures("command")
+def test_the_certificate_of_a_processed_recordal_verifies():
+    file = Path("processed/processed-proof.certificate.txt")
+    verification = ipchain.verify(file, "processed/processed.keys.json")
+
+    assert verification.verdict == "demonstration"
+    assert verification.facts["entry"]["reference"] == "licence-at-JP"
+    assert verification.facts["entry"]["particulars"]["licensee"] == "bob"
+
+
 @of(*SINCE_0_2)
 def test_the_scenario_in_a_link_runs_and_holds(release):
     """`workbench/tests/text.test.ts` decodes a link with the workbench's own code."""
@@ -233,7 +247,9 @@ def test_the_scenario_in_a_link_runs_and_holds(release):
 
 @pytest.mark.parametrize(
     ("release", "sample", "record_count"),
-    by_tier([*((release, "gazette", 2) for release in SINCE_0_3), ("48a63052", "table", 19)]),
+    by_tier(
+        [*((release, "gazette", 2) for release in SINCE_0_3), ("48a63052", "table", 19), ("7d862bf3", "table", 20)]
+    ),
 )
 def test_a_mapping_file_or_a_written_table_is_read_as_before(command, sample, record_count):
     stored = read(f"{sample}.reading.json")
@@ -245,8 +261,13 @@ def test_a_mapping_file_or_a_written_table_is_read_as_before(command, sample, re
         assert {field: record.get(field) for field in before} == before
 
 
-@of("48a63052")
-@pytest.mark.parametrize("name", ["assumed", "dated"])
+@pytest.mark.parametrize(
+    ("release", "name"),
+    [
+        *by_tier([*((release, "assumed") for release in SINCE_0_4), ("48a63052", "dated")]),
+        pytest.param("7d862bf3", "processed", marks=pytest.mark.slow),
+    ],
+)
 def test_a_scenario_with_a_saved_office_file_or_with_dates_gives_its_stored_answer(command, release, name):
     state_law(Path(f"{name}.ipchain.yaml"), release)
     command(f"run {name}.ipchain.yaml --runs again")
@@ -293,10 +314,12 @@ def test_recordings_are_still_read_and_fed_to_an_office(model):
 @of("e59e4f6")
 def test_a_recording_that_todays_protocol_code_plays_otherwise_is_refused_with_the_reason(command, monkeypatch):
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: "log-behind")
-    said = " ".join(command("replay raft/recordings", exit_code=2).split())
+    message = command("replay raft/recordings", exit_code=2)
 
-    assert "differs at input" in said
-    assert "made by an earlier version" in said
+    recordings = sorted(Path("raft/recordings").iterdir())
+    first_differing = next(path for path in recordings if replay(path).difference)
+    assert str(first_differing) in message
+    assert "e59e4f6" in message
 
 
 @contextmanager
@@ -398,7 +421,7 @@ def test_a_deposit_in_a_store_is_handed_out_with_its_code_and_can_be_erased(comm
         command(f"contents verify for-ann.json --office JP {home}")
         command(f"contents hand-out JP recipe --to EM --code 7A3E --out copy.json {home}", exit_code=1)
         command(f"contents hand-out JP recipe --to EM --code 7A3F --out copy.json {home}")
-        assert "Fire the glaze twice." in Path("copy.json").read_text(encoding="utf-8")
+        assert Path("recipe.txt").read_text(encoding="utf-8").strip() in Path("copy.json").read_text(encoding="utf-8")
         command(f"contents erase JP recipe {home}")
         assert not list(Path("pbft/offices/JP/data").glob("contents.*"))
 

@@ -5,6 +5,7 @@ from releases import LAWS
 from stored_ledgers import find_divergences
 
 from ipchain.random_streams import RandomStream
+from ipchain.rights.actions import PROCESSED_PREFIX
 
 
 def select_stored(scenarios, every):
@@ -22,6 +23,13 @@ def test_stored_ledgers_replay_to_their_state_roots(scenarios_of, release, every
 
     assert scenarios
     assert list(find_divergences(scenarios)) == []
+
+
+def test_a_ledger_with_processed_recordals_replays(scenarios_of):
+    released = scenarios_of("7d862bf3")["clauses/processed"]
+
+    assert released.stored_bytes.count(PROCESSED_PREFIX) == 2
+    assert list(find_divergences({"processed": released})) == []
 
 
 @SELECTIONS

@@ -91,11 +91,14 @@ def test_a_setting_that_either_file_states_must_agree(first, second, is_same, tm
     Path("pbft/consortium.yaml").unlink()
     write_consensus("pbft", first)
     assert bring_up("pbft") == 0
+    before = read_consortium(Path("pbft/consortium.yaml"))
     plant_defaults("pbft", monkeypatch)
     write_consensus("pbft", second)
 
     assert bring_up("pbft") == (0 if is_same else 2)
-    assert ("has another consortium already" not in capfd.readouterr().err) == is_same
+    names_existing_members = ", ".join(before.members) in " ".join(capfd.readouterr().err.split())
+    assert names_existing_members != is_same
+    assert read_consortium(Path("pbft/consortium.yaml")).fingerprint == before.fingerprint
 
 
 @pytest.mark.parametrize(

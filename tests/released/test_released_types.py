@@ -10,7 +10,7 @@ from datetime import date
 
 import pytest
 from public_types import CONSTRUCTOR, accepts_old_calls, describe_members, read_types
-from releases import LAWS
+from releases import LAWS, NEWEST
 
 import ipchain
 from ipchain import extend
@@ -83,7 +83,7 @@ def find_losses(release):
                 yield f"{owner_name}.{name} {loss}"
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(len(LAWS) - 1)
 @pytest.mark.parametrize("release", LAWS)
 def test_what_a_release_returned_keeps_its_members(release):
     assert list(find_losses(release)) == (LOST_BEFORE_0_1 if release == "e59e4f6" else [])
@@ -94,7 +94,7 @@ def test_what_a_release_returned_keeps_its_members(release):
     ("release", "owner", "name", "loss"),
     [
         ("a5fcb29b", Diagram, "table", "ipchain.diagram.model:Diagram.table is gone"),
-        ("48a63052", Diagram, "format_table", "ipchain.diagram.model:Diagram.format_table is gone"),
+        (NEWEST, Diagram, "format_table", "ipchain.diagram.model:Diagram.format_table is gone"),
         ("a5fcb29b", Licence, "runs", "ipchain.rights.licences:Licence.runs is gone"),
         ("02b1c81b", CitedFact, "leaf", "ipchain.rights.legal_effect:Ground.__init__ refuses calls"),
         ("a5fcb29b", ipchain.rights.extracts, "Extract", "ipchain.rights.extracts:Extract is gone"),
@@ -111,7 +111,8 @@ def test_a_planted_removal_is_caught(monkeypatch, release, owner, name, loss):
 def test_a_planted_change_of_a_return_type_is_caught(monkeypatch):
     monkeypatch.setitem(ipchain.explain.__annotations__, "return", str)
 
-    assert "ipchain:explain.return no longer gives ipchain.diagram.model:Diagram" in find_losses("a5fcb29b")
+    (loss,) = (loss for loss in find_losses("a5fcb29b") if loss.startswith("ipchain:explain.return"))
+    assert loss.endswith("ipchain.diagram.model:Diagram")
 
 
 def follow(start, *names):
