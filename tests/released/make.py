@@ -6,7 +6,7 @@ This needs Mosquitto, and Node.js with the packages of CHECKOUT's workbench.
 - `scenarios`: `scenarios.tar.xz`, the shipped scenarios and cases.
 - `exit-codes`: `exit-codes.json`, what `ipchain run --strict` returns for each of them.
 - `names`: `names.json`, the public names and gateway routes, as far as no earlier release has the same row.
-- `types`: `types.json.xz`, the members of every class that those names lead to.
+- `types`: `types.json.xz`, the members of the Python names. Both parts take only the Python names of the manual.
 - `pickles`: `pickles.json.xz`, what users can pickle.
 - `samples`: `samples.tar.xz`, one small sample of everything else that users store or write.
 - `link`: `link.json`, a link of the workbench.
@@ -37,6 +37,7 @@ import exit_codes
 import pickled
 import public_names
 import public_types
+from manual_names import describe_documented_types, read_manual
 from releases import LAWS, RELEASED, find_scenarios, pack, unpack
 
 from ipchain.cli.app import main
@@ -253,9 +254,7 @@ def write_names(folder):
 
 
 def write_types(folder):
-    releases = [*takewhile(folder.name.__ne__, LAWS), folder.name]
-    rows = [row for release in releases for row in public_names.released(release)]
-    public_types.write_types(folder, public_names.find_python_roots(rows))
+    public_types.write_types(folder, describe_documented_types(read_manual()))
 
 
 def write_pickles(folder):

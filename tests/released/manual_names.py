@@ -1,10 +1,12 @@
 """The Python names that the manual documents. A release after 0.5.0 makes no others public."""
 
 import inspect
+import pkgutil
 import re
+from enum import Enum
 from importlib import import_module
 
-from public_types import CONSTRUCTOR, RESULT, SPECIAL_METHODS, is_function, list_parameters
+from public_types import CONSTRUCTOR, RESULT, SPECIAL_METHODS, describe_members, is_function, list_parameters
 
 from ipchain.version import PACKAGE
 
@@ -41,9 +43,24 @@ def is_documented_member(owner, name, manual):
         return True
 
     member = getattr(owner, name, None)
+    if isinstance(member, Enum):
+        return True
+
     function = getattr(member, "fget", None) or getattr(member, "func", None) or getattr(member, "__func__", member)
     if is_function(function) and inspect.getdoc(member):
         return True
 
     class_entry = " ".join([*list_parameters(owner), owner.__doc__ or ""])
     return name in re.findall(r"\w+", class_entry) or re.search(rf"{name}(?<=[.`]{name})\b", manual) is not None
+
+
+def describe_documented_types(manual):
+    """Map each documented name to its documented members. A class is not public merely because one of them gives it."""
+    owners = {name: pkgutil.resolve_name(name) for name in find_documented_names(manual)}
+    members_by_owner = {name: {} for name in owners}
+    for owner_name, owner in owners.items():
+        for name, member in describe_members(owner).items():
+            if is_documented_member(owner, name, manual):
+                classes = [kind for kind in member.classes if pkgutil.resolve_name(kind) in owners.values()]
+                members_by_owner[owner_name][name] = member._replace(classes=classes)
+    return members_by_owner

@@ -15,57 +15,14 @@ from pathlib import Path
 
 import msgspec
 from cyclopts import App
-from manual_names import find_documented_names, read_manual
+from manual_names import describe_documented_types, read_manual
 from public_types import list_parameters
 
 import ipchain
-from ipchain import extend
 from ipchain.cli.app import main
 from ipchain.gateway.openapi import openapi
 from ipchain.gateway.server import Gateway
 from ipchain.sentences.catalogue import load_section
-
-DOCUMENTED = (
-    *(f"api.{name}" for name in ("comparison", "errors", "governance", "ledger", "metrics", "moment", "play")),
-    *(f"api.{name}" for name in ("result", "right", "scenario", "stored_runs", "table", "advice", "certificates")),
-    *(f"experiment.validation.{name}" for name in ("decisions", "elections", "running", "seats")),
-    "errors",
-    "experiment.fuzz.campaign",
-    "node.broker.server",
-    "node.control_client",
-    "office.confidential_request",
-    "office.queries",
-    "rights.actions",
-    "scenario.yaml.problems",
-    "trace.events",
-)
-"""Modules that the documents import, and those of the objects that `import ipchain` returns."""
-
-SINGLE_NAMES = {
-    "checkers.verdict": "Verdict Finding",
-    "consensus.authority.core": "AuthorityCore",
-    "consensus.hotstuff.core": "HotStuffCore",
-    "consensus.hub.core": "core_for",
-    "consensus.pbft.core": "PbftCore",
-    "consensus.raft.core": "RaftCore",
-    "consensus.tendermint.core": "TendermintCore",
-    "experiment.comparison": "Standing",
-    "experiment.runner": "Progress",
-    "metrics.metric": "Measurement",
-    "node.broker.address": "BrokerAddress Credentials",
-    "node.broker.errors": "BrokerProblem",
-    "node.clock": "RunClock",
-    "node.control_messages": "NodeStatus RequestAccepted RightTold KeyTold Happened Spoke Heard unpacked",
-    "report.provenance": "Provenance",
-    "report.run_folder": "DamagedRun",
-    "rights.view": "RightView",
-    "testing.plugin": "WishUnmet",
-    "trace": "Trace",
-}
-"""What the documented functions take, return and raise."""
-
-INTERNAL = "ipchain.office.confidential_request:seal_confidential_request"
-"""Only offices call this, and no document names it."""
 
 LISTS = ("offices", "models", "faults", "checks", "metrics", "reasons", "examples", "languages", "mappings")
 
@@ -157,16 +114,13 @@ def verdict_facts():
     return {key: sorted(set(re.findall(r"\{(\w+)", template))) for key, template in templates.items()}
 
 
-def documented_names():
-    yield from find_documented_names(read_manual())
-    yield from (f"ipchain:{name}" for name in ipchain.__all__ if not name.startswith("_"))
-    yield from (f"ipchain.extend:{name}" for name in extend.__all__)
-    for module, names in SINGLE_NAMES.items():
-        yield from (f"ipchain.{module}:{name}" for name in names.split())
-    for module in DOCUMENTED:
-        for name, value in vars(import_module(f"ipchain.{module}")).items():
-            if not name.startswith("_") and callable(value) and value.__module__ == f"ipchain.{module}":
-                yield f"ipchain.{module}:{name}"
+def describe_documented_surface(manual):
+    """Map the documented functions, classes and members to their parameters."""
+    parameters_by_name = {}
+    for root, members in describe_documented_types(manual).items():
+        documented = {root, *(f"{root}.{member}" for member in members)}
+        parameters_by_name |= {name: value for name, value in python_surface(root).items() if name in documented}
+    return parameters_by_name
 
 
 def printed(*words):
@@ -258,9 +212,8 @@ def find_python_roots(rows):
 
 def rows():
     """The rows of the running version."""
-    python = {name: found for one in documented_names() for name, found in python_surface(one).items()}
     parts = {
-        "python": {name: found for name, found in python.items() if not name.startswith(INTERNAL)},
+        "python": describe_documented_surface(read_manual()),
         "vocabulary": vocabulary(),
         "commands": command_line(),
         "forms": written_forms(),

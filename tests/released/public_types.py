@@ -1,17 +1,15 @@
-"""The classes that users reach from the public names, through attributes and return types.
+"""The members of public classes, and the classes that their attributes and return types lead to.
 
-`make.py` stores their members for each release. This module imports nothing of ipchain, so it runs with any release.
+`make.py` stores those that the manual documents. The releases up to 0.5.0 have every class that users could reach.
 """
 
 import ast
 import inspect
 import json
 import lzma
-import pkgutil
 import re
 import sys
 import typing
-from collections import deque
 from contextlib import suppress
 from enum import Enum
 from functools import cache
@@ -152,20 +150,8 @@ def describe_members(value):
     return {RESULT: Member(None, find_returned_classes(value))} if is_function(value) else {}
 
 
-def describe_reachable(names):
-    """Map these functions and classes, and all classes that they lead to, to their members."""
-    members_by_name = {}
-    waiting = deque(names)
-    while waiting:
-        name = waiting.popleft()
-        if name not in members_by_name:
-            members_by_name[name] = describe_members(pkgutil.resolve_name(name))
-            waiting.extend(kind for member in members_by_name[name].values() for kind in member.classes)
-    return members_by_name
-
-
-def write_types(folder, names):
-    text = json.dumps(describe_reachable(names), sort_keys=True)
+def write_types(folder, members_by_owner):
+    text = json.dumps(members_by_owner, sort_keys=True)
     (folder / FILE_NAME).write_bytes(lzma.compress(text.encode()))
 
 
