@@ -22,26 +22,47 @@ DECLARED = (
 )
 
 
-def find_unlocked(declared):
-    """Return the requirements that the lock file omits, or pins to a version that they exclude."""
+INTEL_MAC = {"sys_platform": "darwin", "platform_machine": "x86_64"}
+ARM_MAC = {"sys_platform": "darwin", "platform_machine": "arm64"}
+LINUX = {"sys_platform": "linux", "platform_machine": "x86_64"}
+PINS = [Requirement(line) for line in LOCK.splitlines() if not line.startswith("#")]
+
+
+def applies_to(requirement, system):
+    """Whether it applies on this system under any supported Python."""
+    pythons = ({"python_full_version": f"3.{minor}.0"} for minor in range(11, 15))
+    return requirement.marker is None or any(requirement.marker.evaluate(system | python) for python in pythons)
+
+
+def find_unlocked(declared, system=LINUX):
+    """Return the requirements that the lock file omits for this system, or pins to a version that they exclude."""
     versions = {}
-    for line in LOCK.splitlines():
-        if not line.startswith("#"):
-            pin = Requirement(line)
-            (specifier,) = pin.specifier
-            assert specifier.operator == "==", line
+    for pin in PINS:
+        (specifier,) = pin.specifier
+        assert specifier.operator == "==", pin
+        if applies_to(pin, system):
             versions.setdefault(pin.name, []).append(specifier.version)
 
     unlocked = []
     for requirement in map(Requirement, declared):
+        if not applies_to(requirement, system):
+            continue
         pinned = versions.get(canonicalize_name(requirement.name), [])
         if not pinned or not all(version in requirement.specifier for version in pinned):
             unlocked.append(requirement.name)
     return unlocked
 
 
-def test_the_lock_file_pins_every_declared_dependency():
-    assert find_unlocked(DECLARED) == [], "run `make lock`"
+@pytest.mark.parametrize("system", [LINUX, INTEL_MAC, ARM_MAC], ids=["Linux", "Intel Mac", "ARM Mac"])
+def test_the_lock_file_pins_every_declared_dependency(system):
+    assert find_unlocked(DECLARED, system) == [], "run `make lock`"
+
+
+def test_only_intel_macs_are_limited_to_the_last_cryptography_with_a_wheel_for_them():
+    requirements = [Requirement(line) for line in DECLARED if line.startswith("cryptography")]
+    for system in (LINUX, INTEL_MAC, ARM_MAC):
+        (allowed,) = (requirement.specifier for requirement in requirements if applies_to(requirement, system))
+        assert ("49.0.0" in allowed) == (system != INTEL_MAC)
 
 
 def test_a_planted_dependency_outside_the_lock_file_is_found():
