@@ -1,7 +1,7 @@
 """`/metrics` for Prometheus and `/health`, on a loopback port.
 
-The server answers only GET requests with a local Host header, so that web pages cannot read it through a browser. It
-never shows the contents of the ledger.
+The server answers only GET and HEAD requests with a local Host header, so that web pages cannot read it through a
+browser. It never shows the contents of the ledger.
 """
 
 import asyncio
@@ -198,6 +198,8 @@ class StatusPage:
                     f"Content-Length: {len(content)}\r\n"
                     "X-Content-Type-Options: nosniff\r\nCache-Control: no-store\r\nConnection: close\r\n\r\n"
                 )
+                if request_head.startswith(b"HEAD "):
+                    content = b""
                 writer.write(head.encode() + content)
                 await writer.drain()
         except (OSError, asyncio.IncompleteReadError, asyncio.LimitOverrunError):
@@ -220,11 +222,14 @@ class StatusPage:
             return 400, _TEXT, "this is no request\n"
         if headers.get("host", "").rpartition(":")[0] not in HOSTS and headers.get("host") not in HOSTS:
             return 403, _TEXT, "ask for this page by the name localhost\n"
-        if words[0] != "GET":
+
+        method, target, _ = words
+        path = target.partition("?")[0]
+        if method not in {"GET", "HEAD"}:
             return 405, _TEXT, "this page can only be read\n"
-        if words[1] == "/metrics":
+        if path == "/metrics":
             return 200, _TEXT, self._format_metrics()
-        if words[1] == "/health":
+        if path == "/health":
             problem = self._describe_health_problem()
             return (
                 (503 if problem else 200),

@@ -33,6 +33,9 @@ PAGE = StatusPage(lambda: "figures\n", lambda: "", print)
     [
         (head("GET /metrics HTTP/1.1"), 200),
         (head("GET /health HTTP/1.1", "127.0.0.1"), 200),
+        (head("GET /metrics?x=1 HTTP/1.1"), 200),
+        (head("HEAD /health?x=1 HTTP/1.1"), 200),
+        (head("HEAD /health HTTP/1.1", "evil.example:9"), 403),
         (head("GET / HTTP/1.1"), 404),
         (head("POST /metrics HTTP/1.1"), 405),
         (head("GET /metrics HTTP/1.1", "evil.example:9"), 403),
@@ -43,6 +46,24 @@ PAGE = StatusPage(lambda: "figures\n", lambda: "", print)
 )
 def test_the_page_is_read_only_and_only_for_this_computer(asked, status):
     assert PAGE.build_response(asked)[0] == status
+
+
+@pytest.mark.asyncio
+@pytest.mark.parametrize("path", ["/health", "/metrics", "/absent"])
+async def test_head_gets_the_headers_of_get_and_no_body(path):
+    page = StatusPage(lambda: "metrics\n", lambda: "it knows of no leader", pytest.fail)
+    port = await page.open(0)
+    responses = {}
+    for method in ("GET", "HEAD"):
+        reader, writer = await asyncio.open_connection("127.0.0.1", port)
+        writer.write(head(f"{method} {path} HTTP/1.1").encode())
+        responses[method] = await reader.read()
+        writer.close()
+    page.close()
+
+    headers, separator, body = responses["GET"].partition(b"\r\n\r\n")
+    assert body
+    assert responses["HEAD"] == headers + separator
 
 
 @pytest.mark.parametrize("turns", range(5))
