@@ -1,4 +1,4 @@
-"""Writes the configuration of Mosquitto (2.0.11 or later) from the templates in `nodes/broker`."""
+"""Writes the configuration of Mosquitto (2.0.11 or a later 2.x) from the templates in `nodes/broker`."""
 
 import getpass
 from pathlib import Path
