@@ -8,6 +8,7 @@ import asyncio
 import multiprocessing
 import os
 import signal
+import subprocess
 import sys
 import time
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -71,6 +72,9 @@ class RealProcess:
 
 def _is_stopped(pid):
     """Return True once every thread of the process has stopped or ended."""
+    if sys.platform != "linux":
+        result = subprocess.run(["ps", "-o", "stat=", "-p", str(pid)], capture_output=True, text=True, check=False)
+        return result.stdout.strip()[:1] in {"T", "Z", ""}
     states = set()
     for stat in Path(f"/proc/{pid}/task").glob("*/stat"):
         with suppress(OSError):

@@ -24,6 +24,8 @@ Exit code 0 when all of it held. Coverage-guided fuzzing is not here.
 import argparse
 import gc
 import json
+import os
+import subprocess
 import sys
 import time
 from collections import Counter
@@ -286,7 +288,10 @@ def frame_for(target, dice, number):
 
 def resident_bytes():
     """What this process holds of the machine's memory now."""
-    pages = int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1])
+    statistics = Path("/proc/self/statm")
+    if not statistics.exists():
+        return int(subprocess.check_output(["ps", "-o", "rss=", "-p", str(os.getpid())])) * 1024
+    pages = int(statistics.read_text(encoding="ascii").split()[1])
     return pages * 4096
 
 

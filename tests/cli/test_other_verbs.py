@@ -267,7 +267,7 @@ def test_doctor_finds_a_fit_computer_fit(tmp_path):
 
 def test_doctor_says_what_prevents_a_run_and_what_helps(tmp_path, monkeypatch):
     monkeypatch.setattr("ipchain.cli.doctor.find_dependency_versions", lambda: {"msgspec": "missing"})
-    said = ipchain("doctor", "-q", "--runs", "/proc/x", cwd=tmp_path)
+    said = ipchain("doctor", "-q", "--runs", "/dev/null/x", cwd=tmp_path)
     assert said.code == 4
     assert "BLOCKING  package msgspec      missing  -> python -m pip install msgspec" in said.out
     assert "BLOCKING  runs folder" in said.out

@@ -12,7 +12,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from commands import BROKEN, HEALTHY, LONG, UNTESTED, WISH, WRONG, environment, ipchain, process, write
-from tools import require
+from tools import needs_linux, require
 from wording import pattern, wording
 
 from ipchain.cli.play import run_and_save
@@ -171,6 +171,7 @@ def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
 
 
 @pytest.mark.slow
+@needs_linux("the workers' CPU times in /proc")
 @pytest.mark.parametrize("kill", [os.kill, os.killpg], ids=["by a script", "by the terminal"])
 def test_130_also_with_several_processes(here, kill):
     code, out, err = interrupted(

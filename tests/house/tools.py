@@ -6,6 +6,7 @@
 import os
 import shutil
 import subprocess
+import sys
 import sysconfig
 import tempfile
 from functools import cache
@@ -37,6 +38,18 @@ def require(name):
     if path is None:
         _skip_or_fail(f"needs {name}, which is not installed")
     return path
+
+
+def needs_linux(feature):
+    """Return a marker that skips a test on other systems, also in CI: no package could add the feature."""
+    return pytest.mark.skipif(sys.platform != "linux", reason=f"needs Linux for {feature}")
+
+
+def list_processes(*columns):
+    """Return these columns of `ps` for every process that is no zombie. Unlike /proc, `ps` exists on macOS."""
+    options = [f"-o{column}=" for column in ("stat", *columns)]
+    lines = subprocess.check_output([require("ps"), "-A", *options], text=True).splitlines()
+    return [values for state, *values in map(str.split, lines) if not state.startswith("Z")]
 
 
 def find_tool(name):

@@ -5,15 +5,14 @@ import signal
 import subprocess
 import sys
 import time
-from contextlib import suppress
 from fractions import Fraction
 from functools import partial
-from pathlib import Path
 from types import SimpleNamespace
 
 import msgspec
 import pytest
 from conformance import STOLEN_KEYS, THREE_LEDGERS, both, differences, facts_of_ledgers, findings
+from tools import list_processes
 
 from ipchain.checkers.judge import discount_late_verdicts
 from ipchain.checkers.verdict import Finding
@@ -199,13 +198,7 @@ def test_the_fork_server_cleans_up_although_nobody_reads_its_reports(tmp_path):
 
 def running():
     """The parent of every process that runs."""
-    parents = {}
-    for path in Path("/proc").glob("[0-9]*/stat"):
-        with suppress(OSError):
-            state, parent, *_ = path.read_bytes().rpartition(b")")[2].split()
-            if state != b"Z":
-                parents[int(path.parent.name)] = int(parent)
-    return parents
+    return {int(pid): int(parent) for pid, parent in list_processes("pid", "ppid")}
 
 
 def family_of(pid, parents):

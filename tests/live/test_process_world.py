@@ -53,6 +53,8 @@ faults:
   - {id: full, at: 8.5 s, for: 1500 ms, disk: {office: AU, what: full}}
   - {id: clock, at: 8.5 s, skew: {office: [AU, EM, RU], by: +20 s}}
 """
+if sys.platform != "linux":  # only Linux can fill the disk of a process; a crash stops the office too
+    SCENARIO = SCENARIO.replace("disk: {office: AU, what: full}", "crash: AU")
 
 
 @pytest.fixture(scope="module")

@@ -38,7 +38,11 @@ class Forked:
         server = next(_servers(tuple(sorted(item for item in env.items() if item[0].startswith(READ_AT_START)))))
         self._news, theirs = os.pipe()
         try:
-            socket.send_fds(server, [request], [theirs, stdout.fileno(), stderr.fileno()])
+            # One byte and a file keep requests apart on a stream: macOS has no SOCK_SEQPACKET.
+            with TemporaryFile() as request_file:
+                request_file.write(request)
+                request_file.seek(0)
+                socket.send_fds(server, [b"!"], [request_file.fileno(), theirs, stdout.fileno(), stderr.fileno()])
         finally:
             os.close(theirs)
         self.pid = self._next_number()
@@ -97,7 +101,7 @@ def _servers(variables):
 
 def _server(variables):
     others = {name: value for name, value in os.environ.items() if not name.startswith(READ_AT_START)}
-    ours, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
+    ours, theirs = socket.socketpair()
     with theirs:
         server = subprocess.Popen((sys.executable, "-P", __file__), stdin=theirs, env=others | variables)
     _until_exit.enter_context(server)
@@ -112,25 +116,26 @@ def _serve():
     """Fork a watcher for each request until the socket closes. Returns only in a command's process, set up for it."""
     with socket.socket(fileno=os.dup(0)) as requests:
         while True:
-            request, descriptors, *_ = socket.recv_fds(requests, 1 << 20, 3)
+            _, descriptors, *_ = socket.recv_fds(requests, 1, 4)
             with suppress(ChildProcessError):
                 while os.waitpid(-1, os.WNOHANG)[0]:
                     pass
-            if not request:
+            if not descriptors:
                 os._exit(0)
             if not os.fork():
                 break
             for descriptor in descriptors:
                 os.close(descriptor)
 
-    news, out, err = descriptors
+    request, news, out, err = descriptors
     for old, new in ((os.open(os.devnull, os.O_RDONLY), 0), (out, 1), (err, 2)):
         os.dup2(old, new)
         os.close(old)
     if pid := os.fork():
         _watch(pid, news)
     os.close(news)
-    sys.argv[1:], cwd, env = json.loads(request)
+    with os.fdopen(request, "rb") as request_file:
+        sys.argv[1:], cwd, env = json.load(request_file)
     os.chdir(cwd)
     os.environ.clear()
     os.environ.update(env)

@@ -16,10 +16,11 @@ from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import probe
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
+from ipchain.node.control_messages import short_address
 from ipchain.node.listening import ACCEPTS_PER_TURN, extend_backlog
 
 PIPE_BUFFER_BYTES = 65_536
-NON_BLOCKING = socket.SOCK_STREAM | socket.SOCK_NONBLOCK
+MACOS_BACKLOG = 128
 
 
 @pytest.fixture(autouse=True)
@@ -88,14 +89,20 @@ def test_a_long_key_that_is_never_read_does_not_block(broker):
         Credentials(folder).context()
 
 
-@pytest.mark.asyncio
-async def test_as_many_clients_may_wait_as_the_kernel_allows():
-    address = f"\0ipchain-test-{os.getpid()}"
-    count = min(200, int(Path("/proc/sys/net/core/somaxconn").read_text()))  # noqa: ASYNC240
-    server = await asyncio.get_running_loop().create_unix_server(asyncio.Protocol, address, backlog=ACCEPTS_PER_TURN)
-    extend_backlog(server)
+def read_max_backlog():
+    setting = Path("/proc/sys/net/core/somaxconn")
+    return int(setting.read_text()) if setting.exists() else MACOS_BACKLOG
 
-    with ExitStack() as stack:
+
+@pytest.mark.asyncio
+async def test_as_many_clients_may_wait_as_the_kernel_allows(tmp_path):
+    loop = asyncio.get_running_loop()
+    with short_address(tmp_path / "socket") as address, ExitStack() as stack:
+        server = await loop.create_unix_server(asyncio.Protocol, address, backlog=ACCEPTS_PER_TURN)
         stack.callback(server.close)
-        clients = [stack.enter_context(socket.socket(socket.AF_UNIX, NON_BLOCKING)) for _ in range(count)]
-        assert [client.connect_ex(address) for client in clients] == [0] * count
+        extend_backlog(server)
+
+        for _ in range(min(200, read_max_backlog())):
+            client = stack.enter_context(socket.socket(socket.AF_UNIX))
+            client.setblocking(False)
+            assert client.connect_ex(address) == 0

@@ -6,7 +6,6 @@ import os
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime
 from functools import partial
-from pathlib import Path
 
 import pytest
 from node_network import mark, open_network, until
@@ -102,7 +101,7 @@ def test_an_office_outlives_its_recording(tmp_path, monkeypatch):
     write = os.write
 
     def full(file, raw):
-        if Path(f"/proc/self/fd/{file}").readlink().suffix == SUFFIX:
+        if any(os.path.samestat(os.fstat(file), path.stat()) for path in tmp_path.glob(f"lives/*{SUFFIX}")):
             raise OSError(errno.ENOSPC, "No space left on device")
         return write(file, raw)
 

@@ -219,7 +219,7 @@ def test_the_reserve_really_takes_its_room(node):
 
 
 def test_the_reserve_is_filled_where_the_system_cannot_take_room_otherwise(tmp_path, monkeypatch):
-    monkeypatch.delattr(os, "posix_fallocate")
+    monkeypatch.delattr(os, "posix_fallocate", raising=False)
     create_store(tmp_path / "node", IDENTITY, limits=ReserveLimits(reserve_bytes=(1 << 20) + 5, min_free_bytes=0))
 
     assert (tmp_path / "node" / "reserve").stat().st_size == (1 << 20) + 5

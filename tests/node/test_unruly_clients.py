@@ -1,7 +1,6 @@
 """No client of an office, and no reader of its log, can stop it."""
 
 import asyncio
-import fcntl
 import json
 import os
 import resource
@@ -15,6 +14,7 @@ import pytest
 from forked_command import Forked
 from msgspec import Struct
 from node_network import PATIENCE_S, mark, open_network, until
+from tools import needs_linux
 
 from ipchain.cli.app import main
 from ipchain.node import control_connections, control_readings, control_server, log
@@ -67,9 +67,19 @@ async def serving(folder, reply_bytes=0):
 
 def connected(folder):
     client = socket.socket(socket.AF_UNIX)
+    # Tests send before the server's loop runs, and macOS buffers only 8 KiB by default.
+    client.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 1 << 17)
     with short_address(folder / SOCKET_NAME) as address:
         client.connect(address)
     return client
+
+
+def fill_pipe(descriptor):
+    os.set_blocking(descriptor, False)
+    with suppress(BlockingIOError):
+        while True:
+            os.write(descriptor, bytes(1 << 16))
+    os.set_blocking(descriptor, True)
 
 
 def is_open(client):
@@ -101,6 +111,7 @@ async def until_reason(client, reference, reason):
 @pytest.mark.parametrize(
     "asks", [b"", encode_frame(StatusQuery(1)), encode_frame(Subscribe(1, messages=True)), b"\0\0"]
 )
+@needs_linux("prlimit")
 async def test_leaked_connections_leave_an_office_its_files(alone, asks):
     process = alone.start("EM", "--status-port", "0")
     resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (128, 128))
@@ -121,6 +132,7 @@ async def test_leaked_connections_leave_an_office_its_files(alone, asks):
 
 async def test_at_the_limit_those_that_never_asked_go_first_and_followers_last(tmp_path, monkeypatch):
     monkeypatch.setattr(control_connections, "MAX_CLIENTS", 8)
+    monkeypatch.setattr(os, "sysconf", {"SC_OPEN_MAX": 1024}.get)  # macOS allows 256 files, which lowers the limit
     async with serving(tmp_path) as (_, node):
         follower, asker = node.connect(), node.connect()
         follower.send(encode_frame(Subscribe(1, messages=False)))
@@ -144,7 +156,11 @@ async def test_a_flood_is_served_in_turns_and_in_order_and_delays_no_other_clien
         await turns()
         assert node.calls.index(0) <= 1
         assert [call for call in node.calls if call] == list(range(1, 2_001))
-        assert flood.recv(1 << 20).endswith(encode_frame(FileReply(2_000, b"")))
+        reader, writer = await asyncio.open_unix_connection(sock=flood)
+        last_reply = encode_frame(FileReply(2_000, b""))
+        assert (await reader.read()).endswith(last_reply)
+        writer.close()
+        await writer.wait_closed()
 
 
 async def test_the_requests_of_a_client_that_does_not_read_wait_until_it_does(tmp_path):
@@ -169,8 +185,9 @@ async def test_followers_that_do_not_read_share_one_limit(tmp_path, monkeypatch)
         await turns()
         for _ in range(200):
             server.publish_event(0, OfficeStarted("EM", 0, "0" * (THROTTLE_BYTES // 16), False))
-            await turns(2)
-            assert is_open(reader)
+            for _ in range(16):  # macOS passes on at most 8 KiB in a turn
+                await turns(1)
+                assert is_open(reader)
             assert sum(one.unread_bytes for one in server._clients.connected) < 9 * THROTTLE_BYTES
         assert node.notes == ["client-dropped"] * len(stuck)
 
@@ -245,7 +262,7 @@ async def test_an_office_works_and_keeps_its_exit_codes_whatever_the_reader_of_i
         if reader == "ends":
             theirs.close()
         else:
-            pipe.write(bytes(fcntl.fcntl(writes, fcntl.F_GETPIPE_SZ)))
+            fill_pipe(writes)
         words = [word for word in first.args if word != "--new"]
         office = alone.processes["EM"] = Forked(*words, stdout=pipe, stderr=pipe)
         async with alone.client("EM") as em:

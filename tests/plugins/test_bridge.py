@@ -6,11 +6,11 @@ import shlex
 import subprocess
 import sys
 import time
-from contextlib import suppress
 from pathlib import Path
 
 import pytest
 from own_code import ROOT, command, small_in
+from tools import list_processes
 
 import ipchain
 from ipchain.plugins.plugin import list_entry_points
@@ -48,14 +48,8 @@ def wait_until(condition):
 def assert_children_end(folder):
     groups = set((folder / "groups").read_text().split())
 
-    def running():
-        for file in Path("/proc").glob("[0-9]*/stat"):
-            with suppress(OSError):
-                state, _, group, *_ = file.read_text().rpartition(")")[2].split()
-                yield group in groups and state != "Z"
-
     assert groups
-    wait_until(lambda: not any(running()))
+    wait_until(lambda: groups.isdisjoint(group for (group,) in list_processes("pgid")))
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ from xml.sax.saxutils import quoteattr
 
 import pytest
 from register_files import read, zipped
+from tools import needs_linux
 
 from ipchain.cli.app import main
 from ipchain.register_files import workbook as module
@@ -276,6 +277,7 @@ for spare_mb in (*range(1, 13), 200):
 
 
 @pytest.mark.slow
+@needs_linux("a limit on the address space")
 def test_a_lack_of_memory_is_noticed_before_the_library_aborts(tmp_path):
     (tmp_path / "book").write_bytes(workbook(rows(HEADER, *((at, "Aurora", "filed", 1, 2) for at in range(1, 10_000)))))
     command = [sys.executable, "-c", WITH_LITTLE_MEMORY, tmp_path / "book"]
