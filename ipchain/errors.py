@@ -43,14 +43,15 @@ class ForkDetected(IpchainError):
         self.offered = offered
 
 
-def require_linux(what: str) -> None:
-    """Raise ComputerError unless this is Linux, whose locks, sockets and signals real offices need.
+def require_posix(what: str) -> None:
+    """Raise ComputerError unless this is Linux or macOS, whose locks, sockets and signals real offices need.
 
     `what` names the feature in the message.
     """
-    if sys.platform != "linux" or not hasattr(signal, "SIGHUP"):
+    if sys.platform not in ("linux", "darwin") or not hasattr(signal, "SIGHUP"):
         raise ComputerError(
-            f"{what} needs Linux, because it is for real offices; on Windows, use WSL. Simulated runs work here"
+            f"{what} needs Linux or macOS, because it is for real offices; on Windows, use WSL. "
+            "Simulated runs work here"
         )
 
 
@@ -68,3 +69,7 @@ def invariant(holds: bool, code: str, **facts: object) -> None:  # noqa: FBT001 
     """Raise InvariantViolation with these values unless the condition holds. Also under `python -O`."""
     if not holds:
         raise InvariantViolation(code, **facts)
+
+
+# The released name.
+require_linux = require_posix

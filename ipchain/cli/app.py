@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any, Final
 from msgspec import Struct
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.errors import ComputerError, InvariantViolation, NothingToRun, UsageError, require_linux
+from ipchain.errors import ComputerError, InvariantViolation, NothingToRun, UsageError, require_posix
 from ipchain.problems import ScenarioError, has_errors, truncate
 from ipchain.report.build import format_version_line
 from ipchain.scenario_driver.gc_pause import gc_paused
@@ -331,7 +331,7 @@ def _dispatch(arguments: tuple[str, ...]) -> Exit:
     verb_name = arguments[0]
     _check_verb(verb_name)
     if any(verb.name == verb_name and verb.group == "Real offices" for verb in VERBS):
-        require_linux(f"'ipchain {verb_name}'")
+        require_posix(f"'ipchain {verb_name}'")
 
     command = _parse_command(arguments)
     return Exit(command() or Exit.SUCCESS)
@@ -436,7 +436,7 @@ def _find_redirect(arguments: tuple[str, ...], refusal: str) -> "Redirect | None
         return None
     try:
         return find_redirect(_move_verb_first(arguments), refusal, [verb.name for verb in VERBS], build_app)
-    except ImportError:  # the commands of real offices cannot be loaded outside Linux
+    except ImportError:  # the commands of real offices cannot be loaded on Windows
         return None
 
 

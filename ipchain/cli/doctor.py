@@ -17,7 +17,7 @@ import msgspec
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
-from ipchain.errors import ComputerError, UsageError, require_linux
+from ipchain.errors import ComputerError, UsageError, require_posix
 from ipchain.node.broker.errors import BrokerMissing
 from ipchain.node.broker.program import find_program
 from ipchain.report.build import describe_python, find_dependency_versions, format_version_line
@@ -123,7 +123,7 @@ def _check_runs_folder(runs: Path) -> DoctorFinding:
 
 def _check_broker() -> DoctorFinding:
     try:
-        require_linux("a broker")
+        require_posix("a broker")
     except ComputerError as error:
         return DoctorFinding("broker", "advice", str(error))
     try:

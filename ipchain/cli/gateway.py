@@ -11,7 +11,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.hangup import survive_hangup
 from ipchain.cli.options import flag
 from ipchain.cli.running_office import Data, Folder, Running, parse_office_code, resolve_data_folder
-from ipchain.errors import ComputerError, UsageError, require_linux
+from ipchain.errors import ComputerError, UsageError, require_posix
 from ipchain.node.local_network.gateways import LOOPBACK, TOKEN_FILE, load_or_create_token, publish_address
 from ipchain.scenario.files import names_a_folder
 from ipchain.sentences.visible_text import escape_controls
@@ -42,7 +42,7 @@ def gateway(
     ] = False,
 ) -> Exit:
     """Serve an office's HTTP API (filings, rights, certificates, blocks) and a status page."""
-    require_linux("A gateway")
+    require_posix("A gateway")
     require_gateway_extra()
     from ipchain.gateway.link import OfficeConnection  # noqa: PLC0415 - it needs the extra
     from ipchain.gateway.server import is_loopback, serve  # noqa: PLC0415

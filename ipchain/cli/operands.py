@@ -1,7 +1,7 @@
 """Work out what an argument of the command line is, such as a run folder or a certificate, and which commands take it.
 
 Only a refused command asks (`redirects`). An argument that leaves doubt is not identified, because the command's own
-message is then the better one. Files of real offices are recognised without `ipchain.node`, which needs Linux.
+message is then the better one. Files of real offices are recognised without `ipchain.node`, which needs POSIX.
 """
 
 import os

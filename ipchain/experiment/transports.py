@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, Final, Literal, Protocol, assert_never
 
 from msgspec import Struct
 
-from ipchain.errors import UsageError, require_linux
+from ipchain.errors import UsageError, require_posix
 from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
@@ -127,7 +127,7 @@ def build_worlds(
                 "new_loop": new_loop,
             }
         case "mqtt" | "mqtts":
-            require_linux(f"the transport '{transport}'")
+            require_posix(f"the transport '{transport}'")
             options |= {"speed": _require_numeric_speed(speed), "secured": transport == "mqtts"}
             _check_number_of_processes(scenario)
         case _:

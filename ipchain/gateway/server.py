@@ -5,6 +5,7 @@ import hmac
 import ipaddress
 import re
 import socket
+import sys
 import time
 from base64 import b64decode
 from collections import Counter
@@ -43,7 +44,7 @@ from ipchain.gateway.routes import (
 )
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.freshness import OFFICE_GONE
-from ipchain.node.listening import ConnectionLimiter
+from ipchain.node.listening import ConnectionLimiter, raise_open_file_limit
 from ipchain.node.wire.rate_limit import Rate, TokenBucket
 from ipchain.problems import truncate
 from ipchain.scenario.data.offices import list_real_offices
@@ -66,9 +67,12 @@ _RETRY_REMEDY: Final = f"retry when {API}/status has an empty 'ailment'; a filin
 
 def serve(link: OfficeConnection, listener: socket.socket, token: str, rate: int, *, reads_need_token: bool) -> None:
     """Serve requests on this socket until SIGTERM or SIGINT."""
+    raise_open_file_limit()
+    _Connection.limiter = ConnectionLimiter(MAX_CONNECTIONS)  # its size follows that limit
     _preload_files()
     config = uvicorn.Config(
         Gateway(link, token, rate, reads_need_token=reads_need_token),
+        loop="auto" if sys.platform == "linux" else "asyncio",  # uvloop is tested only on Linux
         http=_Connection,
         h11_max_incomplete_event_size=MAX_HEAD_BYTES,
         ws="none",
@@ -297,7 +301,7 @@ class _Connection(H11Protocol):
     A connection beyond the limit evicts an idle one, if possible one that never sent a request.
     """
 
-    _slots: ClassVar = ConnectionLimiter(MAX_CONNECTIONS)
+    limiter: ClassVar[ConnectionLimiter]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -312,11 +316,11 @@ class _Connection(H11Protocol):
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
-        self._slots.mark_active(transport)
+        self.limiter.mark_active(transport)
 
     def data_received(self, data: bytes) -> None:
         super().data_received(data)
-        self._slots.mark_active(self.transport, rank=int(bool(self.cycle)))
+        self.limiter.mark_active(self.transport, rank=int(bool(self.cycle)))
 
     def send_400_response(self, msg: str) -> None:
         """Respond to a request that the HTTP parser rejects, in the same format as to every other error."""
@@ -331,7 +335,7 @@ class _Connection(H11Protocol):
         self.transport.close()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._slots.release(self.transport)
+        self.limiter.release(self.transport)
         super().connection_lost(exc)
         if self._request_task is not None and self.cycle.disconnected:
             self._request_task.cancel()

@@ -13,11 +13,12 @@ from datetime import date
 from functools import reduce
 from operator import or_
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Annotated, Any, Final
 
 from msgspec import Meta, Struct, msgpack
 
-from ipchain.errors import IpchainError
+from ipchain.errors import ComputerError, IpchainError
 from ipchain.identity.confidential import DepositContents, DepositKey
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.certificate import Certificate
@@ -622,6 +623,8 @@ def decode_certificate(raw: bytes) -> Certificate:
 
 
 _LONGEST_ADDRESS: Final = 100
+_DESCRIPTORS: Final = Path("/proc/self/fd")
+_LINKS_PARENT: Final = "/tmp"  # noqa: S108 - TMPDIR may itself be too long for an address
 """The longest socket path that every system accepts, in bytes."""
 
 
@@ -684,16 +687,43 @@ class FrameReader:
 
 @contextmanager
 def short_address(path: Path) -> Iterator[str]:
-    """Yield an address for a socket at this path, which may be longer than the hundred bytes that systems allow."""
+    """Yield an address for a socket at this path, which may be longer than the hundred bytes that systems allow.
+
+    The address is valid only inside the block. So bind there and pass the socket to asyncio's `create_server`:
+    since Python 3.13, `create_unix_server` deletes the file at that address later.
+    """
     if len(os.fsencode(path)) <= _LONGEST_ADDRESS:
         yield str(path)
         return
-    folder = os.open(path.parent, os.O_RDONLY | os.O_DIRECTORY)
+    alias_folder = _alias_by_descriptor if _DESCRIPTORS.is_dir() else _alias_by_link
+    with alias_folder(path.parent) as alias:
+        yield str(alias / path.name)
+
+
+@contextmanager
+def _alias_by_descriptor(folder: Path) -> Iterator[Path]:
+    """Yield Linux's own name for the open folder, which needs no writable disk."""
+    descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
     try:
-        # The kernel's own name for the open folder (Linux).
-        yield f"/proc/self/fd/{folder}/{path.name}"
+        yield _DESCRIPTORS / str(descriptor)
     finally:
-        os.close(folder)
+        os.close(descriptor)
+
+
+@contextmanager
+def _alias_by_link(folder: Path) -> Iterator[Path]:
+    """Yield a temporary link to the folder. Its parent is new and private, so no other user can redirect it."""
+    try:
+        private_folder = TemporaryDirectory(prefix="ipchain-socket-", dir=_LINKS_PARENT)
+    except OSError as error:
+        raise ComputerError(
+            f"the path {folder} is too long for a socket, and {_LINKS_PARENT} cannot hold a link to it: "
+            f"{error.strerror or error}; use a folder with a shorter path"
+        ) from error
+    with private_folder:
+        link = Path(private_folder.name, "link")
+        link.symlink_to(folder.absolute())
+        yield link
 
 
 # The released names.

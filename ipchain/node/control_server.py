@@ -266,10 +266,13 @@ class ControlServer:
             # Before `listen`, so that no client can connect earlier.
             self._path.chmod(0o600)
             loop = asyncio.get_running_loop()
-            self._server = await loop.create_unix_server(
+            self._server = await loop.create_server(
                 partial(ControlConnection, self._clients), sock=listener, backlog=ACCEPTS_PER_TURN
             )
             extend_backlog(self._server)
+        except ComputerError:
+            listener.close()
+            raise
         except OSError as error:
             listener.close()
             raise ComputerError(f"cannot open the control socket {self._path}: {error.strerror or error}") from error

@@ -14,6 +14,8 @@ from typing import Final
 ACCEPTS_PER_TURN: Final = 4
 """The `backlog` for asyncio, which opens so many connections before any of them is counted."""
 
+_USUAL_OPEN_FILES: Final = 1024
+
 _BACKLOG: Final = 4096
 """Linux's default limit. `socket.SOMAXCONN` is fixed when Python is built, and is 128 in conda's builds."""
 
@@ -22,7 +24,7 @@ class ConnectionLimiter:
     """Keeps at most `limit` connections, and proportionally fewer if the process may open under 1,024 files."""
 
     def __init__(self, limit: int, on_drop: Callable[[], None] = lambda: None) -> None:
-        self._limit = max(2, min(limit, limit * os.sysconf("SC_OPEN_MAX") // 1024))
+        self._limit = max(2, min(limit, limit * os.sysconf("SC_OPEN_MAX") // _USUAL_OPEN_FILES))
         self._on_drop = on_drop
         self._ranks: dict[asyncio.WriteTransport, int] = {}
         """The least recently used first."""
@@ -40,6 +42,15 @@ class ConnectionLimiter:
     def release(self, transport: asyncio.WriteTransport) -> None:
         """Free the slot of a connection that has ended."""
         self._ranks.pop(transport, None)
+
+
+def raise_open_file_limit() -> None:
+    """Allow as many open files as Linux does by default, unless the hard limit is lower. macOS allows only 256."""
+    import resource  # noqa: PLC0415 - absent on Windows
+
+    soft_limit, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    if soft_limit < _USUAL_OPEN_FILES <= hard_limit:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (_USUAL_OPEN_FILES, hard_limit))
 
 
 def extend_backlog(server: asyncio.Server) -> None:

@@ -13,7 +13,7 @@ from typing import Final
 
 from msgspec import Struct, structs
 
-from ipchain.errors import ComputerError, UsageError, require_linux
+from ipchain.errors import ComputerError, UsageError, require_posix
 from ipchain.experiment.certificates import export_certificates
 from ipchain.interop import certificate_file, consortium_keys
 from ipchain.interop.certificate_file import CertificateFile, format_certificate
@@ -102,7 +102,7 @@ def _load_scenario(source: str | Path) -> Scenario:
 def _request_certificate(
     data_folder: Path, right: str, office: str, goods: str, *, require_current: bool
 ) -> tuple[CertificateFile, ConsortiumKeys, Freshness]:
-    require_linux("a certificate from a running office")
+    require_posix("a certificate from a running office")
     import asyncio  # noqa: PLC0415 - only real offices need these
 
     from ipchain.node.certifying import fetch_freshness, request_certificate  # noqa: PLC0415

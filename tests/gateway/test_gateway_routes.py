@@ -18,6 +18,7 @@ from node_network import mark, open_network
 
 from ipchain.gateway.link import OfficeConnection, wait_for_blocks
 from ipchain.gateway.server import MAX_CONNECTIONS, MAX_HEAD_BYTES, MAX_OPEN, Gateway
+from ipchain.node.listening import raise_open_file_limit
 from ipchain.office.confidential_request import confidential_request, deposit_request
 from ipchain.office.obligations import format_answer_reference
 from ipchain.version import VERSION
@@ -187,6 +188,7 @@ def test_a_fault_of_the_gateway_has_the_usual_form_and_is_raised_for_the_log(tmp
 
 
 def test_open_streams_and_silent_connections_shut_nobody_out(gateway):
+    raise_open_file_limit()
     with ExitStack() as held:
         streams = [held.enter_context(gateway.stream("", BEARER)) for _ in range(MAX_OPEN["streams"] + 1)]
         assert [one.status for one in streams] == [*[200] * MAX_OPEN["streams"], 429]

@@ -1,6 +1,7 @@
 """Controls the process of one relayer: sends it the faults and the offices' status, and records its events."""
 
 import asyncio
+import socket
 from collections.abc import Callable, Mapping
 from contextlib import AsyncExitStack, suppress
 from functools import partial
@@ -88,9 +89,11 @@ class RemoteRelayer:
 
         path = layout.get_relayer_socket(self._request)
         path.parent.mkdir()
+        listener = cleanup.enter_context(socket.socket(socket.AF_UNIX))
         with short_address(path) as address:
-            server = await asyncio.start_unix_server(on_connected, address)
-            cleanup.callback(server.close)
+            listener.bind(address)
+        server = await asyncio.start_server(on_connected, sock=listener)
+        cleanup.callback(server.close)
 
     async def fork(self) -> None:
         """Start its process, and wait until it has connected."""

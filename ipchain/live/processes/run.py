@@ -19,6 +19,7 @@ from ipchain.live.processes.run_layout import RunLayout
 from ipchain.live.run import RealTimeRun
 from ipchain.names import SECOND, Micros
 from ipchain.node.clock import RunClock
+from ipchain.node.listening import raise_open_file_limit
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.progress import ReportProgress
 from ipchain.trace import Listeners, Trace
@@ -104,6 +105,7 @@ class ProcessRun(RealTimeRun):
         return end_reason
 
     async def _set_up(self, cleanup: AsyncExitStack, remotes: Sequence[RemoteParticipant]) -> None:
+        raise_open_file_limit()  # each office takes several sockets
         folder = Path(mkdtemp(prefix="ipchain-run-"))
         cleanup.callback(shutil.rmtree, folder, ignore_errors=True)
         layout = RunLayout.build(self.scenario, NETWORK, folder, secured=self._secured, recordings=self._recordings)

@@ -1,20 +1,23 @@
 """Starts, checks and stops processes that outlive the command that started them.
 
 `ipchain network down` stops processes that are not its children. The system reuses process ids, so a process is
-identified by its id together with its start time.
+identified by its id together with its start time. Linux reports both in /proc; macOS has only `ps`.
 """
 
 import contextlib
 import os
+import shutil
 import signal
 import subprocess
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated, Final
 
 from msgspec import Meta
+
+from ipchain.errors import ComputerError
 
 _POLL_S: Final = 0.005
 _PROC: Final = Path("/proc")
@@ -43,18 +46,17 @@ def start(arguments: Sequence[str | Path], log: Path) -> Process:
 def find_processes_for_folder(folder: Path) -> tuple[tuple[Process, tuple[str, ...]], ...]:
     """Find the session leaders that have a path in this folder among their arguments, with these arguments.
 
-    Finds processes of `start`, but none started from a terminal. Empty on a system without /proc.
+    Finds processes of `start`, but none started from a terminal.
+    Without /proc, the arguments after the program are split at every space.
     """
-    prefix = f"{folder.absolute()}/"
+    # The two differ below a link, such as /tmp and /var on macOS.
+    prefixes = (f"{folder.absolute()}/", f"{folder.resolve()}/")
+    find_commands = _find_commands_in_proc if _has_proc() else _find_commands_with_ps
     processes = []
-    for proc_entry in _PROC.glob("[0-9]*"):
-        try:
-            arguments = tuple((proc_entry / "cmdline").read_text(encoding="utf-8", errors="replace").split("\0"))
-            is_session_leader = os.getsid(int(proc_entry.name)) == int(proc_entry.name)
-        except OSError:
-            continue  # It has exited, or belongs to another user.
-        if is_session_leader and any(argument.startswith(prefix) for argument in arguments):
-            processes.append((Process(int(proc_entry.name), _read_state_and_start(int(proc_entry.name))[1]), arguments))
+    for pid, arguments in find_commands(prefixes):
+        with contextlib.suppress(ProcessLookupError, PermissionError):
+            if os.getsid(pid) == pid:
+                processes.append((Process(pid, _read_state_and_start(pid)[1]), arguments))
     return tuple(processes)
 
 
@@ -65,7 +67,7 @@ def is_running(process: Process) -> bool:
         if os.waitpid(process.pid, os.WNOHANG)[0]:
             return False
     state, born = _read_state_and_start(process.pid)
-    return born == process.born and not state.startswith("Z")
+    return bool(state) and born == process.born and not state.startswith("Z")
 
 
 def kill(process: Process, timeout_s: float = 30) -> None:
@@ -108,7 +110,7 @@ def _send_signal(process: Process, number: signal.Signals) -> None:
 
 def _read_state_and_start(pid: int) -> tuple[str, str]:
     """Read a process's state and start time. Both are empty if there is no such process."""
-    if (_PROC / "self" / "stat").exists():
+    if _has_proc():
         try:
             stat = (_PROC / str(pid) / "stat").read_text(encoding="utf-8", errors="replace")
         except OSError:
@@ -116,6 +118,55 @@ def _read_state_and_start(pid: int) -> tuple[str, str]:
         # The second field is the program's name in brackets and may hold anything; proc(5) counts from it.
         fields = stat.rpartition(")")[2].split()
         return fields[0], fields[19]
-    command = ["ps", "-o", "stat=,lstart=", "-p", str(pid)]
-    output = subprocess.run(command, capture_output=True, text=True, check=False).stdout.split(maxsplit=1)  # noqa: S603
-    return (output[0], output[1].strip()) if len(output) == 2 else ("", "")
+    fields = _run_tool("ps", "-o", "stat=", "-o", "lstart=", "-p", str(pid)).split(maxsplit=1)
+    return (fields[0], fields[1].strip()) if len(fields) == 2 else ("", "")
+
+
+def _has_proc() -> bool:
+    return (_PROC / "self" / "stat").exists()
+
+
+def _find_commands_in_proc(prefixes: tuple[str, ...]) -> Iterator[tuple[int, tuple[str, ...]]]:
+    """Yield the id and arguments of each process with an argument that begins with one of the prefixes."""
+    for proc_entry in _PROC.glob("[0-9]*"):
+        try:
+            arguments = tuple((proc_entry / "cmdline").read_text(encoding="utf-8", errors="replace").split("\0"))
+        except OSError:
+            continue  # It has exited, or belongs to another user.
+        if any(argument.startswith(prefixes) for argument in arguments):
+            yield int(proc_entry.name), arguments
+
+
+def _find_commands_with_ps(prefixes: tuple[str, ...]) -> Iterator[tuple[int, tuple[str, ...]]]:
+    """Yield the same as `_find_commands_in_proc`, from command lines whose arguments are joined by spaces."""
+    listing = _run_tool("ps", "-A", "-ww", "-o", "pid=", "-o", "args=", locale=_find_utf8_locale())
+    for line in listing.split("\n"):
+        pid, _, command_line = line.strip().partition(" ")
+        if pid.isdecimal() and any(f" {prefix}" in line for prefix in prefixes):
+            yield int(pid), _split_command_line(command_line.lstrip())
+
+
+def _split_command_line(command_line: str) -> tuple[str, ...]:
+    """Split at spaces, except those in the path of the program."""
+    words = command_line.split(" ")
+    for count in range(1, len(words) + 1):
+        program = " ".join(words[:count])
+        if shutil.which(program):
+            return program, *words[count:]
+    return tuple(words)
+
+
+def _find_utf8_locale() -> str:
+    """Find a locale in which `ps` does not escape letters outside ASCII. No name exists on every system."""
+    names = _run_tool("locale", "-a").split()
+    return next((name for name in names if name.lower().endswith(("utf-8", "utf8"))), "C")
+
+
+def _run_tool(*command: str, locale: str = "C") -> str:
+    """Return the output of a system tool, which must be the same whatever the user's language and time zone."""
+    environment = {"PATH": os.defpath, "LC_ALL": locale, "TZ": "UTC0"}
+    try:
+        result = subprocess.run(command, env=environment, capture_output=True, check=False)  # noqa: S603 - our arguments
+    except OSError as error:
+        raise ComputerError(f"cannot run '{command[0]}' to check processes: {error.strerror or error}") from error
+    return result.stdout.decode("utf-8", "replace")

@@ -44,7 +44,7 @@ def reload_broker(folder: Path, state: NetworkState, region: Region) -> bool | N
     home = folder / region.name
     brokers = {
         broker
-        for broker, arguments in process.find_processes_for_folder(home.resolve())
+        for broker, arguments in process.find_processes_for_folder(home)
         if Path(arguments[0]).name in tuple(Make)
     }
     if region.name in state.processes:
