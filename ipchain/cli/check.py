@@ -11,6 +11,7 @@ from cyclopts import Parameter
 from ipchain.cli.diagnostics import ProblemFormat, print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, AllowLarge, OutputOptions, flag
+from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.errors import NothingToRun
 from ipchain.experiment.plan import find_scenario_files
 from ipchain.problems import (
@@ -54,6 +55,7 @@ def check(
 ) -> Exit:
     """Report errors and warnings for scenarios without running them."""
     names = tuple(find_scenario_files(files, (SUFFIX, NEEDS_SUFFIX)))
+    print_skipped_scenarios(files, (SUFFIX, NEEDS_SUFFIX))
     if not names:
         raise NothingToRun(f"no scenario below {' '.join(files)}")
 

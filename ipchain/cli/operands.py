@@ -4,7 +4,6 @@ Only a refused command asks (`redirects`). An argument that leaves doubt is not 
 message is then the better one. Files of real offices are recognised without `ipchain.node`, which needs Linux.
 """
 
-import os
 import re
 import shlex
 import zipfile
@@ -19,6 +18,7 @@ from msgspec.structs import replace
 
 from ipchain.errors import IpchainError, UsageError
 from ipchain.experiment.plan import is_archive, is_stored_run
+from ipchain.folder_search import list_files, walk_folder
 from ipchain.register_files.records import is_data_file
 from ipchain.report.folder import LATEST, resolve_latest
 from ipchain.report.run_lookup import DEFAULT_RUNS
@@ -192,7 +192,7 @@ def _find_keys_argument(certificate: Path) -> str:
     """
     from ipchain.report.verification import read_limited_bytes, verify_certificate  # noqa: PLC0415 - slow to load
 
-    for keys in sorted(filter(Path.is_file, certificate.parent.glob("*.keys.json"))):
+    for keys in list_files(certificate.parent, ".keys.json"):
         if verify_certificate(read_limited_bytes(certificate), read_limited_bytes(keys)).verdict == "demonstration":
             return shlex.quote(str(keys))
     return "CONSORTIUM_FILE"
@@ -263,15 +263,15 @@ def _list_contents(folder: Path) -> tuple[list[Path], list[Path]]:
     """List the files below a folder, and the stored runs, which are not entered. Raises UsageError if it is large."""
     files: list[Path] = []
     runs: list[Path] = []
-    for count, (parent, subfolders, names) in enumerate(os.walk(folder)):
+    for count, (parent, subfolders, names) in enumerate(walk_folder(folder)):
         if count > _MAX_FOLDERS:
             raise UsageError(f"{folder} is too large to search")
-        files += (Path(parent, name) for name in sorted(names))
-        if is_stored_run(Path(parent)):
+        files += (parent / name for name in names)
+        if is_stored_run(parent):
             break
         run_names = sorted(name for name in subfolders if is_stored_run(Path(parent, name)))
         runs += (Path(parent, name) for name in run_names)
-        subfolders[:] = sorted(set(subfolders) - {*run_names, ".finished"})
+        subfolders[:] = sorted(set(subfolders) - set(run_names))
     return files, runs
 
 

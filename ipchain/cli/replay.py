@@ -8,6 +8,7 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
 from ipchain.errors import NothingToRun, UsageError
+from ipchain.folder_search import list_files
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import ReplayDifference, replay
 from ipchain.sentences.visible_text import escape_controls
@@ -23,7 +24,7 @@ def replay_lives(
     """Replay the recorded inputs of an office, and compare every effect."""
     if not place.exists():
         raise UsageError(f"there is no {place}; give 'ipchain node' the option --record FOLDER")
-    paths = sorted(place.glob(f"*{SUFFIX}")) if place.is_dir() else [place]
+    paths = list_files(place, SUFFIX) if place.is_dir() else [place]
     if not paths:
         raise NothingToRun(f"no recording of an office in {place}; give 'ipchain node' the option --record FOLDER")
     exit_code = Exit.SUCCESS

@@ -23,6 +23,7 @@ from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSetti
 from ipchain.cli.printer import RunPrinter
 from ipchain.cli.run_modes import check_flags
 from ipchain.cli.run_options import OUTPUT, SCENARIO, FileFlags, RunFlags, SelectionFlags
+from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.errors import UsageError
 from ipchain.experiment.plan import (
     Plan,
@@ -304,6 +305,7 @@ def _plan_batches(names: Sequence[str], choice: SelectionFlags, settings: RunSet
     stored_runs = {Path(name).resolve(): name for name in names if is_stored_run(Path(name))}
     scenario_names = [name for name in names if not is_stored_run(Path(name))]
     if scenario_names or not stored_runs:
+        print_skipped_scenarios(scenario_names)
         planned_runs, comparisons = plan_runs(
             scenario_names,
             _build_selection(choice),

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
+from ipchain.folder_search import find_files, is_foreign_folder, is_skipped_folder
 from ipchain.problems import (
     IGNORED_OPTION_CODE,
     REFUSED_LOAD_CODE,
@@ -209,8 +210,20 @@ def find_scenario_files(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,
     yield from paths_by_location.values()
 
 
-def _list_scenarios_in(folder: Path, suffixes: Sequence[str]) -> list[str]:
-    all_paths = sorted(path for suffix in suffixes for path in folder.rglob(f"*{suffix}"))
+def find_skipped_scenarios(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> list[str]:
+    """Find the user's own scenarios that `find_scenario_files` leaves out, in hidden folders and environments."""
+    selected_paths = set(map(os.path.realpath, find_scenario_files(named, suffixes)))
+    folders = filter(names_a_folder, map(Path, named))
+    paths = dict.fromkeys(
+        path for folder in folders for path in _list_scenarios_in(folder, suffixes, is_foreign_folder)
+    )
+    return [path for path in paths if os.path.realpath(path) not in selected_paths]
+
+
+def _list_scenarios_in(
+    folder: Path, suffixes: Sequence[str], is_skipped: Callable[[Path], bool] = is_skipped_folder
+) -> list[str]:
+    all_paths = find_files(folder, tuple(suffixes), is_skipped)
     candidates = (path for path in all_paths if path.parent == folder or not _is_exclusion(path))
     return [str(path) for path in candidates if path.is_file() and not is_stored_input(path)]
 

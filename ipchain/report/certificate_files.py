@@ -15,6 +15,7 @@ from msgspec import Struct, structs
 
 from ipchain.errors import ComputerError, UsageError, require_linux
 from ipchain.experiment.certificates import export_certificates
+from ipchain.folder_search import list_files
 from ipchain.interop import certificate_file, consortium_keys
 from ipchain.interop.certificate_file import CertificateFile, format_certificate
 from ipchain.interop.consortium_keys import ConsortiumKeys, format_keys_file
@@ -94,7 +95,7 @@ def _load_scenario(source: str | Path) -> Scenario:
         raise UsageError(f"{folder} holds a comparison; a certificate comes from one run")
     if (folder / "summary.json").exists():
         return read_scenario(folder, read_summary(folder).made_from.scenario)
-    if (folder / "data").is_dir() and not any(folder.glob("*.yaml")):
+    if (folder / "data").is_dir() and not list_files(folder, ".yaml"):
         raise ComputerError(f"no office runs in {folder}; start it first")
     return load(source)
 

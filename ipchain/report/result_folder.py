@@ -13,6 +13,7 @@ import msgspec
 from msgspec import Struct
 
 from ipchain.errors import UsageError
+from ipchain.folder_search import find_files
 from ipchain.report.folder import INPUTS, PARSED_REGISTERS, PROVENANCE, SUMMARY
 from ipchain.scenario.data.parsed_registers import decode_registers
 from ipchain.scenario.files import names_a_folder
@@ -65,7 +66,9 @@ class ResultFolder:
         The first release did not store them, so files that the user added are accepted without a checksum. A
         register file may be missing, because its parsed records stand in for it.
         """
-        paths = sorted(path for path in (self.path / INPUTS).rglob("*") if path.is_file() and not path.is_symlink())
+        # The scenario may have named a file in any folder.
+        candidates = find_files(self.path / INPUTS, is_skipped=lambda _: False)
+        paths = [path for path in candidates if path.is_file() and not path.is_symlink()]
         names = [path.relative_to(self.path).as_posix() for path in paths]
         inputs = {name: self._read_bytes(name) for name in names}
 

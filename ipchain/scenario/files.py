@@ -23,6 +23,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import ComputerError, UsageError
+from ipchain.folder_search import find_files, list_resources
 from ipchain.problems import truncate
 from ipchain.register_files.records import MAX_REGISTER_BYTES, is_data_file, select_data_files
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
@@ -88,7 +89,7 @@ def _list_shipped(kind: Literal["cases", "scenarios"], suffix: str) -> tuple[tup
 def _walk_scenarios(folder: Traversable, prefix: str, suffix: str) -> Iterator[tuple[str, Traversable]]:
     if not folder.is_dir():
         return
-    for entry in folder.iterdir():
+    for entry in list_resources(folder):
         if entry.is_dir():
             yield from _walk_scenarios(entry, f"{prefix}{entry.name}/", suffix)
         elif entry.name.endswith(suffix):
@@ -159,8 +160,7 @@ class ScenarioSource(Struct, frozen=True):
 
 def list_data_files(folder: Path) -> tuple[str, ...]:
     """List the data files in a folder and below, as sorted relative paths. Links to folders are not followed."""
-    paths = (Path(parent, name) for parent, _, names in os.walk(folder) for name in names)
-    return select_data_files(path.relative_to(folder).as_posix() for path in paths)
+    return select_data_files(path.relative_to(folder).as_posix() for path in find_files(folder))
 
 
 def find_scenario(name_or_path: str | Path) -> ScenarioSource:

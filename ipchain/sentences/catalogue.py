@@ -13,6 +13,7 @@ from importlib.resources.abc import Traversable
 from typing import Final
 
 from ipchain.errors import InvariantViolation, UsageError
+from ipchain.folder_search import list_resources
 
 Language = str
 """The code of a language: the name of its folder, or of its file without `.toml`."""
@@ -104,7 +105,7 @@ def load_catalogue(language: Language) -> Mapping[str, str]:
 def read_language_text(parent: Traversable, language: Language, suffix: str) -> str:
     """Read the files in a language's folder below `parent`, then its single file. Empty if it has neither."""
     folder = parent / language
-    entries = sorted(folder.iterdir(), key=lambda entry: entry.name) if folder.is_dir() else []
+    entries = list_resources(folder) if folder.is_dir() else []
     entries.append(parent / f"{language}{suffix}")
     return "\n".join(
         entry.read_text(encoding="utf-8-sig") for entry in entries if entry.name.endswith(suffix) and entry.is_file()

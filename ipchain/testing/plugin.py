@@ -5,11 +5,13 @@ pytest loads this module at every start, so the simulator is imported only when 
 
 from collections.abc import Callable, Iterator
 from fnmatch import fnmatch
+from itertools import takewhile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from ipchain.folder_search import is_foreign_folder, is_metadata_file
 from ipchain.testing.answers import AnswerReporter, build_answer_properties
 from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
 from ipchain.version import VERSION
@@ -83,10 +85,23 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
     """Collect the files that are scenarios."""
     if not any(fnmatch(file_path.name, pattern) for pattern in parent.config.getini("ipchain_files")):
         return None
+    if _is_foreign_file(file_path, parent.session):
+        return None
     from ipchain.testing.items import ScenarioFile  # noqa: PLC0415 - see above
 
     collector: pytest.Collector = ScenarioFile.from_parent(parent, path=file_path)
     return collector
+
+
+def _is_foreign_file(file: Path, session: pytest.Session) -> bool:
+    """Return whether a tool left this file below a path that the user named.
+
+    pytest itself skips hidden folders and environments, unless the user configures it to collect them.
+    """
+    if session.isinitpath(file):
+        return False
+    folders = takewhile(lambda folder: not session.isinitpath(folder, with_parents=True), file.parents)
+    return is_metadata_file(file.name) or any(map(is_foreign_folder, folders))
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

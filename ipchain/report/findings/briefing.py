@@ -9,6 +9,7 @@ from typing import Final
 from markupsafe import Markup
 from msgspec.structs import replace
 
+from ipchain.folder_search import list_resources
 from ipchain.report.findings.file import FindingsFile, load_shipped_findings
 from ipchain.report.findings.harmonisation.search import HarmonisationTable
 from ipchain.report.findings.harmonisation.texts import localize_table
@@ -71,9 +72,7 @@ def _split_into_sheets(streams: Sequence[LocalizedWorkstream]) -> list[list[Loca
 
 def _find_law_date() -> date:
     """Find the latest `as_of` in the office files. No legal value on file is newer."""
-    office_files = (
-        file for file in (find_shipped_folder("nodes") / "offices").iterdir() if file.name.endswith(".yaml")
-    )
+    office_files = list_resources(find_shipped_folder("nodes") / "offices", ".yaml")
     days = (
         day for file in office_files for day in re.findall(r"\bas_of: ([\d-]{10})", file.read_text(encoding="utf-8"))
     )

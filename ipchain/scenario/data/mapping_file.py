@@ -9,6 +9,7 @@ from dataclasses import fields, replace
 from importlib.resources import files
 from typing import Final, TypeVar
 
+from ipchain.folder_search import list_resources
 from ipchain.problems import ScenarioError, has_errors, truncate
 from ipchain.register_files.open_points import ImportSurvey
 from ipchain.register_files.records import (
@@ -79,7 +80,7 @@ def with_mapping(hints: HintsType, name: str, read_file: Callable[[str], bytes])
 
 def _read_mapping(name: str, read_file: Callable[[str], bytes]) -> bytes:
     folder = files("ipchain.register_files") / "mappings"
-    shipped = {file.name.removesuffix(SUFFIX): file for file in folder.iterdir()}
+    shipped = {file.name.removesuffix(SUFFIX): file for file in list_resources(folder)}
     if name in shipped:
         return shipped[name].read_bytes()
     if "." not in name:

@@ -14,6 +14,7 @@ from typing import Final, Literal, cast
 from msgspec import Struct
 
 from ipchain.errors import UsageError
+from ipchain.folder_search import list_resources
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
 from ipchain.problems import ScenarioError, truncate
@@ -125,7 +126,7 @@ _MEASURED: Final = "measured"  # the name of both a profile and a shape
 def list_network_profiles() -> Mapping[str, str]:
     """Return the one-line description of each shipped network profile, sorted by name."""
     folder = find_shipped_folder("nodes") / "networks"
-    names = sorted(file.name.removesuffix(".yaml") for file in folder.iterdir() if file.name.endswith(".yaml"))
+    names = sorted(file.name.removesuffix(".yaml") for file in list_resources(folder, ".yaml"))
     return {name: _load_shipped_profile(name)[1] for name in names}
 
 

@@ -1,0 +1,16 @@
+"""Name the user's scenarios that the search of a folder leaves out, so that CI does not lose a test unnoticed."""
+
+import sys
+from collections.abc import Sequence
+
+from ipchain.experiment.plan import find_skipped_scenarios
+from ipchain.scenario.files import SUFFIX
+from ipchain.sentences.visible_text import escape_controls
+from ipchain.suggestions import format_short_list
+
+
+def print_skipped_scenarios(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> None:
+    """Print a note on standard error if any are skipped. It is no warning, which would fail `--strict`."""
+    if paths := find_skipped_scenarios(named, suffixes):
+        note = f"note: skipped in a hidden folder or environment: {format_short_list(paths, 3)}"
+        print(escape_controls(f"{note}; name the folder to include it"), file=sys.stderr)

@@ -1,0 +1,64 @@
+"""Search a user's folder, without what package managers, editors and operating systems leave in it.
+
+The rules apply only below the folder that is searched, so a path that the user names is never skipped.
+"""
+
+import os
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:  # every start imports this module
+    from importlib.resources.abc import Traversable
+
+_FOREIGN_FOLDERS: Final = frozenset(
+    {"site-packages", "dist-packages", "node_modules", "__MACOSX", "__pycache__", ".git", ".ipynb_checkpoints"}
+)
+_ENVIRONMENT_MARKERS: Final = ("pyvenv.cfg", "conda-meta")
+
+
+def is_metadata_file(name: str) -> bool:
+    """Return whether macOS added this file, as it does on shared drives and in archives."""
+    return name.startswith("._") or name == ".DS_Store"
+
+
+def is_foreign_folder(folder: Path) -> bool:
+    """Return whether a tool owns all of this folder, so that it has no original file of the user."""
+    # `pip install --target` and the caches of installers unpack our wheel outside any environment.
+    is_shipped_data = folder.parts[-2:] == ("ipchain", "shipped")
+    return is_shipped_data or folder.name in _FOREIGN_FOLDERS
+
+
+def is_skipped_folder(folder: Path) -> bool:
+    """Return whether a search leaves out this subfolder: it is foreign, hidden, or a virtual or conda environment."""
+    if folder.name.startswith(".") or is_foreign_folder(folder):
+        return True
+    return any(os.path.lexists(folder / marker) for marker in _ENVIRONMENT_MARKERS)
+
+
+def walk_folder(
+    folder: Path, is_skipped: Callable[[Path], bool] = is_skipped_folder
+) -> Iterator[tuple[Path, list[str], list[str]]]:
+    """Walk like `os.walk`, in sorted order. Links to folders are not followed."""
+    for parent, subfolders, names in os.walk(folder):
+        subfolders[:] = sorted(name for name in subfolders if not is_skipped(Path(parent, name)))
+        yield Path(parent), subfolders, sorted(name for name in names if not is_metadata_file(name))
+
+
+def find_files(
+    folder: Path, suffixes: str | tuple[str, ...] = "", is_skipped: Callable[[Path], bool] = is_skipped_folder
+) -> list[Path]:
+    """Find the files with one of these suffixes in the folder and below, sorted."""
+    walk = walk_folder(folder, is_skipped)
+    return sorted(parent / name for parent, _, names in walk for name in names if name.endswith(suffixes))
+
+
+def list_files(folder: Path, suffix: str) -> list[Path]:
+    """List the regular files with this suffix directly in the folder, sorted. Empty if there is no such folder."""
+    return sorted(path for path in folder.glob(f"*{suffix}") if not is_metadata_file(path.name) and path.is_file())
+
+
+def list_resources(folder: "Traversable", suffix: str = "") -> "list[Traversable]":
+    """List the entries with this suffix in a folder of shipped data, sorted. Such a folder may be in a ZIP file."""
+    entries = (entry for entry in folder.iterdir() if entry.name.endswith(suffix) and not entry.name.startswith("."))
+    return sorted(entries, key=lambda entry: entry.name)
