@@ -4,9 +4,9 @@ Tests pass their answers as user properties, so this works under xdist too.
 """
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, Literal
 
 import pytest
 
@@ -20,6 +20,9 @@ _MAX_ANSWERS_PER_FILE: Final = 3
 
 IGNORED: Final = "ignored"
 """The user property for a setting without effect. A pytest warning would fail a session under `-W error`."""
+
+SOURCE: Final = pytest.StashKey[Literal["file", "fixture"]]()
+"""How a test runs scenarios. Unrelated tests have no source, and may use the names of our properties for their own."""
 
 
 def build_answer_properties(answer: "Answer | None") -> list[tuple[str, object]]:
@@ -60,11 +63,18 @@ class AnswerReporter:
         self._by_file: dict[str, list[_RunAnswer]] = {}
         self._ignored_settings: set[str] = set()
 
+    @pytest.hookimpl(wrapper=True)
+    def pytest_runtest_makereport(self, item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+        """Copy the test's source to its report, which xdist sends with all attributes."""
+        report = yield
+        if SOURCE in item.stash:
+            vars(report)["ipchain_source"] = item.stash[SOURCE]
+        return report
+
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         """Keep the answers of a test, and the warnings of its file."""
-        self._ignored_settings |= {
-            str(text) for name, text in getattr(report, "user_properties", ()) if name == IGNORED
-        }
+        if getattr(report, "ipchain_source", None) == "file":
+            self._ignored_settings |= {str(text) for name, text in report.user_properties if name == IGNORED}
         for answer in _read_answers(report):
             self._by_file.setdefault(report.nodeid.partition("::")[0], []).append(answer)
 
@@ -103,8 +113,10 @@ class AnswerReporter:
 
 def _read_answers(report: pytest.TestReport) -> Iterator[_RunAnswer]:
     """The answers among the properties of a test's call. Each has an `answer` and ends with `register`."""
+    if report.when != "call" or not hasattr(report, "ipchain_source"):
+        return
     fields: dict[str, str] = {}
-    for name, value in getattr(report, "user_properties", ()) if report.when == "call" else ():
+    for name, value in report.user_properties:
         if name in ("answer", "law", "expected", "first_lines", "alert", "missed_faults"):
             fields[name] = str(value)
         elif name == "register" and "answer" in fields and value in ("whole", *_COUNTED_AS):

@@ -37,7 +37,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.testing.answers import IGNORED, build_answer_properties
+from ipchain.testing.answers import IGNORED, SOURCE, build_answer_properties
 from ipchain.testing.lock import describe_difference, format_update_command
 from ipchain.testing.unmet import MustCheckFailed, WishUnmet
 from ipchain.version import VERSION
@@ -116,6 +116,7 @@ class _ScenarioItem(pytest.Item):
     def create(cls, parent: ScenarioFile, name: str, *, scenario: Scenario, **what: Any) -> "_ScenarioItem":
         """Create the test of this name, with the tags of the scenario as marks."""
         item: _ScenarioItem = cls.from_parent(parent, name=name, scenario=scenario, **what)
+        item.stash[SOURCE] = "file"
         for tag in scenario.tags:
             if tag not in _PYTEST_MARKS:
                 item.config.addinivalue_line("markers", f"{tag}: a tag of scenarios")

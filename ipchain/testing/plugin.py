@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from ipchain.folder_search import is_foreign_folder, is_metadata_file
-from ipchain.testing.answers import AnswerReporter, build_answer_properties
+from ipchain.testing.answers import SOURCE, AnswerReporter, build_answer_properties
 from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
 from ipchain.version import VERSION
 
@@ -147,6 +147,7 @@ def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
     def run(scenario: "ScenarioInput", **options: Any) -> "Result":
         options.setdefault("strict", request.config.getoption("ipchain_strict"))
         result = play.run(scenario, **options)
+        request.node.stash[SOURCE] = "fixture"
         request.node.user_properties += [
             ("scenario", result.scenario.name),
             ("seed", str(result.seed)),

@@ -6,12 +6,15 @@ installed dependencies by a path file, behind its own packages. That ipchain its
 
 import json
 import os
+import re
+import shlex
 import site
 import subprocess
 import sys
 import venv
 import zipfile
 from pathlib import Path
+from xml.etree import ElementTree as ET
 
 import pytest
 from tools import require
@@ -38,16 +41,16 @@ def wheel(tmp_path_factory):
 def installed(wheel, tmp_path_factory):
     """The folder of programs of a fresh environment with the wheel in it."""
     home = tmp_path_factory.mktemp("clean")
-    venv.create(home / "env", with_pip=False)
-    python = home / "env" / "bin" / "python"
-    (packages,) = (home / "env" / "lib").glob("python*/site-packages")
+    venv.create(home / ".venv", with_pip=False)
+    python = home / ".venv" / "bin" / "python"
+    (packages,) = (home / ".venv" / "lib").glob("python*/site-packages")
     call(
         sys.executable, "-m", "pip", "--python", python, "install",
         "--quiet", "--no-compile", "--no-deps", "--no-index", "--disable-pip-version-check", wheel, cwd=home,
     )  # fmt: skip
     # Behind the environment's own packages, and without running path files: the checkout does not come with them.
     (packages / "borrowed.pth").write_text("\n".join(site.getsitepackages()) + "\n")
-    return home / "env" / "bin"
+    return home / ".venv" / "bin"
 
 
 def names_in(wheel):
@@ -132,3 +135,41 @@ def test_an_installation_knows_the_commit_it_was_built_from(installed, tmp_path)
     git = require("git")
     commit = call(git, "rev-parse", "HEAD", cwd=ROOT).stdout.strip() if (ROOT / ".git").exists() else ""
     assert f"(commit {commit}" in call(installed / "ipchain", "--version", cwd=tmp_path).stdout
+
+
+UNRELATED_TEST = """
+import pytest
+
+def test_unrelated(record_property):
+    for name, value in (("ignored", "my own rows"), ("answer", "my own answer"), ("register", "broken")):
+        record_property(name, value)
+    with pytest.raises(AssertionError, match="assert 2 == 3"):  # only a rewritten assertion has this message
+        assert len("ab") == 3
+"""
+
+
+def test_the_ci_guide_runs_as_printed_in_a_project_with_an_inner_environment(installed):
+    project = installed.parents[1]
+    guide = (ROOT / "docs/guides/ci.md").read_text(encoding="utf-8")
+    scenario = re.search(r"```yaml\n(.*?)```", guide, re.DOTALL)[1]
+    commands = re.search(r"```sh\n(.*?)```", guide, re.DOTALL)[1].splitlines()
+    (project / "leader.ipchain.yaml").write_text(scenario, encoding="utf-8")
+    (project / "test_unrelated.py").write_text(UNRELATED_TEST, encoding="utf-8")
+    (project / "__MACOSX").mkdir()
+    for name in ("._leader.ipchain.yaml", "__MACOSX/leader.ipchain.yaml"):
+        (project / name).write_bytes(b"\0\5\26\7")
+    ipchain_command, pytest_command = map(shlex.split, commands)
+
+    run = call(installed / ipchain_command[0], *ipchain_command[1:], cwd=project)
+    (suite,) = ET.parse(project / "scenarios.xml").getroot()
+    assert float(suite.find("testcase[@name='new-leader']").get("time")) > 0
+    assert not run.stderr
+
+    session = call(installed / "python", "-m", *pytest_command, cwd=project)  # the borrowed pytest has no script here
+    names = [case.get("name") for case in ET.parse(project / "scenarios.xml").iter("testcase")]
+    assert names == ["leader[seed=1]", "test_unrelated"]
+    assert "my own" not in session.stdout
+
+    # These are imported before any code of the plugin can run.
+    rewritten_modules = {path.name.partition(".")[0] for path in installed.parent.rglob("*-pytest-*.pyc")}
+    assert rewritten_modules <= {"__init__", "folder_search", "old_names", "plain_imports", "version"}
