@@ -18,6 +18,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
 from ipchain.errors import ComputerError, UsageError, require_linux
+from ipchain.experiment.cpu_count import count_usable_cpus
 from ipchain.node.broker.errors import BrokerMissing
 from ipchain.node.broker.program import find_program
 from ipchain.report.build import describe_python, find_dependency_versions, format_version_line
@@ -76,7 +77,7 @@ def _run_checks(runs: Path) -> Iterable[DoctorFinding]:
     yield from _check_packages()
     yield _check_terminal()
     yield _check_runs_folder(runs)
-    yield DoctorFinding("processors", "fine", f"{os.cpu_count() or 1}; 'ipchain run --jobs N' uses several")
+    yield DoctorFinding("processors", "fine", f"{count_usable_cpus()}; 'ipchain run --jobs N' uses several")
     yield _check_broker()
     yield _check_environment()
 

@@ -1,6 +1,5 @@
 """`ipchain run`: run scenarios, save the results, and exit with the verdict."""
 
-import os
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, redirect_stdout
@@ -25,6 +24,7 @@ from ipchain.cli.run_modes import check_flags
 from ipchain.cli.run_options import OUTPUT, SCENARIO, FileFlags, RunFlags, SelectionFlags
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.errors import UsageError
+from ipchain.experiment.cpu_count import count_usable_cpus
 from ipchain.experiment.plan import (
     Plan,
     PlannedComparison,
@@ -382,7 +382,7 @@ def _start_runs(
     planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: RunPrinter
 ) -> Iterator[FinishedRun]:
     # Concurrent live runs would delay one another.
-    default_jobs = 1 if settings.transport != "simulated" else os.cpu_count() or 1
+    default_jobs = 1 if settings.transport != "simulated" else count_usable_cpus()
     jobs = min(len(planned), flags.jobs or default_jobs)
     if jobs <= 1:
         return run_sequentially(planned, settings, deadline, flags.should_stop_after, printer.open_progress_display)

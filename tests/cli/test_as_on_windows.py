@@ -53,7 +53,7 @@ steps:
 
 
 def test_workers_are_as_many_as_asked_for_up_to_the_handles_that_can_be_waited_for(monkeypatch):
-    monkeypatch.setattr(workers, "os", SimpleNamespace(name="nt", cpu_count=lambda: 128))
+    monkeypatch.setattr(workers, "count_usable_cpus", lambda: 128)
     monkeypatch.setattr(processes, "sys", SimpleNamespace(platform="win32"))
     asked = (workers.WorkerPool(jobs).process_count for jobs in (4, None))
     assert [processes.ProcessPool(abs, count).max_workers for count in asked] == [4, 61]

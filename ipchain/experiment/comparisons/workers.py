@@ -3,7 +3,6 @@
 Local workers are those of `processes`; joblib talks to the cluster. Tasks and results are plain values.
 """
 
-import os
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
@@ -17,6 +16,7 @@ from msgspec import Struct
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.experiment.comparisons.comparison_run import RunTask, run_task
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
+from ipchain.experiment.cpu_count import count_usable_cpus
 from ipchain.experiment.processes import ProcessPool, make_picklable
 from ipchain.structs import replaceable
 
@@ -37,7 +37,7 @@ class WorkerPool(Struct, frozen=True):
     @property
     def process_count(self) -> int:
         """The number of concurrent runs on this machine."""
-        return self.jobs or os.cpu_count() or 1
+        return self.jobs or count_usable_cpus()
 
     # The released name.
     processes = process_count
