@@ -35,7 +35,7 @@ def export(result: Result, out: str | Path, *, to: ExportFormat = "csv", force: 
         result: The result of `ipchain.run`.
         out: The folder for the files.
         to: `"csv"`, `"jsonl"` or `"parquet"` for one file for each table, or `"st96"` for the registers as WIPO ST.96
-            XML.
+            XML. `"excel"` is CSV with the byte order mark by which Excel recognises UTF-8.
         force: Replace files of the same name that have other contents.
 
     Raises:

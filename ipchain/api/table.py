@@ -21,7 +21,7 @@ from ipchain.api.errors import NoSuchName
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.errors import ComputerError, UsageError
 from ipchain.report import tables
-from ipchain.report.tables import Kind, Value, encode_csv, encode_parquet
+from ipchain.report.tables import Kind, Value, encode_parquet, encode_table
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.vocabulary import to_metric_id, to_metric_name
@@ -98,20 +98,21 @@ class Table:
         """The description of each column, with its unit."""
         return {column.name: column.meaning for column in self._data.columns}
 
-    def to_csv(self, path: str | Path) -> Path:
+    def to_csv(self, path: str | Path, *, excel: bool = False) -> Path:
         """Write the table as CSV (UTF-8, RFC 4180) and return its path.
 
         Text that a spreadsheet would take for a formula gets a leading apostrophe.
 
         Args:
             path: The file, in a folder that exists. An existing file is replaced.
+            excel: Begin with the byte order mark by which Excel recognises UTF-8.
 
         Raises:
             ComputerError: The file cannot be written.
         """
         file = Path(path)
         try:
-            file.write_bytes(encode_csv(self._data))
+            file.write_bytes(encode_table(self._data, "excel" if excel else "csv"))
         except OSError as error:
             raise ComputerError(f"cannot write {file}: {error.strerror or type(error).__name__}") from error
         return file

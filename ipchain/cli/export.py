@@ -18,7 +18,7 @@ from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.visible_text import escape_controls
 
 ExportFormatOption = Annotated[
-    ExportFormat, flag("--to", help="The format of the files; st96 writes the registers as WIPO's XML.")
+    ExportFormat, flag("--to", help="The format; excel is CSV for Excel, st96 the registers as WIPO's XML.")
 ]
 
 

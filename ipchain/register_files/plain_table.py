@@ -3,12 +3,11 @@
 A user corrects the table in a spreadsheet, and `plain_reading` reads it back without guessing.
 """
 
-import re
-from collections.abc import Iterable
 from contextlib import suppress
 from typing import Final
 
 from ipchain.register_files.cells import parse_right_number
+from ipchain.register_files.csv_lines import format_csv_line
 from ipchain.register_files.plain_cells import LIST_SEPARATOR, TEXT_MARK, escape_characters, join_names, mark_as_text
 from ipchain.register_files.plain_dealings import DEALING_COLUMNS, format_dealings
 from ipchain.register_files.plain_refusals import REFUSED_COLUMN
@@ -24,16 +23,13 @@ BASIC_COLUMNS: Final = (
 """The columns that the tables of all releases have."""
 COLUMNS: Final = (*BASIC_COLUMNS, *DEALING_COLUMNS, REFUSED_COLUMN)
 
-_NEEDS_QUOTES: Final = re.compile(r'[",;\n]')
-"""Includes the semicolon, which `csv.writer` leaves unquoted, because some spreadsheets split at both separators."""
-
 
 def format_plain_table(reading: ImportResult) -> bytes:
     """Format the imported rights, and then the refused records, as CSV.
 
     Excel recognises UTF-8 only by its byte order mark.
     """
-    lines = [_format_line(COLUMNS)]
+    lines = [format_csv_line(COLUMNS)]
     for right in reading.imported:
         origin = "state assumed" if reading.is_state_assumed(right) else right.status
         source = format_text(f"{right.file}, row {right.row}: {origin}")
@@ -73,12 +69,4 @@ def _format_number(number: str) -> str:
 
 
 def _format_row(cells: Fields) -> str:
-    return _format_line(cells.get(column, "") for column in COLUMNS)
-
-
-def _format_line(cells: Iterable[str]) -> str:
-    return ",".join(map(_quote, cells)) + "\r\n"
-
-
-def _quote(cell: str) -> str:
-    return '"' + cell.replace('"', '""') + '"' if _NEEDS_QUOTES.search(cell) else cell
+    return format_csv_line(cells.get(column, "") for column in COLUMNS)

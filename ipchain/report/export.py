@@ -1,5 +1,6 @@
 """Builds the files of an export: tables as CSV, JSON Lines or Parquet, or registers as WIPO ST.96 XML."""
 
+import re
 from collections.abc import Iterable, Sequence
 from datetime import date
 from pathlib import Path
@@ -17,7 +18,7 @@ from ipchain.rights.extracts import RegisterExtract
 from ipchain.sentences.amounts import format_count
 from ipchain.suggestions import format_short_list
 
-ExportFormat = Literal["csv", "jsonl", "parquet", "st96"]
+ExportFormat = Literal["csv", "excel", "jsonl", "parquet", "st96"]
 
 
 class ExportFile(NamedTuple):
@@ -31,11 +32,27 @@ class ExportFile(NamedTuple):
         """Return whether this file has all of the old content. A table of an older release lacks the last columns."""
         if not self.name.endswith(".csv"):
             return self.content == old_content
-        old_lines = old_content.splitlines()
-        new_lines = self.content.splitlines()
+        old_lines = _remove_optional_quotes(old_content).splitlines()
+        new_lines = _remove_optional_quotes(self.content).splitlines()
         if len(old_lines) != len(new_lines):
             return False
         return all(new == old or new.startswith(old + b",") for old, new in zip(old_lines, new_lines, strict=True))
+
+    def is_stored_at(self, path: Path) -> bool:
+        """Return whether this table is there already. Its quotes then stay, since a run may have its checksum."""
+        if not (self.name.endswith(".csv") and path.is_file()):
+            return False
+        return _remove_optional_quotes(path.read_bytes()) == _remove_optional_quotes(self.content)
+
+
+def _remove_optional_quotes(content: bytes) -> bytes:
+    """Unquote the cells that RFC 4180 allows bare. Releases up to 0.5.0 did not quote for semicolons and tabs."""
+
+    def unquote(cell: re.Match[bytes]) -> bytes:
+        text = cell[0][1:-1]
+        return cell[0] if re.search(rb'[",\r\n]', text) else text
+
+    return re.sub(rb'(?:"[^"]*")+', unquote, content)
 
 
 class Export(NamedTuple):
@@ -55,7 +72,8 @@ class Export(NamedTuple):
                 remedy = "choose another folder, or replace it with --force (in Python, force=True)"
                 raise UsageError(f"{path} already exists and differs; {remedy}")
         for path, file in zip(paths, self.files, strict=True):
-            write_atomically(path, file.content, "another folder with --out DIR")
+            if force or not file.is_stored_at(path):
+                write_atomically(path, file.content, "another folder with --out DIR")
         return paths
 
 
@@ -84,9 +102,11 @@ def build_run_export(summary: Summary, run: RunFacts | None, export_format: Expo
 
 def build_table_export(tables: Iterable[Table], table_format: Format) -> Export:
     """Build one file for each table. Raises ComputerError if the format needs a package that is not installed."""
+    # A comparison's own CSV files have checksums, so those for Excel must not replace them.
+    suffix = "excel.csv" if table_format == "excel" else table_format
     return Export(
         [
-            ExportFile(f"{table.name}.{table_format}", encode_table(table, table_format), _describe_table(table))
+            ExportFile(f"{table.name}.{suffix}", encode_table(table, table_format), _describe_table(table))
             for table in tables
         ]
     )

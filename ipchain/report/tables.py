@@ -8,7 +8,6 @@ keep all text unchanged.
 """
 
 import codecs
-import csv
 import io
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
@@ -18,10 +17,11 @@ from typing import Final, Literal
 import msgspec
 
 from ipchain.errors import ComputerError
+from ipchain.register_files.csv_lines import format_csv_line
 
 Value = str | int | float | bool | None
 Kind = Literal["text", "whole", "number", "yes-no"]
-Format = Literal["csv", "jsonl", "parquet"]
+Format = Literal["csv", "excel", "jsonl", "parquet"]
 
 _FORMULA_PREFIXES: Final = ("=", "+", "-", "@", "\t", "\r")
 
@@ -73,17 +73,20 @@ def encode_csv(table: Table) -> bytes:
     return _encode_delimited(table, ",")
 
 
+def _encode_excel_csv(table: Table) -> bytes:
+    """Encode the table as CSV with the byte order mark by which Excel recognises UTF-8."""
+    return codecs.BOM_UTF8 + encode_csv(table)
+
+
 def encode_tsv(table: Table) -> bytes:
     """Encode the table like CSV, but with tabs, and with the byte order mark by which Excel recognises UTF-8."""
     return codecs.BOM_UTF8 + _encode_delimited(table, "\t")
 
 
 def _encode_delimited(table: Table, delimiter: str) -> bytes:
-    buffer = io.StringIO(newline="")
-    writer = csv.writer(buffer, delimiter=delimiter, lineterminator="\r\n")
-    writer.writerow(column.name for column in table.columns)
-    writer.writerows([_format_csv_value(value) for value in row] for row in table.rows)
-    return buffer.getvalue().encode("utf-8", "backslashreplace")
+    lines = [format_csv_line((column.name for column in table.columns), delimiter)]
+    lines += (format_csv_line(map(_format_csv_value, row), delimiter) for row in table.rows)
+    return "".join(lines).encode("utf-8", "backslashreplace")
 
 
 def encode_jsonl(table: Table) -> bytes:
@@ -130,6 +133,7 @@ def _format_csv_value(value: Value) -> str:
 
 _ENCODERS: Final[Mapping[Format, Callable[[Table], bytes]]] = {
     "csv": encode_csv,
+    "excel": _encode_excel_csv,
     "jsonl": encode_jsonl,
     "parquet": encode_parquet,
 }
