@@ -47,6 +47,7 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
 from ipchain.report.github import is_github_actions
+from ipchain.report.junit import add_wall_time
 from ipchain.report.markdown import describe_differences
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.summary import ASSUMED_LAW_NOTE
@@ -93,6 +94,7 @@ def run_comparison(
     language = settings.language or language_or_english(planned.scenario.language)
     exit_code = find_comparison_exit_code(summary)
     junit = build_comparison_junit(summary, saved.advice, planned.name_or_path, rerun_command)
+    junit = add_wall_time(junit, elapsed_us)
     markdown = format_comparison_markdown(summary, rerun_command, language)
     if saved.advice is not None:
         exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)

@@ -89,7 +89,7 @@ def format_junit(suites: Iterable[JUnitSuite]) -> bytes:
 def format_command_junit(errors: Iterable[Alert], details: str = "") -> bytes:
     """Return a JUnit file with the errors of the command itself, which belong to no run. `details` keeps its lines."""
     cases = [build_alert_case(error, "", *details.splitlines()) for error in errors]
-    return serialize_suites([build_suite_element("ipchain run", {}, cases, "")])
+    return serialize_suites([build_suite_element("ipchain run", {}, cases, "", took_us=0)])
 
 
 def build_alert_case(alert: Alert, file: str, *details: str) -> JUnitCase:
@@ -138,15 +138,31 @@ def build_suite_element(
 ) -> Element:
     """Build a suite with its properties, cases and counts. The caller escapes control characters in `output` only."""
     suite = Element("testsuite", name=escape_controls(name))
-    if took_us is not None:
-        suite.set("time", f"{took_us / 1_000_000:.3f}")
     properties = SubElement(suite, "properties")
     for key, value in facts.items():
         SubElement(properties, "property", name=key, value=escape_controls(value))
     suite.extend([_build_case_element(name, case) for case in cases])
     SubElement(suite, "system-out").text = output
     suite.attrib |= {attribute: str(len(suite.findall(path))) for attribute, path in _COUNT_PATHS.items()}
+    if took_us is not None:
+        _set_times(suite, took_us)
     return suite
+
+
+def add_wall_time(document: bytes, took_us: int) -> bytes:
+    """Divide the wall time of a comparison evenly among the suites of its JUnit file."""
+    suites = list(fromstring(document))  # noqa: S314 - our own output
+    for suite in suites:
+        _set_times(suite, took_us // len(suites))
+    return serialize_suites(suites)
+
+
+def _set_times(suite: Element, took_us: int) -> None:
+    """Give each case an equal share of the suite's time: one run serves all checks, and GitLab adds up the cases."""
+    suite.set("time", f"{took_us / 1_000_000:.3f}")
+    cases = suite.findall("testcase")
+    for case in cases:
+        case.set("time", f"{took_us / len(cases) / 1_000_000:.6f}")
 
 
 def _build_case_element(suite_name: str, case: JUnitCase) -> Element:
