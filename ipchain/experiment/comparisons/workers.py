@@ -1,27 +1,22 @@
 """Distribute work over this computer's processors, or over an existing Dask cluster.
 
-Local workers are those of `processes`; joblib talks to the cluster. Tasks and results are plain values.
+Local workers are those of `processes`; `cluster` talks to Dask. Tasks and results are plain values.
 """
 
-import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
-from contextlib import closing, contextmanager
-from importlib import import_module
+from contextlib import closing
 from threading import Event
 from time import monotonic_ns
-from typing import Final, TypeVar, cast
+from typing import TypeVar
 
 from msgspec import Struct
 
-from ipchain.errors import ComputerError, IpchainError
+from ipchain.errors import IpchainError
 from ipchain.experiment.comparisons.comparison_run import RunTask, run_task
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.cpu_count import count_usable_cpus
 from ipchain.experiment.processes import ProcessPool, make_picklable
 from ipchain.structs import replaceable
-
-CONNECT_WITHIN_S: Final = 15
-"""The timeout for connecting to a Dask scheduler."""
 
 Input = TypeVar("Input")
 Output = TypeVar("Output")
@@ -82,7 +77,9 @@ def run_tasks(
     if pool.scheduler is None:
         results = _run_locally(admitted_tasks, pool.process_count)
     else:
-        results = _run_on_cluster(admitted_tasks, pool.scheduler)
+        from ipchain.experiment.comparisons.cluster import map_on_cluster  # noqa: PLC0415 - slow to load
+
+        results = map_on_cluster(_try_task, admitted_tasks, pool.scheduler)
 
     with closing(results):
         for task, run in results:
@@ -103,48 +100,6 @@ def _run_locally(tasks: Iterator[RunTask], processes: int) -> Generator[TaskResu
         return
     with ProcessPool(_try_task, processes) as workers:
         yield from (result for _, result in workers.map_unordered(tasks))
-
-
-def _run_on_cluster(tasks: Iterator[RunTask], scheduler: str) -> Generator[TaskResult, None, None]:
-    try:
-        distributed = import_module("dask.distributed")
-    except ImportError as error:
-        message = "a cluster needs Dask: pip install 'dask[distributed]'"
-        raise ComputerError(f"--scheduler {scheduler}: {message}") from error
-    from joblib import Parallel, delayed, parallel_config  # noqa: PLC0415 - costs 0.15 s
-
-    try:
-        client = distributed.Client(scheduler, timeout=CONNECT_WITHIN_S, set_as_default=True)
-    except (OSError, ValueError, TimeoutError) as error:
-        message = "no scheduler answers there; start one with 'dask scheduler', and workers with 'dask worker ADDRESS'"
-        raise ComputerError(f"--scheduler {scheduler}: {message}") from error
-    with client:
-        thread_count = sum(client.nthreads().values())
-        if not thread_count:
-            message = f"the scheduler has no workers; start some with 'dask worker {scheduler} --nthreads 1'"
-            raise ComputerError(f"--scheduler {scheduler}: {message}")
-        if thread_count == 1:  # joblib would run the tasks in this process
-            yield from (client.submit(_try_task, task, pure=False).result() for task in tasks)
-            return
-        with parallel_config(backend="dask", n_jobs=-1):
-            # One task at a time for each worker: queued tasks could not be cancelled at the deadline.
-            parallel = Parallel(return_as="generator_unordered", batch_size=1, pre_dispatch=thread_count)
-            with _cancel_on_exit(parallel(delayed(_try_task)(task) for task in tasks)) as results:
-                for result in results:  # noqa: UP028 - `yield from` would close `results` before `_cancel_on_exit` can
-                    yield result
-
-
-@contextmanager
-def _cancel_on_exit(parallel_output: object) -> Iterator[Generator[TaskResult, None, None]]:
-    """Yield the generator that `Parallel` returns, although it is typed as a list. Cancel its tasks on exit."""
-    results = cast("Generator[TaskResult, None, None]", parallel_output)
-    try:
-        yield results
-    finally:
-        with warnings.catch_warnings():
-            # joblib warns about cancelled tasks, which are intended here.
-            warnings.filterwarnings("ignore", message=r"\d+ tasks (which were|have been)", category=UserWarning)
-            results.close()
 
 
 def _try_task(task: RunTask) -> TaskResult:
