@@ -28,6 +28,7 @@ from ipchain.report.provenance import Invocation, Stopwatch
 from ipchain.report.tables import Column
 from ipchain.scenario.files import NEEDS_SUFFIX, ScenarioSource, refuse_referenced_file
 from ipchain.scenario.needs.reading import load_needs
+from ipchain.scenario.yaml.portable import quote_ambiguous_scalars
 from ipchain.scenario.yaml.writing import format_yaml_document
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.sentence import Sentence
@@ -110,9 +111,8 @@ def advise(
     if isinstance(needs, Mapping):
         data = to_yaml_data(needs)
         assert isinstance(data, dict)
-        source = ScenarioSource(
-            "advice", f"advice{NEEDS_SUFFIX}", format_yaml_document(data).encode(), refuse_referenced_file
-        )
+        text = quote_ambiguous_scalars(format_yaml_document(data))
+        source = ScenarioSource("advice", f"advice{NEEDS_SUFFIX}", text.encode(), refuse_referenced_file)
         needs_file = load_needs(source)
     elif isinstance(needs, str | Path):
         needs_file = load_needs(needs)

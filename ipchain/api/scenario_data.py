@@ -9,6 +9,7 @@ from typing import Final
 
 from ipchain.api.arguments import to_python_value
 from ipchain.errors import UsageError
+from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.yaml.guard import MAX_NESTING_DEPTH
 from ipchain.scenario.yaml.writing import YamlData, format_yaml_document
@@ -48,4 +49,4 @@ def format_scenario_yaml(scenario: Mapping[str, object]) -> str:
     defaults = {"ipchain": 1} if "extends" in scenario else _DEFAULTS
     data = to_yaml_data({**defaults, **scenario})
     assert isinstance(data, dict)
-    return format_yaml_document(data)
+    return make_portable(format_yaml_document(data))

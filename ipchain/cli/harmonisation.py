@@ -14,6 +14,7 @@ from ipchain.report.findings.harmonisation.texts import (
 )
 from ipchain.report.findings.terminal import INDENT, align_columns
 from ipchain.report.page.words import Localizer
+from ipchain.scenario.describing.portable import make_portable
 from ipchain.sentences.catalogue import Language
 
 
@@ -21,7 +22,7 @@ def save_table(table: HarmonisationTable, language: Language, folder: Path) -> N
     """Write the TSV file, and the scenario of each cell, into an existing folder."""
     (folder / "harmonisation.tsv").write_bytes(encode_table_as_tsv(table, language))
     for cell in _list_cells(localize_table(table, language)):
-        (folder / f"{cell.name}.ipchain.yaml").write_text(cell.scenario, encoding="utf-8")
+        (folder / f"{cell.name}.ipchain.yaml").write_text(make_portable(cell.scenario), encoding="utf-8")
 
 
 def describe_table(table: LocalizedTable, language: Language, *, with_cells: bool) -> Iterator[Paragraph]:

@@ -31,7 +31,7 @@ from ipchain.register_files.records import (
 )
 from ipchain.rights.law import OfficeLaw, build_office_law
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.data.mapping_file import draft_mapping_file, with_mapping
+from ipchain.scenario.data.mapping_file import MAPPING, draft_mapping_file, with_mapping
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
     build_invented_profile,
@@ -40,6 +40,7 @@ from ipchain.scenario.data.offices import (
     list_real_offices,
     load_profile,
 )
+from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.files import list_data_files
 from ipchain.scenario.yaml.values import parse_date
 from ipchain.sentences.visible_text import escape_controls
@@ -107,7 +108,7 @@ def preview(
         with _wrapped_errors(list_all=output.verbose > 0):
             guess = survey_register(tuple(_read_files(files)), hints, law, today, code)
         draft = "".join(f"{escape_controls(line)}\n" for line in draft_mapping_file(guess, hints))
-        _write_new_file(Path(write_mapping), draft.encode())
+        _write_new_file(Path(write_mapping), make_portable(draft, MAPPING).encode())
         if output.json:
             print_json(msgspec.json.encode({"mapping": write_mapping}))
         elif not output.quiet:

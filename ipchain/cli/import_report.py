@@ -24,6 +24,7 @@ from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.parts import advance_part
 from ipchain.scenario.completing.imported_names import build_holding, name_imported_right
 from ipchain.scenario.data.mapping_file import MAPPING
+from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.reading.binding import write_fields
 from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
@@ -144,10 +145,10 @@ class ImportReport:
             "unreadable": "skip" if skips_refused else "",
         }
         yield from ("", "In a scenario beside the files")
-        yield from (f"  calendar: {self._today}", "  holdings:", f"    {self._office or 'OFFICE'}:")
-        for key, text in fields.items():
-            if text:
-                yield from _wrap_yaml(escape_controls(f"      {key}: {text}"))
+        lines = [f"  calendar: {self._today}", "  holdings:", f"    {self._office or 'OFFICE'}:"]
+        lines += [escape_controls(f"      {key}: {text}") for key, text in fields.items() if text]
+        for line in make_portable("\n".join(lines)).split("\n"):
+            yield from _wrap_yaml(line)
 
     def _is_past_expiry(self, right: ParsedRight, state: str) -> bool:
         """Return whether the right keeps its state beyond its expiry date, as it does where the law is not known."""

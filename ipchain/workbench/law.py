@@ -22,6 +22,7 @@ from ipchain.scenario.loader import parse_written_tree
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.assume import ASSUME, FILE_KEY
 from ipchain.scenario.settings import iter_assumed_settings, strip_positions
+from ipchain.scenario.yaml.portable import quote_ambiguous_scalars
 from ipchain.scenario.yaml.writing import format_yaml_document
 from ipchain.sentences.citation import cite_fact
 from ipchain.sentences.clauses import as_sentence, make_literal_clause
@@ -250,4 +251,6 @@ def format_office_file(story: Scenario, office: OfficeId) -> str:
         if assumption.citation:
             group["source"] = assumption.citation
         max_depth = max(max_depth, len(keys))
-    return _OFFICE_FILE_HEADER.format(office=office) + format_yaml_document(document, max_depth + 1)
+    return _OFFICE_FILE_HEADER.format(office=office) + quote_ambiguous_scalars(
+        format_yaml_document(document, max_depth + 1)
+    )

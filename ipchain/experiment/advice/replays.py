@@ -13,6 +13,7 @@ from ipchain.experiment.advice.judge import CandidateJudge, build_busy_trial, bu
 from ipchain.experiment.advice.trial_runs import NeedOutcome
 from ipchain.governance.tally import Ballots
 from ipchain.names import MINUTE, SECOND, YEAR
+from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX
 from ipchain.scenario.needs.model import CandidateDesign, Needs, Remedies, ScenarioKeys, Trial
 from ipchain.scenario.needs.rules import MAJORITY, VotingRule, build_governance_keys, parse_rule_name
@@ -195,6 +196,7 @@ def _describe_failure(needs: Needs, row: str, need: str) -> Sentence:
 
 
 def _format_scenario(needs: Needs, title: Sentence, keys: ScenarioKeys, seed: int) -> str:
-    return format_yaml_document(
+    text = format_yaml_document(
         {**build_header_keys(needs, title.text(language_or_english(needs.language))), "seed": str(seed), **keys}
     )
+    return make_portable(text)

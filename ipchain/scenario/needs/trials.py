@@ -18,6 +18,7 @@ from msgspec.structs import replace
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, MINUTE, SECOND, YEAR, Micros, OfficeId
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
+from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.needs.model import MAX_VALIDATORS, LedgerScope, LinkLimit, Needs, ScenarioKeys, Trial
 from ipchain.scenario.needs.rules import build_governance_keys
@@ -117,7 +118,8 @@ def build_comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -
         "measure": {"warm_up": format_duration(START_US), "bootstrap": "1000"},
     }
     beside = ((NEEDS_FILE_NAME, needs.source),)
-    return ScenarioText(needs.name, needs.path, format_yaml_document(keys, depth=4).encode(), beside, allow_large=True)
+    text = make_portable(format_yaml_document(keys, depth=4))
+    return ScenarioText(needs.name, needs.path, text.encode(), beside, allow_large=True)
 
 
 def build_header_keys(needs: Needs, title: str) -> ScenarioKeys:

@@ -176,7 +176,7 @@ def check_parser_events(
         if count > limits.max_events:
             raise YamlRejected(_build_event_count_problem(event.position, limits))
         if event.kind == "directive":
-            message = "a directive ('%') is not used here"
+            message = "no directive but '%YAML 1.2' is used here"
             raise YamlRejected(Problem("E101", Position(source, 1, 1), message, "delete the line that begins with '%'"))
         if event.kind == "document":
             documents += 1

@@ -112,7 +112,7 @@ def _convert_events(source: Source, events: Iterable[Any]) -> Iterator[ParserEve
         kind = _KINDS.get(type(event).__name__)
         if kind is None:
             continue
-        if kind == "document" and (event.version or event.tags):
+        if kind == "document" and (event.version not in {None, (1, 2)} or event.tags):
             kind = "directive"
         text, style = (event.value, event.style) if kind == "scalar" else ("", None)
 

@@ -19,7 +19,7 @@ from ipchain.checkers.second_reading.tracker import share_tracker
 from ipchain.names import Height
 from ipchain.office.trace_events import build_entry_event
 from ipchain.scenario.checking.step_dates import find_latest_start_date
-from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.describing.writer import dump_canonical_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Register, Step
@@ -76,7 +76,7 @@ def shrink_story(scenario: Scenario, still_fails: Callable[[Scenario], bool]) ->
     while chunk_size := chunk_size // 2:
         for start in reversed(range(0, len(scenario.steps), chunk_size)):
             remaining_steps = _chain_steps((*scenario.steps[:start], *scenario.steps[start + chunk_size :]))
-            candidate, _ = parse(dump_resolved_yaml(replace(scenario, steps=remaining_steps)), scenario.name)
+            candidate, _ = parse(dump_canonical_yaml(replace(scenario, steps=remaining_steps)), scenario.name)
             if candidate is not None and still_fails(candidate):
                 scenario = candidate
     return scenario

@@ -19,7 +19,7 @@ from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.processes import ProcessPool
 from ipchain.experiment.runner import run
 from ipchain.names import MILLISECOND, SECOND, Micros
-from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.describing.writer import dump_canonical_yaml
 from ipchain.search.shrinking.plain_data import (
     ScenarioData,
     YamlValue,
@@ -203,7 +203,7 @@ class ShrinkSearch:
 
         def resolve(file: ScenarioData) -> ScenarioData | None:
             scenario = load_candidate(self._goal, format_scenario_data(file))
-            return None if scenario is None else parse_scenario_data(dump_resolved_yaml(scenario))
+            return None if scenario is None else parse_scenario_data(dump_canonical_yaml(scenario))
 
         resolved_file = resolve(self.file)
         for shorten in list_abbreviations(self.file):

@@ -20,8 +20,9 @@ from ipchain.names import MILLISECOND, SECOND
 from ipchain.problems import InvalidValue
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
 from ipchain.scenario.completing.run_names import build_caption_names
+from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.describing.rewording import reword_text
-from ipchain.scenario.describing.writer import dump_resolved_yaml, list_companion_files
+from ipchain.scenario.describing.writer import dump_canonical_yaml, list_companion_files
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import to_scenario_text as source_of
 from ipchain.scenario.model import Scenario
@@ -155,7 +156,7 @@ def shrink(
     goal = ShrinkGoal(
         check, first_failure.kind, text, signatures, is_fair(scenario, check), has_deadline(scenario, check)
     )
-    file = parse_scenario_data(dump_resolved_yaml(_without_generated_captions(scenario)))
+    file = parse_scenario_data(dump_canonical_yaml(_without_generated_captions(scenario)))
     for key in ("ask", "answers"):  # they belong to the title
         file.pop(key, None)
 
@@ -170,11 +171,11 @@ def shrink(
     file["title"] = json.dumps(f"Breaks {check_name}")
 
     search = ShrinkSearch(goal, file, first_failure, left, where)
-    source = reword_text(_get_self_contained_source(original, goal))
+    source = make_portable(reword_text(_get_self_contained_source(original, goal)))
     max_bytes = len(source.encode()) or sys.maxsize
     with search.workers:
         is_complete = search.shrink()
-        bodies = (reword_text(format_scenario_data(result)) for result in search.iter_results())
+        bodies = (make_portable(reword_text(format_scenario_data(result))) for result in search.iter_results())
         body = next((candidate for candidate in bodies if len(candidate.encode()) <= max_bytes), source)
 
     # The result must fail twice, with the same trace.
@@ -243,8 +244,8 @@ def _get_self_contained_source(scenario: Scenario, goal: ShrinkGoal) -> str:
     reloaded = load_candidate(goal, source)
     if reloaded is None or reloaded.compare is not None or "extends" in parse_scenario_data(source):
         return ""
-    if parse_scenario_data(dump_resolved_yaml(replace(reloaded, seed=scenario.seed))) != parse_scenario_data(
-        dump_resolved_yaml(scenario)
+    if parse_scenario_data(dump_canonical_yaml(replace(reloaded, seed=scenario.seed))) != parse_scenario_data(
+        dump_canonical_yaml(scenario)
     ):
         return ""
     if reloaded.seed == scenario.seed:
