@@ -21,8 +21,10 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.dates import has_resolved_dates
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.consensus import Consensus
+from ipchain.scenario.sections.ledgers import MAX_LEDGERS
 from ipchain.scenario.sections.network import compute_delays
 from ipchain.scenario.sections.steps import Load, Propose
+from ipchain.scenario.yaml.tree import ListNode, MapNode, Node
 
 
 def compute_time_per_entry_us(consensus: Consensus, delay_us: Micros) -> Fraction:
@@ -85,6 +87,35 @@ MAX_STEPS: Final = 2_000
 MAX_FAULTS: Final = 2_000
 MAX_REQUESTS: Final = 200_000
 LONGEST_RUN_US: Final[Micros] = 30 * DAY
+_TOO_LARGE_REMEDY: Final = "write less, or run it with '--allow-large'"
+
+
+def check_written_sizes(top: MapNode, report: ProblemReport, *, allow_large: bool) -> bool:
+    """Report the sections that are far too long, before their entries are read. Return whether there is none.
+
+    Only `check_size_limits` has the exact counts, so a section up to twice its limit is left to it.
+    """
+    limits = {"ledgers": MAX_LEDGERS}
+    if not allow_large:
+        limits |= {"offices": MAX_OFFICES, "steps": MAX_STEPS, "faults": MAX_FAULTS}
+    switched_off_count = _count_entries(top.get("switched_off"))
+
+    fits = True
+    for key, limit in limits.items():
+        entry = top.get_entry(key)
+        count = _count_entries(top.get(key))
+        if entry is None or count - switched_off_count <= 2 * limit:
+            continue
+        code, remedy = ("E302", "write fewer") if key == "ledgers" else ("E604", _TOO_LARGE_REMEDY)
+        report.add(code, entry.key.spot, f"{count:,} {key} are more than {limit:,}", remedy)
+        fits = False
+    return fits
+
+
+def _count_entries(node: Node | None) -> int:
+    if isinstance(node, ListNode):
+        return len(node.items)
+    return len(node.entries) if isinstance(node, MapNode) else 0
 
 
 def check_size_limits(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
@@ -134,4 +165,4 @@ def count_requests_until(load: Load, until_us: Micros) -> int:
 def _report_too_large(top: ParsedMapping, key: str, message: str, report: ProblemReport) -> None:
     value = top.fields.get(key)
     position = value.position if key == "duration" and value is not None else top.locate_key(key)
-    report.add("E604", position, message, "write less, or run it with '--allow-large'")
+    report.add("E604", position, message, _TOO_LARGE_REMEDY)

@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import OfficeId
-from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, Position, truncate
+from ipchain.problems import Edit, Position, truncate
 from ipchain.rights.actions import VERBS
 from ipchain.rights.acts import list_verbs_where
 from ipchain.rights.licences import NO_REGIONS, Regions
@@ -278,7 +278,7 @@ def report_absent_office(code: str, spot: Position, offices: tuple[OfficeId, ...
         return
 
     is_office_name = code.strip().casefold() in index_office_names()
-    suggestion = "" if is_office_name else did_you_mean(code, offices)
+    suggestion = "" if is_office_name or not report.wants_suggestions else did_you_mean(code, offices)
     if suggestion:
         report.add("E401", spot, f"there is no office code '{truncate(code)}'", suggestion)
     else:
@@ -441,8 +441,7 @@ def check_name_exists(
     if leaf.text in names:
         return
     message = f"there is no {noun} '{truncate(leaf.text)}'"
-    # A suggestion compares with every name, which is too slow for thousands of errors.
-    suggestion = did_you_mean(leaf.text, names) if len(report.problems) < 5 * MAX_PROBLEMS_SHOWN else ""
+    suggestion = did_you_mean(leaf.text, names) if report.wants_suggestions else ""
     report.add(error_code, leaf.position, message, suggestion or remedy, *_advise_known_names(names))
 
 

@@ -12,7 +12,7 @@ from msgspec import Struct
 
 from ipchain.names import Micros
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import Edit, InvalidValue, Position, Problem
+from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, InvalidValue, Position, Problem
 from ipchain.scenario.yaml.tree import ScalarNode
 from ipchain.structs import replaceable
 
@@ -136,6 +136,11 @@ class ProblemReport(Struct):
     """The problems found so far."""
 
     problems: list[Problem] = []
+
+    @property
+    def wants_suggestions(self) -> bool:
+        """False once there are far more problems than are shown. A suggestion compares a word with every known one."""
+        return len(self.problems) < 5 * MAX_PROBLEMS_SHOWN
 
     def add(
         self, code: str, spot: Position, message: str, note: str = "", *advice: str, edits: Iterable[Edit] = ()
