@@ -33,11 +33,7 @@ def map_on_cluster(
     """Yield each result as it finishes. `work` must return its errors. Raises ComputerError."""
     try:
         with _connect(address) as client:
-            if not _count_threads(client):
-                raise ComputerError(
-                    f"the scheduler has no workers; start some with 'dask worker {address} --nthreads 1'"
-                )  # noqa: TRY301
-            _check_installations(client)
+            _check_cluster(client, address)
             yield from _map_unordered(client, work, items)
     except ComputerError as error:
         raise ComputerError(f"--scheduler {address}: {error}") from error
@@ -55,8 +51,11 @@ def _connect(address: str) -> Any:
         raise ComputerError(message) from error
 
 
-def _check_installations(client: Any) -> None:
-    """Call a function of ipchain on every machine. The scheduler needs ipchain too, because it unpickles the tasks."""
+def _check_cluster(client: Any, address: str) -> None:
+    """Require a worker, and ipchain on every machine. The scheduler needs it too, because it unpickles the tasks."""
+    if not _count_threads(client):
+        raise ComputerError(f"the scheduler has no workers; start some with 'dask worker {address} --nthreads 1'")
+
     for machine, call in (("the scheduler", client.run_on_scheduler), ("a worker", client.run)):
         try:
             client.sync(call, code_sha256, callback_timeout=ANSWER_WITHIN_S)

@@ -6,6 +6,7 @@ Each value keeps its position in the file as `spot`, for error messages.
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from itertools import islice
 from typing import Final, TypeVar, assert_never
 
 from msgspec import Struct
@@ -139,8 +140,10 @@ class ProblemReport(Struct):
 
     @property
     def wants_suggestions(self) -> bool:
-        """False once there are far more problems than are shown. A suggestion compares a word with every known one."""
-        return len(self.problems) < 5 * MAX_PROBLEMS_SHOWN
+        """False once there are far more errors than are shown. A suggestion compares a word with every known one."""
+        limit = 5 * MAX_PROBLEMS_SHOWN
+        errors = (problem for problem in reversed(self.problems) if problem.severity == "error")
+        return len(list(islice(errors, limit))) < limit
 
     def add(
         self, code: str, spot: Position, message: str, note: str = "", *advice: str, edits: Iterable[Edit] = ()
