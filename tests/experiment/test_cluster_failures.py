@@ -1,5 +1,6 @@
 """A Dask cluster that cannot work gives an error with the reason, and the finished runs are kept."""
 
+import logging
 import os
 import subprocess
 import sys
@@ -69,7 +70,8 @@ def test_a_machine_without_ipchain_is_named(machine, start):
         pytest.param("scheduler", "connection to the scheduler was lost", marks=pytest.mark.broad, id="scheduler"),
     ],
 )
-def test_a_comparison_resumes_after_the_loss_of_a_machine(machine, reason, start, tmp_path, monkeypatch):
+def test_a_comparison_resumes_after_the_loss_of_a_machine(machine, reason, start, tmp_path, monkeypatch, caplog):
+    monkeypatch.setattr(logging.getLogger("distributed"), "propagate", True)
     monkeypatch.setattr(cluster, "WORKER_RETURNS_WITHIN_S", 0)
     scheduler, address = start()
     worker, _ = start(address)
@@ -82,6 +84,7 @@ def test_a_comparison_resumes_after_the_loss_of_a_machine(machine, reason, start
 
     with pytest.raises(ComputerError, match=reason):
         compare(small(), where=WorkerPool(scheduler=address), cache=RunCache(tmp_path / "cache"), progress=kill)
+    assert "Traceback" not in caplog.text
 
     resumed = compare(small(), where=WorkerPool(1), cache=RunCache(tmp_path / "cache"))
     assert len(resumed.runs) - resumed.new_run_count == len(finished_runs) > 0

@@ -4,8 +4,10 @@ Dask waits for workers without limit, and joblib's Dask backend never reports a 
 So this module uses Dask's own executor, and watches the cluster while it waits.
 """
 
+import logging
 from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
+from contextlib import contextmanager
 from importlib import import_module
 from itertools import islice
 from time import monotonic
@@ -32,11 +34,26 @@ def map_on_cluster(
 ) -> Generator[Result, None, None]:
     """Yield each result as it finishes. `work` must return its errors. Raises ComputerError."""
     try:
-        with _connect(address) as client:
+        with _hide_logged_tracebacks(), _connect(address) as client:
             _check_cluster(client, address)
             yield from _map_unordered(client, work, items)
     except ComputerError as error:
         raise ComputerError(f"--scheduler {address}: {error}") from error
+
+
+@contextmanager
+def _hide_logged_tracebacks() -> Iterator[None]:
+    """Hide the traceback that Dask's client logs for a lost connection, which is reported as an error anyway."""
+
+    def has_no_traceback(record: logging.LogRecord) -> bool:
+        return not record.exc_info
+
+    logger = logging.getLogger("distributed.client")
+    logger.addFilter(has_no_traceback)
+    try:
+        yield
+    finally:
+        logger.removeFilter(has_no_traceback)
 
 
 def _connect(address: str) -> Any:
