@@ -6,13 +6,14 @@ Each value keeps its position in the file as `spot`, for error messages.
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from itertools import islice
 from typing import Final, TypeVar, assert_never
 
 from msgspec import Struct
 
 from ipchain.names import Micros
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import Edit, InvalidValue, Position, Problem
+from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, InvalidValue, Position, Problem
 from ipchain.scenario.yaml.tree import ScalarNode
 from ipchain.structs import replaceable
 
@@ -136,6 +137,13 @@ class ProblemReport(Struct):
     """The problems found so far."""
 
     problems: list[Problem] = []
+
+    @property
+    def wants_suggestions(self) -> bool:
+        """False once there are far more errors than are shown. A suggestion compares a word with every known one."""
+        limit = 5 * MAX_PROBLEMS_SHOWN
+        errors = (problem for problem in reversed(self.problems) if problem.severity == "error")
+        return len(list(islice(errors, limit))) < limit
 
     def add(
         self, code: str, spot: Position, message: str, note: str = "", *advice: str, edits: Iterable[Edit] = ()
