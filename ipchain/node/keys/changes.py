@@ -33,6 +33,7 @@ from ipchain.problems import InvalidValue, Problem, ScenarioError
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.data.st3 import load_st3_offices
 from ipchain.scenario.yaml.forms import Form, make_choice_parser, make_enum_parser, open_form
+from ipchain.scenario.yaml.portable import quote_ambiguous_scalars
 from ipchain.scenario.yaml.values import parse_non_negative_integer
 
 CHANGE_KEYS: Final = ("did", "change", "role", "old", "new", "contested_after", "signed")
@@ -52,7 +53,7 @@ def format_change_file(network: str, signed: SignedKeyChange) -> str:
         f"{_FORMAT}: 1",
         *format_change_lines(network, signed),
     ]
-    return "\n".join(lines) + "\n"
+    return quote_ambiguous_scalars("\n".join(lines) + "\n")
 
 
 def format_change_lines(network: str, signed: SignedKeyChange) -> Iterator[str]:
