@@ -14,6 +14,7 @@ from ipchain.consensus.message_table import MembersRef, MessageKind, MessageTabl
 from ipchain.encoding import digest, encode
 from ipchain.identity.keys import Signer
 from ipchain.ledger.block import Batch
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream
 
@@ -121,13 +122,21 @@ class AttackContext:
         kind = self.get_message_kind(message)
         batch = kind.batch(message)
         if batch is not None:
-            return self.sign(kind.with_batch(message, make_conflicting_batch(batch)))
+            conflicting_batch = make_conflicting_batch(batch)
+            self._hide_gap(batch.entries[len(conflicting_batch.entries) :])
+            return self.sign(kind.with_batch(message, conflicting_batch))
         if not kind.choice:
             return None
 
         choice = field_of(message, kind.choice)
         other_choice = not choice if isinstance(choice, bool) else digest(choice)
         return self.sign(with_field(message, kind.choice, other_choice))
+
+    def _hide_gap(self, omitted_entries: Sequence[SignedTransaction]) -> None:
+        """Begin a new sequence after omitting an own entry, or the deceived offices would skip all later ones."""
+        omits_own_entry = any(entry.sequence and entry.content.office == self.me for entry in omitted_entries)
+        if omits_own_entry and self.honest_office.state.order.is_enforced:
+            self.honest_office.end_sequence()
 
 
 def make_conflicting_batch(batch: Batch) -> Batch:

@@ -54,7 +54,7 @@ def test_an_office_is_told_what_of_its_own_still_waits(harness, pool):
     pool.next_batch(1, 10)
     pool.remove_committed(batch(second))
 
-    assert pool.list_local_entries() == (first, third), "handed out is not settled, and others offer what is theirs"
+    assert tuple(pool.local_entries) == (first, third), "handed out is not settled, and others offer what is theirs"
 
 
 def test_forged_and_unreadable_entries_are_refused_each_for_its_reason(harness, pool):
@@ -159,5 +159,5 @@ def test_listing_own_entries_does_not_read_those_of_other_offices(harness, pool,
     read = []
     monkeypatch.setattr(type(own), "content", property(read.append))
 
-    assert pool.list_local_entries() == (own,)
+    assert tuple(pool.local_entries) == (own,)
     assert read == []

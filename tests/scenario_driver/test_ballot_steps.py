@@ -11,8 +11,8 @@ from ipchain.experiment.runner import run
 from ipchain.governance.motions import Ballot, SuspendOffice, Upgrade
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
 from ipchain.names import MILLISECOND, SECOND
-from ipchain.office.mempool import Mempool
 from ipchain.office.messages import Relay
+from ipchain.office.ordered_mempool import OrderedMempool
 from ipchain.office.state import encode_request
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.scenario.sections.faults import Crash, Fault, Partition
@@ -285,7 +285,7 @@ def test_a_ballot_signed_by_another_key_is_never_admitted_nor_executed(model, si
     assert seen(made, BallotTaken) == []
 
 
-class Smuggler(Mempool):
+class Smuggler(OrderedMempool):
     """A leader who puts a forged ballot into its own blocks."""
 
     __slots__ = ()
@@ -313,7 +313,7 @@ def smuggled(model, monkeypatch):
     made = SimulatedWorld(made_scenario, watchers=watchers)
     entry = forged(made)
     monkeypatch.setattr(Smuggler, "goods", entry, raising=False)
-    monkeypatch.setattr("ipchain.office.office.Mempool", Smuggler)
+    monkeypatch.setattr("ipchain.office.office.OrderedMempool", Smuggler)
     made.run()
     return made, {one.id: one.evaluate(120 * SECOND) for one in found}, entry
 

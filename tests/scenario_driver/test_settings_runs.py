@@ -297,7 +297,7 @@ def test_endorsements_count_for_one_entry(monkeypatch):
             again = office._own_entries.sign(
                 on.toordinal(), reference, request.verb, request.payload, request.endorsements
             )
-            effects += office._submit_own(now, again)
+            effects += office._submit_own(now, again, office._mempool.admit_local(now, again))
         return effects
 
     monkeypatch.setattr(Office, "submit", twice)
