@@ -5,6 +5,7 @@ decides the outcome. No request may take effect twice.
 """
 
 from collections import deque
+from collections.abc import Mapping
 from typing import Final
 
 from ipchain.names import Micros, OfficeId
@@ -13,6 +14,7 @@ from ipchain.office.state import Request
 from ipchain.rights.actions import Action
 from ipchain.scenario.sections.faults import Insist
 from ipchain.scenario_driver.host import Calendar, DriverHost
+from ipchain.scenario_driver.request_delivery import RequestDelivery
 from ipchain.trace import Event, FaultBegan, FaultEnded, FaultHit, Listeners
 
 MAX_RETRIED_REQUESTS: Final = 50
@@ -22,7 +24,8 @@ MAX_RETRIED_REQUESTS: Final = 50
 class ClientRetries:
     """Retries requests while an `insist` fault is active. Call `remember_request` for every request."""
 
-    def __init__(self, world: DriverHost, legal_date: Calendar) -> None:
+    def __init__(self, world: DriverHost, legal_date: Calendar, deliveries: Mapping[OfficeId, RequestDelivery]) -> None:
+        self._deliveries = deliveries
         self._world = world
         self._legal_date = legal_date
         self._faults = {fault.id: fault.what for fault in world.scenario.faults if isinstance(fault.what, Insist)}
@@ -64,7 +67,7 @@ class ClientRetries:
                 # Ballots and motions belong to one office. Other requests can go to any.
                 goes_to_all = insist.elsewhere and isinstance(request, Action)
                 for receiver in self._recent_requests if goes_to_all else (office,):
-                    if self._world.is_up(receiver):
+                    if self._world.is_up(receiver) and not self._deliveries[receiver].is_queued(reference):
                         self._retry_counts[fault_id] += 1
                         self._world.submit(now, receiver, reference, request, self._legal_date, _ignore_acknowledgement)
         self._world.at(now + insist.every_us, lambda then: self._retry(then, fault_id, targets))

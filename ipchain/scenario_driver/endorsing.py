@@ -6,15 +6,18 @@ begins every second while too few have answered; later requests of that office f
 is endorsed.
 """
 
-from collections.abc import Callable
+from collections import deque
+from collections.abc import Callable, Collection
 from functools import partial
-from typing import Final
+from typing import Final, NamedTuple
 
 from ipchain.names import Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.endorsements import Endorsed
 from ipchain.office.queries import Answer, EndorsementCheck, EndorsementQuery
 from ipchain.office.state import Request, as_endorsed, find_endorsable_act, with_endorsements
+from ipchain.rights.actions import decode_action
+from ipchain.rights.acts import ACTS
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.queries import RETRY_AFTER_US
 
@@ -121,3 +124,77 @@ class EndorsementCollector:
         Neither a signature nor a count promises anything on the ledger, so an office need not wait for its disk.
         """
         return not self._is_done and self._world.is_up(office) and not self._world.is_paused(office)
+
+
+def _find_right(request: Request | ConfidentialRequest) -> str:
+    """Return the right that a request is about, whatever its envelope; empty if there is none."""
+    act = as_endorsed(request)
+    action = decode_action(act.verb, act.payload) if act.verb in ACTS else request
+    return getattr(action, "right", "")
+
+
+class _QueuedRequest(NamedTuple):
+    reference: str
+    request: Request | ConfidentialRequest
+
+
+class EndorsementStage:
+    """Passes each request to `deliver` once it is endorsed, but never before an earlier one on its right and office.
+
+    Requests on other rights do not wait, because one absent endorser would otherwise stop the whole office.
+    """
+
+    def __init__(
+        self,
+        world: DriverHost,
+        endorsed_acts: Collection[str],
+        deliver: Callable[[Micros, OfficeId, str, Request | ConfidentialRequest], None],
+        on_query: Callable[[OfficeId, OfficeId], None],
+    ) -> None:
+        self._world = world
+        self._endorsed_acts = endorsed_acts
+        self._deliver = deliver
+        self._on_query = on_query
+        self._collectors: dict[tuple[OfficeId, str], list[EndorsementCollector]] = {}
+        """By office and act."""
+        self._queues: dict[tuple[OfficeId, str], deque[_QueuedRequest]] = {}
+        """By office and right. A request about no right has a queue of its own."""
+
+    def submit(self, now: Micros, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
+        """Collect the endorsements that a request needs, if any."""
+        queue_key = (office, _find_right(request) or f"/{reference}")
+        queue = self._queues.setdefault(queue_key, deque())
+        queue.append(_QueuedRequest(reference, request))
+        if len(queue) == 1:
+            self._advance(queue_key, now)
+
+    def _advance(self, queue_key: tuple[OfficeId, str], now: Micros) -> None:
+        """Deliver requests up to the first that needs endorsements. Collected earlier, those could become invalid."""
+        office, _ = queue_key
+        queue = self._queues[queue_key]
+        while queue:
+            reference, request = queue[0]
+            act_name = find_act_name(request)
+            if act_name in self._endorsed_acts:
+                collectors = self._collectors.setdefault((office, act_name), [])
+                on_endorsed = partial(self._deliver_endorsed, queue_key)
+                collector = EndorsementCollector(
+                    self._world, office, reference, request, on_endorsed, collectors, self._on_query
+                )
+                collector.begin(now)
+                return
+            self._deliver(now, office, reference, request)
+            queue.popleft()
+        del self._queues[queue_key]
+
+    def _deliver_endorsed(
+        self, queue_key: tuple[OfficeId, str], now: Micros, request: Request | ConfidentialRequest
+    ) -> None:
+        office, _ = queue_key
+        queue = self._queues[queue_key]
+        self._deliver(now, office, queue[0].reference, request)
+        queue.popleft()
+        if queue:
+            self._world.at(now, partial(self._advance, queue_key))
+        else:
+            del self._queues[queue_key]

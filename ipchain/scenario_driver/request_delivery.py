@@ -1,0 +1,147 @@
+"""Deliver the clients' requests to their offices in the order of submission, across restarts and refusals.
+
+An office cannot accept a request while it is down, lacks its key, fills a new store, or has a full mempool. Only the
+oldest such request is retried, and later ones wait behind it, or the phase of a retry timer would decide a title.
+
+Not here: requests that wait for endorsements (`endorsing`).
+"""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Final
+
+from ipchain.identity.key_changes import KeyAct
+from ipchain.names import Micros, OfficeId
+from ipchain.office.confidential_request import ConfidentialRequest
+from ipchain.office.mempool import MAX_BODY_BYTES
+from ipchain.office.state import ReadBarrier, Request, encode_request
+from ipchain.scenario.completing.guarantees import changes_keys
+from ipchain.scenario_driver.host import Calendar, DriverHost
+from ipchain.scenario_driver.queries import RETRY_AFTER_US
+
+_MAX_ORDERED_BYTES: Final = MAX_BODY_BYTES // 2
+"""With its envelope, a longer request may exceed the size limit of an entry, and would block the others for ever."""
+
+
+class RequestDelivery:
+    """The requests to one office that it has not executed yet. `open_requests` is read-only.
+
+    `find_calendar` gives the source of a reference's legal date. `on_accepted` may be called more than once for it.
+    """
+
+    def __init__(
+        self,
+        world: DriverHost,
+        office: OfficeId,
+        find_calendar: Callable[[OfficeId, str], Calendar],
+        on_accepted: Callable[[Micros, OfficeId, str], None],
+    ) -> None:
+        self._world = world
+        self._office = office
+        self._find_calendar = find_calendar
+        self._on_accepted = on_accepted
+        self._may_lack_key = changes_keys(world.scenario)
+        self.open_requests: Final[dict[str, Request | ConfidentialRequest]] = {}
+        self._unaccepted: dict[str, Request | ConfidentialRequest] = {}
+        self._blocker: str | None = None
+        """The reference that the office must accept before it is sent later requests."""
+        self._scheduled_retries: set[str] = set()
+        self._has_stopped = False
+        """Whether the office may have lost requests that are not resubmitted yet."""
+
+    def is_queued(self, reference: str) -> bool:
+        """Return whether sending this request now could let it overtake an earlier one."""
+        return self._has_stopped or (self._blocker is not None and reference in self._unaccepted)
+
+    def add(self, now: Micros, reference: str, request: Request | ConfidentialRequest) -> None:
+        """Send a request, or queue it. It stays open until `close`."""
+        if self._has_stopped:
+            self.resubmit_lost(now)  # an office takes requests during its recovery, before it has started
+        self.open_requests[reference] = request
+        self._unaccepted[reference] = request
+        self._send_in_turn(now, reference, request)
+
+    def close(self, reference: str) -> bool:
+        """Forget an executed request. Return whether it was open."""
+        self._unaccepted.pop(reference, None)
+        return self.open_requests.pop(reference, None) is not None
+
+    def note_stop(self) -> None:
+        """Note that the office has stopped."""
+        self._has_stopped = True
+
+    def resubmit_lost(self, now: Micros) -> None:
+        """After a restart, resubmit the open requests that the office does not know."""
+        if not self._world.is_up(self._office):
+            return
+        self._has_stopped = False
+        self._unaccepted = {
+            reference: request
+            for reference, request in self.open_requests.items()
+            if not self._world.has_request(self._office, reference)
+        }
+        self._send_unaccepted(now)
+
+    def _send_unaccepted(self, now: Micros) -> None:
+        self._blocker = None
+        for reference, request in tuple(self._unaccepted.items()):
+            self._send_in_turn(now, reference, request)
+
+    def _send_in_turn(self, now: Micros, reference: str, request: Request | ConfidentialRequest) -> None:
+        if self._blocker is not None and _is_ordered(request):
+            return
+        # A paused office could refuse this request, then learn of its new key, and accept the next one in its inbox.
+        if self._may_lack_key and self._world.is_paused(self._office) and _may_block(request):
+            self._blocker = reference
+        self._send(now, reference, request)
+
+    def _send(self, now: Micros, reference: str, request: Request | ConfidentialRequest) -> None:
+        if self._world.is_up(self._office):
+            calendar = self._find_calendar(self._office, reference)
+            on_answer = partial(self._handle_answer, reference, request)
+            self._world.submit(now, self._office, reference, request, calendar, on_answer)
+
+    def _handle_answer(
+        self,
+        reference: str,
+        request: Request | ConfidentialRequest,
+        now: Micros,
+        is_accepted: bool,  # noqa: FBT001 - the signature of `OnAccepted`
+    ) -> None:
+        if is_accepted:
+            self._unaccepted.pop(reference, None)
+            if reference == self._blocker:
+                self._world.at(now, partial(self._unblock, reference))
+            self._world.at(now, lambda then: self._on_accepted(then, self._office, reference))
+            return
+
+        if self._blocker is None and _may_block(request):
+            self._blocker = reference
+        if reference not in self._scheduled_retries:
+            self._scheduled_retries.add(reference)
+            self._world.at(now + RETRY_AFTER_US, partial(self._retry, reference))
+
+    def _retry(self, reference: str, now: Micros) -> None:
+        self._scheduled_retries.discard(reference)
+        request = self._unaccepted.get(reference)
+        if self._has_stopped:
+            self.resubmit_lost(now)
+        elif request is None:  # the ledger had it from an earlier store
+            self._unblock(reference, now)
+        elif reference == self._blocker:
+            self._send(now, reference, request)
+        else:
+            self._send_in_turn(now, reference, request)
+
+    def _unblock(self, reference: str, now: Micros) -> None:
+        if reference == self._blocker and not self._has_stopped:
+            self._send_unaccepted(now)
+
+
+def _is_ordered(request: Request | ConfidentialRequest) -> bool:
+    """Return whether the request waits its turn. A read needs no key, and a key change may be what the others await."""
+    return not isinstance(request, KeyAct | ReadBarrier)
+
+
+def _may_block(request: Request | ConfidentialRequest) -> bool:
+    return _is_ordered(request) and len(encode_request(request)[1]) <= _MAX_ORDERED_BYTES

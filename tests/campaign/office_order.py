@@ -1,0 +1,104 @@
+"""Do fuzz schedules keep each office's requests in the order of their submission?
+
+    python tests/campaign/office_order.py 970000-970099 [PROTOCOL ...]     # 100 seeds for each of six protocols
+
+The oracle compares when clients submitted requests with where the office's own replica executed them. It reads no entry
+number, so unlike the invariant `office-order` it also sees overtaking before acceptance and among entries signed again.
+"""
+
+import sys
+from collections import Counter, defaultdict
+from typing import NamedTuple, get_args
+
+from ipchain.checkers.verdict import Finding
+from ipchain.experiment.runner import run_without_metrics
+from ipchain.ledger.key_registry import KEY_FAULTS
+from ipchain.scenario.completing.guarantees import find_acts_needing_endorsement, find_byzantine_offices
+from ipchain.scenario.sections.expectations import decides_verdict
+from ipchain.search.fuzz.campaign import schedule_of
+from ipchain.search.fuzz.tuning import ModelName
+from ipchain.trace import EntryExecuted, EntrySkipped, Requested
+
+VOID_REASONS = {*KEY_FAULTS, "number-used", "reference-used"}
+COLUMNS = ("schedules", "violations", "other alarms", "requests", "overtaken", "awaiting endorsements", "with a skip")
+
+
+class Overtaking(NamedTuple):
+    """`is_allowed` if only requests on other rights passed while this right waited for endorsements."""
+
+    request: Requested
+    overtaker: Requested
+    is_allowed: bool
+
+
+def list_executed_requests(result):
+    """Return, by honest office, each executed request with its position on the ledger, in the order of submission."""
+    positions = {}
+    for _, entry in result.trace.only(EntryExecuted):
+        is_void = entry.outcome == "repeated" or entry.reason in VOID_REASONS
+        if entry.office == entry.signer and not is_void and entry.kind != "key" and entry.verb != "refound":
+            positions[entry.office, entry.reference] = (entry.height, entry.index)  # a refounding may replace it
+
+    byzantine = find_byzantine_offices(result.scenario)
+    forged = {step.id for step in result.scenario.steps if step.by_thief}
+    requests = defaultdict(list)
+    for _, request in result.trace.only(Requested):
+        position = positions.pop((request.office, request.request), None)
+        if position and request.office not in byzantine and request.request not in forged:
+            requests[request.office].append((request, position))
+    return requests
+
+
+def find_overtakings(result):
+    """Return the requests that a later one of the same office precedes on the ledger."""
+    endorsed_acts = find_acts_needing_endorsement(result.scenario)
+    overtakings = []
+    for requests in list_executed_requests(result).values():
+        endorsed_positions = {}
+        for index, (request, position) in enumerate(requests):
+            if request.verb in endorsed_acts:
+                endorsed_positions[request.right] = position
+            overtakers = [later for later, later_position in requests[index + 1 :] if later_position < position]
+            if overtakers:
+                on_same_right = any(later.right == request.right for later in overtakers)
+                first_position = min(later_position for _, later_position in requests[index + 1 :])
+                awaited_endorsements = first_position < endorsed_positions.get(request.right, (0, 0))
+                overtakings.append(Overtaking(request, overtakers[0], awaited_endorsements and not on_same_right))
+    return overtakings
+
+
+def check_schedule(protocol, seed):
+    """Run one schedule, print what is wrong with it, and return its counts by column."""
+    result = run_without_metrics(schedule_of(protocol, seed), signatures="ideal")
+    counts = Counter(schedules=1, requests=sum(map(len, list_executed_requests(result).values())))
+    counts["with a skip"] = int(any(result.trace.only(EntrySkipped)))
+    for verdict in result.verdicts:
+        if verdict.finding is not Finding.DOES_NOT_HOLD:
+            continue
+        if verdict.id == "office-order" or decides_verdict(verdict.severity):
+            counts["violations" if verdict.id == "office-order" else "other alarms"] += 1
+            print(f"  {protocol} {seed}: {verdict.id}: {verdict.observed}")
+    for request, overtaker, is_allowed in find_overtakings(result):
+        counts["awaiting endorsements" if is_allowed else "overtaken"] += 1
+        if not is_allowed:
+            print(f"  {protocol} {seed}: {request} is overtaken by {overtaker}")
+    return counts
+
+
+def print_counts(title, counts):
+    print(f"{title}: " + ", ".join(f"{column} {counts[column]}" for column in COLUMNS), flush=True)
+
+
+def main():
+    first, last = map(int, sys.argv[1].split("-"))
+    totals = Counter()
+    for protocol in sys.argv[2:] or get_args(ModelName):
+        counts = sum((check_schedule(protocol, seed) for seed in range(first, last + 1)), Counter())
+        print_counts(protocol, counts)
+        totals += counts
+    print_counts("total", totals)
+    return int(any(totals[column] for column in ("violations", "other alarms", "overtaken")))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
