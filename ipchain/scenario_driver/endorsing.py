@@ -2,13 +2,14 @@
 
 The client asks all other offices over its own office's links, and stops as soon as that office reports that the next
 block needs no more. Each answer takes the round trip of the link, and waits while the link is clogged. A new round
-begins every second while too few have answered; later requests of that office for the same act then wait until this one
-is endorsed.
+begins every second while too few have answered. Later requests of that office for the same act wait until this one is
+endorsed, so that the phase of their rounds does not decide which of two filings is first.
 """
 
 from collections import deque
 from collections.abc import Callable, Collection
 from functools import partial
+from itertools import takewhile
 from typing import Final, NamedTuple
 
 from ipchain.names import Micros, OfficeId
@@ -33,7 +34,7 @@ def find_act_name(request: Request | ConfidentialRequest) -> str:
 class EndorsementCollector:
     """Collects the endorsements for one request, then calls `on_endorsed` once with the endorsed request.
 
-    `queue` is shared by the requests of one office and act. It holds those that need another round, oldest first.
+    `queue` is shared by the requests of one office and act. It holds those that are not endorsed yet, oldest first.
     `on_query` is called with the office and each endorser that it tries to reach, because the trace has no such event.
     """
 
@@ -44,7 +45,7 @@ class EndorsementCollector:
         reference: str,
         request: Request | ConfidentialRequest,
         on_endorsed: OnEndorsed,
-        queue: "list[EndorsementCollector]",
+        queue: "deque[EndorsementCollector]",
         on_query: Callable[[OfficeId, OfficeId], None],
     ) -> None:
         self._world: Final = world
@@ -57,19 +58,34 @@ class EndorsementCollector:
         self._endorsed = as_endorsed(request)
         self._has_asked = False
         self._is_done = False
+        self._has_enough = False
+        self.is_suspended = False
+        """Whether its rounds have stopped until an earlier request is endorsed. Read-only."""
 
     def begin(self, now: Micros) -> None:
-        """Begin a round."""
+        """Join the queue, and begin the first round."""
+        self._queue.append(self)
+        self._begin_round(now)
+
+    def resume(self, now: Micros) -> None:
+        """Continue after an earlier request is endorsed. Count the signatures again, as a key may have changed."""
+        if self.is_suspended:
+            self.is_suspended = False
+            self._world.at(now, self._begin_round)
+        elif self._has_enough:
+            self._world.at(now, self._check)
+
+    def _begin_round(self, now: Micros) -> None:
         self._has_asked = False
         self._check(now)
         if not self._is_done:
             self._world.at(now + RETRY_AFTER_US, self._next_round)
 
     def _next_round(self, now: Micros) -> None:
-        if not (self._is_done or self._is_first):
-            self._queue.append(self)
         if self._is_first:
-            self.begin(now)
+            self._begin_round(now)
+        else:
+            self.is_suspended = True
 
     @property
     def _is_first(self) -> bool:
@@ -83,16 +99,21 @@ class EndorsementCollector:
     def _on_checked(self, endorsed: Endorsed, now: Micros, reply: Answer | None) -> None:
         if reply is None or self._is_done:
             return
-        if not reply.reason:
-            self._is_done = True
-            self._on_endorsed(now, with_endorsements(self._request, endorsed))
+        self._has_enough = not reply.reason
+        if self._has_enough:
             if self._is_first:
-                for waiting_request in self._queue[1:]:
-                    self._world.at(now, waiting_request.begin)
-                self._queue.clear()
+                self._finish(now, endorsed)
         elif not self._has_asked:
             self._has_asked = True
             self._ask_others(now)
+
+    def _finish(self, now: Micros, endorsed: Endorsed) -> None:
+        self._is_done = True
+        queue = self._queue
+        queue.popleft()
+        self._on_endorsed(now, with_endorsements(self._request, endorsed))
+        for collector in takewhile(lambda later: later.is_suspended or later is queue[0], queue):
+            collector.resume(now)
 
     def _ask_others(self, now: Micros) -> None:
         # This includes those that have signed: their key may have changed since.
@@ -141,7 +162,7 @@ class _QueuedRequest(NamedTuple):
 class EndorsementStage:
     """Passes each request to `deliver` once it is endorsed, but never before an earlier one on its right and office.
 
-    Requests on other rights do not wait, because one absent endorser would otherwise stop the whole office.
+    Other acts on other rights do not wait, because one absent endorser would otherwise stop the whole office.
     """
 
     def __init__(
@@ -155,7 +176,7 @@ class EndorsementStage:
         self._endorsed_acts = endorsed_acts
         self._deliver = deliver
         self._on_query = on_query
-        self._collectors: dict[tuple[OfficeId, str], list[EndorsementCollector]] = {}
+        self._collectors: dict[tuple[OfficeId, str], deque[EndorsementCollector]] = {}
         """By office and act."""
         self._queues: dict[tuple[OfficeId, str], deque[_QueuedRequest]] = {}
         """By office and right. A request about no right has a queue of its own."""
@@ -176,7 +197,7 @@ class EndorsementStage:
             reference, request = queue[0]
             act_name = find_act_name(request)
             if act_name in self._endorsed_acts:
-                collectors = self._collectors.setdefault((office, act_name), [])
+                collectors = self._collectors.setdefault((office, act_name), deque())
                 on_endorsed = partial(self._deliver_endorsed, queue_key)
                 collector = EndorsementCollector(
                     self._world, office, reference, request, on_endorsed, collectors, self._on_query
@@ -194,7 +215,7 @@ class EndorsementStage:
         queue = self._queues[queue_key]
         self._deliver(now, office, queue[0].reference, request)
         queue.popleft()
-        if queue:
+        if queue:  # not at once: a long queue would exceed the recursion limit
             self._world.at(now, partial(self._advance, queue_key))
         else:
             del self._queues[queue_key]

@@ -4,6 +4,9 @@
 
 The oracle compares when clients submitted requests with where the office's own replica executed them. It reads no entry
 number, so unlike the invariant `office-order` it also sees overtaking before acceptance and among entries signed again.
+
+A request that is "not ready" may be passed: it awaits endorsements, or it is a disclosure, which has an entry only once
+the office has the text. The former is never passed by a request on its right, nor a filing by another filing.
 """
 
 import sys
@@ -20,11 +23,11 @@ from ipchain.search.fuzz.tuning import ModelName
 from ipchain.trace import EntryExecuted, EntrySkipped, Requested
 
 VOID_REASONS = {*KEY_FAULTS, "number-used", "reference-used"}
-COLUMNS = ("schedules", "violations", "other alarms", "requests", "overtaken", "awaiting endorsements", "with a skip")
+COLUMNS = ("schedules", "violations", "other alarms", "requests", "overtaken", "not ready", "with a skip")
 
 
 class Overtaking(NamedTuple):
-    """`is_allowed` if only requests on other rights passed while this right waited for endorsements."""
+    """`is_allowed` if the request was not ready."""
 
     request: Requested
     overtaker: Requested
@@ -60,10 +63,13 @@ def find_overtakings(result):
                 endorsed_positions[request.right] = position
             overtakers = [later for later, later_position in requests[index + 1 :] if later_position < position]
             if overtakers:
-                on_same_right = any(later.right == request.right for later in overtakers)
+                has_rival = any(
+                    later.right == request.right or later.verb == request.verb == "register" for later in overtakers
+                )
                 first_position = min(later_position for _, later_position in requests[index + 1 :])
                 awaited_endorsements = first_position < endorsed_positions.get(request.right, (0, 0))
-                overtakings.append(Overtaking(request, overtakers[0], awaited_endorsements and not on_same_right))
+                is_allowed = request.verb == "hand-out" or (awaited_endorsements and not has_rival)
+                overtakings.append(Overtaking(request, overtakers[0], is_allowed))
     return overtakings
 
 
@@ -79,7 +85,7 @@ def check_schedule(protocol, seed):
             counts["violations" if verdict.id == "office-order" else "other alarms"] += 1
             print(f"  {protocol} {seed}: {verdict.id}: {verdict.observed}")
     for request, overtaker, is_allowed in find_overtakings(result):
-        counts["awaiting endorsements" if is_allowed else "overtaken"] += 1
+        counts["not ready" if is_allowed else "overtaken"] += 1
         if not is_allowed:
             print(f"  {protocol} {seed}: {request} is overtaken by {overtaker}")
     return counts
