@@ -23,22 +23,24 @@ MAX_WINDOW_BYTES: Final = 2 * BATCH_BYTES
 class Backlog:
     """Sends own entries that the peers probably lack, two for each that is committed. `unsent_count` is read-only."""
 
-    __slots__ = ("_in_flight", "_in_flight_bytes", "_mempool", "_unsent", "unsent_count")
+    __slots__ = ("_in_flight", "_in_flight_bytes", "_mempool", "_resent_up_to", "_unsent", "unsent_count")
 
     def __init__(self, mempool: Mempool) -> None:
         self._mempool = mempool
         self._in_flight: deque[SignedTransaction] = deque()
         self._in_flight_bytes = 0
         self._unsent: deque[SignedTransaction] = deque()
-        """Only the next entry until the first commit, so that a timeout in a long partition does not copy them all."""
+        """Filled at the first commit, so that a timeout in a long partition does not copy the backlog."""
         self.unsent_count = 0
+        self._resent_up_to = -1
+        """The number of the last entry that the latest timeout resent."""
 
     def begin(self) -> Sequence[Effect]:
         """Take all local entries for lost, and send the smallest window."""
         local_entries = self._mempool.local_entries
         self._in_flight.clear()
         self._in_flight_bytes = 0
-        self._unsent = deque(islice(local_entries, MAX_RELAYED_ENTRIES + 1))
+        self._unsent = deque(islice(local_entries, MAX_RELAYED_ENTRIES))
         self.unsent_count = len(local_entries)
         return self._send(MAX_RELAYED_ENTRIES)
 
@@ -46,27 +48,33 @@ class Backlog:
         """Retransmit after a timeout, unless commits are still clocking out the backlog."""
         if not overdue_entries or (self.unsent_count and not is_stalled):
             return NOTHING
-        is_oldest_lost = is_stalled and overdue_entries[0] is self._mempool.get_oldest_local_entry()
-        if is_oldest_lost and len(overdue_entries) == MAX_RELAYED_ENTRIES:
+
+        first_entry = overdue_entries[0]
+        # If the ledger took exactly what was resent last time, the peers lack the rest too.
+        is_lost = is_stalled or first_entry.content.number == self._resent_up_to + 1
+        self._resent_up_to = overdue_entries[-1].content.number
+        is_full_message = len(overdue_entries) == MAX_RELAYED_ENTRIES
+        if is_lost and is_full_message and first_entry is self._mempool.get_oldest_local_entry():
             return self.begin()
         return (Broadcast(Relay(tuple(overdue_entries))),)
 
     def advance(self) -> Sequence[Effect]:
-        """After a commit, send as many of the `unsent_count` entries as the window allows."""
+        """After a commit, send as many further entries as the window allows."""
         is_waiting = self._mempool.is_waiting
-        if not is_waiting(self._unsent[0]):  # the peers had it, so the rest is probably not lost either (RFC 5682)
-            self._unsent.clear()
-            self.unsent_count = 0
-            return NOTHING
-
         committed_count = 0
         while self._in_flight and not is_waiting(self._in_flight[0]):
             self._in_flight_bytes -= len(self._in_flight.popleft().body)
             committed_count += 1
-        if committed_count and len(self._unsent) < self.unsent_count:
+        if not committed_count:
+            return NOTHING
+
+        if len(self._unsent) < self.unsent_count:
             first_index = sum(map(is_waiting, self._in_flight))
             self._unsent = deque(islice(self._mempool.local_entries, first_index, first_index + self.unsent_count))
-            self.unsent_count = len(self._unsent)
+        while self._unsent and not is_waiting(self._unsent[0]):  # the peers had it from an earlier attempt
+            self._unsent.popleft()
+        committed_count += self.unsent_count - len(self._unsent)
+        self.unsent_count = len(self._unsent)
         return self._send(min(2 * committed_count, MAX_WINDOW_ENTRIES - len(self._in_flight)))
 
     def _send(self, max_entries: int) -> Sequence[Effect]:

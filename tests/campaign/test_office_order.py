@@ -283,7 +283,15 @@ def test_a_backlog_drains_faster_than_one_message_a_timeout(protocol):
     """About 800 entries would take eight timeouts of 2 s."""
     result = run(protocol, ISOLATION, load="{rate: 100/s, at_offices: [JP], from: 4 s, until: 12 s}")
     assert_in_order(result)
-    assert max(now for now, _ in result.trace.only(EntryExecuted)) < 22 * SECOND
+    # Not at JP, which under PBFT has left its view, and learns of blocks late.
+    assert max(now for now, entry in result.trace.only(EntryExecuted) if entry.office == "GB") < 22 * SECOND
+
+
+@pytest.mark.broad
+def test_a_backlog_keeps_draining_if_the_peers_have_a_part_of_it():
+    """The 3,600 entries fill eight blocks of a second each."""
+    result = run_input("backlog", overrides=["consensus=tendermint"])
+    assert max(now for now, _ in result.trace.only(EntryExecuted)) < (310 + 2 * 8) * SECOND
 
 
 @pytest.mark.broad
