@@ -94,7 +94,7 @@ class OrderedMempool(Mempool):
 
     def list_own_entries(self, numbers: range) -> tuple[SignedTransaction, ...]:
         """Return the waiting entries from this office's store that have these numbers."""
-        entries = (self._released[number] for number in numbers if number in self._released)
+        entries = filter(None, map(self._released.get, numbers))
         return tuple(filter(self.is_waiting, entries))
 
     # ---- admission -------------------------------------------------------------------------------
@@ -132,8 +132,13 @@ class OrderedMempool(Mempool):
 
         if number > admitted_up_to:
             self._admitted_up_to[sequence] = number
-        Mempool._add(self, now, entry)  # noqa: SLF001 - faster than `super()`
-        if self.parked.count:
+        # `Mempool._add`, inlined for speed.
+        digest = entry.digest
+        self._waiting[digest] = (now, entry)
+        self._unproposed[digest] = entry
+        if sequence[1] == self._me:
+            self._local_entries[digest] = entry
+        if self.parked.count and self.parked.has(sequence, number + 1):
             self._unpark_successors(now, sequence, number)
         return NEW
 

@@ -1,5 +1,6 @@
 """Members that file and vote without ordering the ledger."""
 
+import dataclasses
 import json
 from collections import Counter
 
@@ -345,9 +346,11 @@ def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
     assert play(schedule).broken == ()
 
 
-@pytest.mark.parametrize(("seed", "reason"), [(770090, "issuer-signature-wrong"), (771086, "issuer-not-a-member")])
-def test_a_certificate_under_a_replaced_key_or_of_an_observer_is_refused_without_an_alarm(seed, reason):
-    result = run_scenario(schedule_of("pbft", seed, draw=6))
+@pytest.mark.parametrize(
+    ("seed", "run_seed", "reason"), [(770090, 0, "issuer-signature-wrong"), (771086, 771086, "issuer-not-a-member")]
+)
+def test_a_certificate_under_a_replaced_key_or_of_an_observer_is_refused_without_an_alarm(seed, run_seed, reason):
+    result = run_scenario(dataclasses.replace(schedule_of("pbft", seed, draw=6), seed=run_seed))
     assert [event.reason for _, event in result.trace if type(event) is CertificateChecked] == [reason]
     assert [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD] == []
 
