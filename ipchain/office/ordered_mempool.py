@@ -62,7 +62,7 @@ class OrderedMempool(Mempool):
         self._executed_predecessors: list[tuple[SequenceId, int]] = []
         """The numbers just executed whose successors are parked."""
         self._held: OrderedDict[Digest, SignedTransaction] = OrderedDict()
-        self._released: OrderedDict[int, SignedTransaction] = OrderedDict()
+        self._released: OrderedDict[int, Digest] = OrderedDict()
         """The entries from this office's store that a new sequence waits for, by number. A thief's are not here."""
         self._skipped: set[Digest] = set()
         self._open_batches: set[Digest] = set()
@@ -94,8 +94,8 @@ class OrderedMempool(Mempool):
 
     def list_own_entries(self, numbers: range) -> tuple[SignedTransaction, ...]:
         """Return the waiting entries from this office's store that have these numbers."""
-        entries = filter(None, map(self._released.get, numbers))
-        return tuple(filter(self.is_waiting, entries))
+        digests = filter(None, map(self._released.get, numbers))
+        return tuple(self._local_entries[digest] for digest in digests if digest in self._local_entries)
 
     # ---- admission -------------------------------------------------------------------------------
 
@@ -156,11 +156,11 @@ class OrderedMempool(Mempool):
     def _note_released(self, entry: SignedTransaction) -> None:
         self._forget_settled()
         if entry.content.kind not in UNORDERED_VERBS:
-            self._released[entry.content.number] = entry
+            self._released[entry.content.number] = entry.digest
 
     def _forget_settled(self) -> None:
         released = self._released
-        while released and next(iter(released.values())).digest not in self._waiting:
+        while released and next(iter(released.values())) not in self._waiting:
             released.popitem(last=False)
 
     def _awaits_earlier_sequence(self, entry: SignedTransaction) -> bool:
@@ -169,7 +169,8 @@ class OrderedMempool(Mempool):
             return False
         self._forget_settled()
         # A key that the consortium file replaces leaves its void entries in the mempool.
-        return any(self.is_waiting(earlier) and not self._check_key(earlier) for earlier in self._released.values())
+        earlier_entries = filter(None, map(self._local_entries.get, self._released.values()))
+        return not all(map(self._check_key, earlier_entries))
 
     # ---- after a commit --------------------------------------------------------------------------
 
