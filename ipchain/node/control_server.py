@@ -249,7 +249,8 @@ class ControlServer:
         self._path = folder / SOCKET_NAME
         self._server: asyncio.Server | None = None
         self._clients = ControlConnections(self._handle, node)
-        self._postponed_submissions: list[tuple[ControlConnection, SubmitRequest]] = []
+        self._postponed_submissions: list[tuple[ControlConnection, SubmitRequest, bool]] = []
+        """Each with whether the endorsement collector has released it."""
         self._repeats_by_reference: dict[str, list[tuple[ControlConnection, SubmitRequest]]] = {}
         """For each new reference that is submitted and not answered yet, the later requests with it."""
         self._admission_refusal = ""
@@ -433,10 +434,12 @@ class ControlServer:
         """Submit the waiting requests, if the office has caught up and so knows all used references."""
         if self._postponed_submissions and not self._node.is_catching_up:
             postponed, self._postponed_submissions = self._postponed_submissions, []
-            for client, request in postponed:
-                self._hand_in(client, request)
+            # Those that the endorsement collector has released arrived before all others.
+            for client, request, is_released in sorted(postponed, key=lambda submission: not submission[2]):
+                self._hand_in(client, request, is_released=is_released)
 
-    def _hand_in(self, client: ControlConnection, submission: SubmitRequest) -> None:
+    def _hand_in(self, client: ControlConnection, submission: SubmitRequest, *, is_released: bool = False) -> None:
+        """Submit a request. One that `is_released` by the endorsement collector does not queue there again."""
         host, call = self._node.host, submission.call
         if host is None:
             client.reply(_refuse_not_begun(call))
@@ -449,7 +452,7 @@ class ControlServer:
             client.reply(Refused(call, "overloaded", "too many requests wait for this office to catch up; try later"))
             return
         if self._postponed_submissions or self._node.is_catching_up:
-            self._postponed_submissions.append((client, submission))
+            self._postponed_submissions.append((client, submission, is_released))
             return
         if submission.reference in self._repeats_by_reference:
             # The office does not know the reference until it has handled the first request.
@@ -462,12 +465,13 @@ class ControlServer:
             if is_in_future(on) and not self._node.has_external_clock:
                 client.reply(Refused(call, "date", f"{on} has not begun yet"))
                 return
-            if not (was_known or self._node.has_external_clock) and self._gather_endorsements(
-                client, submission, decoded
-            ):
+            if isinstance(decoded, ConfidentialRequest):
+                self._check_sealable(decoded, host.office)  # before it can keep others waiting
+            may_wait = not (was_known or is_released or self._node.has_external_clock)
+            if may_wait and self._gather_endorsements(client, submission, decoded):
                 return
             request = (
-                self._seal(decoded, submission.reference, host.office)
+                seal_confidential_request(decoded, submission.reference, self._node.cipher, is_new=not was_known)
                 if isinstance(decoded, ConfidentialRequest)
                 else decoded
             )
@@ -503,22 +507,21 @@ class ControlServer:
     def _gather_endorsements(
         self, client: ControlConnection, submission: SubmitRequest, request: Request | ConfidentialRequest
     ) -> bool:
-        """Gather endorsements if the request needs them, and resubmit it afterwards. Return True if it waits."""
+        """Return whether the request waits for endorsements, or behind one that does. It is resubmitted afterwards."""
 
         def on_gathered(result: Endorsed | str) -> None:
             if isinstance(result, str):
                 client.reply(Refused(submission.call, NOT_ENDORSED, result))
             else:
                 verb, payload = encode_request(with_endorsements(request, result))
-                self._hand_in(
-                    client, SubmitRequest(submission.call, submission.legal_day, submission.reference, verb, payload)
-                )
+                resubmission = SubmitRequest(submission.call, submission.legal_day, submission.reference, verb, payload)
+                self._hand_in(client, resubmission, is_released=True)
 
         endorsing = self._node.endorsement_collector
         endorsed = as_endorsed(request)
-        if is_needed := endorsing.is_needed(submission.reference, endorsed):
+        if must_wait := endorsing.must_wait(submission.reference, endorsed):
             endorsing.gather(submission.reference, endorsed, on_gathered)
-        return is_needed
+        return must_wait
 
     def _read_register(self, client: ControlConnection, request: ReadRegister) -> None:
         """Answer with one page, so that a large register does not keep the office from its peers."""
@@ -532,15 +535,14 @@ class ControlServer:
         on, extracts = client.register_cursor
         client.reply(RegisterPage(request.call, on, tuple(islice(extracts, PAGE_EXTRACTS))))
 
-    def _seal(self, request: ConfidentialRequest, reference: str, office: Office) -> Request:
-        """Encrypt the request's text. Raises EncodingError if a reader has no key, or the text is too long."""
+    def _check_sealable(self, request: ConfidentialRequest, office: Office) -> None:
+        """Raise EncodingError if a reader has no key, or the text is too long."""
         cipher = self._node.cipher
         foreign_offices = office.registers.neighbours.laws if isinstance(request, DepositRequest) else ()
         if keyless_readers := sorted(set(request.readers).difference(cipher.readers, foreign_offices)):
             raise EncodingError(f"{keyless_readers[0]} has no key for confidential contents")
         if len(request.text.encode()) > MAX_TEXT_BYTES:
             raise EncodingError(f"a confidential text has at most {MAX_TEXT_BYTES:,} bytes")
-        return seal_confidential_request(request, reference, cipher, is_new=not office.knows_reference(reference))
 
     def _reply_to_copy(self, client: ControlConnection, call: int, copied: asyncio.Future[None]) -> None:
         error = copied.exception()
