@@ -168,13 +168,13 @@ def _build_entries_table(newest: Sequence[_EntryInBlock], say: SectionLocalizer)
         action = (
             describe_action(entry.act, details, of_rights) if entry.act in ALL_VERBS else say("other", act=entry.act)
         )
-        key, tone = classify_outcome(entry.state)
+        key, tone = classify_outcome("skipped" if entry.state == "pending" else entry.state)
         reason = REGISTER_REASONS.get(entry.reason) or VOTE_REASONS.get(entry.reason)
         time = Block.from_reply(BlockInfo(block.header, ())).time
 
-        block_cell = add_notes(say.number(listed.height), StyledText(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time"))
+        block_cell = add_notes(say.number(block.header.height), StyledText(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time"))
         right_cell = _build_right_cell(entry.right, details.words) if entry.right else ""
-        action_cell = of_rights("attempt", did=action) if entry.state == "refused" else action
+        action_cell = of_rights("attempt", did=action) if entry.state in {"refused", "pending"} else action
         result_cell = add_notes(build_badge(tone, say(key)), reason and reason.text(say.language))
         rows.append((block_cell, entry.office, right_cell, action_cell, result_cell))
     head = (say("block"), say("rights.head-office"), say("right"), say("rights.head-did"), say("rights.head-result"))

@@ -539,10 +539,14 @@ class FilingReply(Struct, frozen=True, array_like=True, tag=329):
 
 
 class BlockInfo(Struct, frozen=True, array_like=True):
-    """A block with the result of each entry."""
+    """A block with the result of each entry.
+
+    Those at the `skipped_indexes` were not executed, and are listed as pending, which released clients understand.
+    """
 
     header: Header
     entries: tuple[ListedEntry, ...]
+    skipped_indexes: tuple[int, ...] = ()
 
 
 class BlocksReply(Struct, frozen=True, array_like=True, tag=476):

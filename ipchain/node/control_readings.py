@@ -29,6 +29,7 @@ from ipchain.node.control_messages import (
 )
 from ipchain.node.host import AsyncOfficeHost
 from ipchain.office.office import Office
+from ipchain.office.used_references import ListedEntry
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Right
@@ -108,12 +109,9 @@ class ReadRequestHandler:
         blocks: list[BlockInfo] = []
         size_bytes = 0
         for height in range(max(1, request.first), self._durable_height + 1)[: min(request.count, MAX_ITEMS)]:
-            block = office.decisions.chain.get_block(height)
-            entries = tuple(
-                office.build_listed_entry(height, *indexed_entry) for indexed_entry in enumerate(block.batch.entries)
-            )
-            blocks.append(BlockInfo(block.header, entries))
-            size_bytes += sum(len(entry.body) for entry in entries)
+            block = _build_block_info(office, height)
+            blocks.append(block)
+            size_bytes += sum(len(entry.body) for entry in block.entries)
             if size_bytes > FULL_REPLY_BYTES:
                 break
         return BlocksReply(request.call, self._durable_height, tuple(blocks))
@@ -138,6 +136,19 @@ class ReadRequestHandler:
             self._pending_count -= 1
             timer.cancel()
             callback()
+
+
+def _build_block_info(office: Office, height: Height) -> BlockInfo:
+    block = office.decisions.chain.get_block(height)
+    entries = []
+    skipped_indexes = []
+    for index, entry in enumerate(block.batch.entries):
+        listed_entry = office.build_listed_entry(height, index, entry)
+        if listed_entry.outcome == "skipped":
+            listed_entry = ListedEntry(entry.body)
+            skipped_indexes.append(index)
+        entries.append(listed_entry)
+    return BlockInfo(block.header, tuple(entries), tuple(skipped_indexes))
 
 
 def clamp_to_date(day: int) -> date:
