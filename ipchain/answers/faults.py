@@ -60,7 +60,7 @@ def describe_durability(run: RunFacts) -> TopicStatement:
     if max(end_heights) < committed_height:
         summary = answer_clause("blocks-gone", held=max(end_heights), final=committed_height)
     else:
-        last_entry_height = max((block.height for block in blocks if block.entries), default=0)
+        last_entry_height = max((block.height for block in blocks if run.skips.list_executed_entries(block)), default=0)
         complete_copies = sum(height >= last_entry_height for height in end_heights)
         summary = answer_clause(
             "nothing-lost", count=entry_count, holders=complete_copies, offices=len(run.honest_offices)

@@ -16,7 +16,8 @@ from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.report import tables
 from ipchain.report.tables import Column, Value
-from ipchain.trace import EntryExecuted, Event
+from ipchain.rights.entry_reader import parse_entry
+from ipchain.trace import EntryExecuted, EntrySkipped, Event
 from ipchain.trace.copies import expand_copies
 
 _BLOCK_COLUMNS: Final = (
@@ -36,7 +37,7 @@ _ENTRY_COLUMNS: Final = (
     Column("verb", "text", "register, assign, propose, ..."),
     Column("reference", "text", "the step's id, or load/office/number"),
     Column("right", "text", "the right or motion it is about"),
-    Column("outcome", "text", "final, refused, pending, repeated; empty: never executed here within the run"),
+    Column("outcome", "text", "final, refused, pending, repeated, skipped; empty: never executed here within the run"),
     Column("reason", "text", "code of the refusal"),
     Column("legal_date", "text", "the legal date it was signed with, ISO 8601"),
     Column("entry", "text", "SHA-256 of the entry"),
@@ -63,7 +64,7 @@ class Ledger:
         self._executed = {
             (event.height, event.index): event
             for _, event in expand_copies(records, (office,))
-            if type(event) is EntryExecuted and event.office == office
+            if isinstance(event, EntryExecuted | EntrySkipped) and event.office == office
         }
 
     @property
@@ -106,8 +107,7 @@ class Ledger:
         for block in self._blocks:
             for index, entry in enumerate(block.batch.entries):
                 height = block.header.height
-                execution = self._executed.get((height, index))
-                outcome = ("", "", "") if execution is None else (execution.right, execution.outcome, execution.reason)
+                outcome = _describe_outcome(entry, self._executed.get((height, index)))
                 office, number, verb, reference, legal_date = _decode_entry(entry)
                 yield (height, index, office, number, verb, reference, *outcome, legal_date, entry.digest.hex())
 
@@ -123,6 +123,15 @@ class Ledger:
 
     def _repr_html_(self) -> Markup:
         return self.entries()._repr_html_()
+
+
+def _describe_outcome(entry: SignedTransaction, event: EntryExecuted | EntrySkipped | None) -> tuple[str, str, str]:
+    """Return the right, outcome and reason. All are empty if the office has not reported this position."""
+    if event is None:
+        return "", "", ""
+    if isinstance(event, EntrySkipped):
+        return parse_entry(entry).right, "skipped", ""
+    return event.right, event.outcome, event.reason
 
 
 def _decode_entry(entry: SignedTransaction) -> tuple[str, int | None, str, str, str]:

@@ -6,10 +6,11 @@ from msgspec import Struct
 
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, LedgerShown, OfficeStarted
+from ipchain.trace.skips import SkippedPositions
 
 
 class ForkBranch(Struct, frozen=True):
-    """One branch of a fork at the end of the run, with all entries on it.
+    """One branch of a fork at the end of the run, with all entries that it executed.
 
     `offices` are those whose copy is a prefix of this branch and of no other. `representative` is an office that has
     all of it.
@@ -45,7 +46,9 @@ def find_ledger_fork(records: Iterable[tuple[Micros, Event]], honest: Sequence[O
     blocks: dict[str, BlockCommitted] = {}
     heads: dict[OfficeId, str] = {}
     fork: tuple[Micros, Height, tuple[OfficeId, OfficeId]] | None = None
+    skips = SkippedPositions()
     for at_us, event in records:
+        skips.observe(at_us, event)
         if not isinstance(event, HEAD_EVENTS) or event.office not in honest:
             continue
 
@@ -68,10 +71,12 @@ def find_ledger_fork(records: Iterable[tuple[Micros, Event]], honest: Sequence[O
     if fork is None:
         return None
     ordered_heads = {office: heads[office] for office in honest if office in heads}
-    return LedgerFork(*fork, find_branches(ordered_heads, blocks))
+    return LedgerFork(*fork, find_branches(ordered_heads, blocks, skips))
 
 
-def find_branches(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitted]) -> tuple[ForkBranch, ...]:
+def find_branches(
+    heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitted], skips: SkippedPositions
+) -> tuple[ForkBranch, ...]:
     """Build one side for each tip, that is, for each head that no other head extends."""
     chains = {head: _collect_chain(head, blocks) for head in heads.values()}
     tips = [head for head in chains if not _is_extended(head, chains)]
@@ -81,7 +86,7 @@ def find_branches(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommi
     for tip in tips:
         offices = tuple(office for office, office_tips in tips_by_office.items() if office_tips == [tip])
         holder = next(office for office, head in heads.items() if head == tip)
-        entries = frozenset(entry for block in chains[tip] for entry in blocks[block].entries)
+        entries = frozenset(entry for block in chains[tip] for entry in skips.list_executed_entries(blocks[block]))
         sides.append(ForkBranch(offices, holder, entries))
     return tuple(sorted(sides, key=lambda side: (-len(side.offices), -len(side.entries))))
 

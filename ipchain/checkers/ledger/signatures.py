@@ -32,6 +32,7 @@ from ipchain.trace import (
     CertificateIssued,
     DecisionEnacted,
     EntryExecuted,
+    EntrySkipped,
     Event,
     KeyChanged,
     Refounded,
@@ -163,12 +164,14 @@ class CertificateValidityGuarantee:
         "_ledgers",
         "_member_changes",
         "_non_members",
+        "_skipped_indexes",
         "_vouchers_changed",
         "tally",
     )
     name: Final = "certificates-verify"
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted,
+        EntrySkipped,
         CertificateIssued,
         CertificateChecked,
         KeyChanged,
@@ -192,6 +195,8 @@ class CertificateValidityGuarantee:
         """For each change of an event key, by owner and height: the offices that know of it."""
         self._block_entries: defaultdict[OfficeId, list[tuple[str, ...]]] = defaultdict(list)
         """The entries of each block, by office and height. Empty where the office has reported no block."""
+        self._skipped_indexes: dict[tuple[OfficeId, int], set[int]] = {}
+        """By office and height."""
         self._member_changes: dict[int, set[OfficeId]] = {}
         """For each change of members, by height: the offices that know of it."""
 
@@ -203,6 +208,10 @@ class CertificateValidityGuarantee:
                 while len(ledger) <= event.height:
                     ledger.append(())
                 ledger[event.height] = event.entries
+            if self._skipped_indexes:  # after a rollback, another block has this height
+                self._skipped_indexes.pop((event.office, event.height), None)
+        elif type(event) is EntrySkipped:
+            self._skipped_indexes.setdefault((event.office, event.height), set()).add(event.index)
         elif type(event) is CertificateIssued:
             self._on_issued(now, event)
         elif type(event) is CertificateChecked:
@@ -230,7 +239,7 @@ class CertificateValidityGuarantee:
         )
 
     def _on_issued(self, now: Micros, event: CertificateIssued) -> None:
-        """Record the certificate, and check that its entry is in the issuer's block at that height."""
+        """Record the certificate, and check that the issuer's block at that height executed its entry."""
         self._issued[event.step] = (now, event)
         self._issued_on[event.step] = self._ledgers.get(event.office)
         for (owner, _), informed_offices in self._key_changes.items():
@@ -239,10 +248,13 @@ class CertificateValidityGuarantee:
 
         ledger = self._block_entries[event.office]
         entries = ledger[event.height] if 0 <= event.height < len(ledger) else ()
-        if entries and event.entry not in entries:
+        indexes = {index for index, entry in enumerate(entries) if entry == event.entry}
+        if event.step not in self._exempt_steps:
+            indexes.difference_update(self._skipped_indexes.get((event.office, event.height), ()))
+        if entries and not indexes:
             self.tally.record_violation(
                 now,
-                "certificates.not-on-ledger",
+                "certificates.skipped" if event.entry in entries else "certificates.not-on-ledger",
                 (event.office,),
                 ((now, event),),
                 office=event.office,

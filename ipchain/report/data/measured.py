@@ -20,6 +20,7 @@ from ipchain.scenario.sections.costs import format_client_link, format_costs_inl
 from ipchain.scenario.sections.metric_words import ALL_METRICS, YEARLY_METRIC_NAMES, translate_definition
 from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.localized import LocalizedText
+from ipchain.trace import EntrySkipped
 
 
 class MetricData(Struct, frozen=True, kw_only=True):
@@ -86,6 +87,7 @@ class MeasurementData(Struct, frozen=True, kw_only=True):
     metrics: tuple[MetricData, ...]
     paid: tuple[OfficeResourceUse, ...] = ()
     request_counts: RequestCounts | None = None
+    skipped_entries: Annotated[int, Meta(description="entries that were decided before their predecessor")] = 0
 
 
 def gather_measurements(result: Result, summary: Summary, requests: int) -> MeasurementData:
@@ -114,7 +116,12 @@ def gather_measurements(result: Result, summary: Summary, requests: int) -> Meas
         ),
         paid=() if is_dated else tuple(_list_resource_use(result)),
         request_counts=summary.requests,
+        skipped_entries=sum(map(_count_skipped_entries, result.parts.values() or (result,))),
     )
+
+
+def _count_skipped_entries(ledger: Result) -> int:
+    return len({event.entry for _, event in ledger.trace.only(EntrySkipped) if type(event) is EntrySkipped})
 
 
 def _list_resource_use(result: Result) -> Iterator[OfficeResourceUse]:

@@ -191,7 +191,11 @@ class _EntryCounts:
             assert type(event) is BlockCommitted, event
             self._commits[event.office].append((at_us, event))
 
-        block_sizes = {block.height: len(block.entries) for commits in self._commits.values() for _, block in commits}
+        block_sizes = {
+            block.height: len(run.skips.list_executed_entries(block))
+            for commits in self._commits.values()
+            for _, block in commits
+        }
         heights = range(max(block_sizes, default=0) + 1)
         self._totals_by_height = list(accumulate(block_sizes.get(height, 0) for height in heights))
 

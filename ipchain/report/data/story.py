@@ -179,7 +179,9 @@ def _list_faults(run: RunFacts, summary: Summary) -> Iterator[FaultData]:
 def _list_key_ends(run: RunFacts) -> Iterator[EndedKey]:
     for at_us, key in run.key_retirements:
         caption = Section("caption")("key-ended", office=run.names.office(key.owner), which=key.role, height=key.height)
-        contested = tuple(run.entries[entry][1].reference for entry in key.contested)
+        # A skipped entry can be in several blocks, and may never be executed.
+        entries = (entry for entry in dict.fromkeys(key.contested) if entry in run.entries)
+        contested = tuple(run.entries[entry][1].reference for entry in entries)
         yield EndedKey(at_us=at_us, office=key.owner, height=key.height, say=caption.localize(), contested=contested)
 
 
