@@ -7,9 +7,13 @@ docs/operate/upgrade.md; with --back, all return to the old release afterwards. 
 throughout, and retries with the same key. After every restart, `--filings` more must be acknowledged, and every new
 gateway must show the version that each office really runs. At the end every acknowledged filing must be on every copy
 exactly once, and all copies must be equal.
+
+Without --back, the members then vote for the installed edition of the law, and every office is killed and started once
+more. From the vote on, the clients wait for no commit, and each one's filings must be executed in order.
 """
 
 import argparse
+import asyncio
 import json
 import os
 import runpy
@@ -33,6 +37,8 @@ from gateway_harness import BEARER, TOKEN, Endpoint, mark_named
 from node_network import PATIENCE_S
 
 from ipchain.node.broker.held_port import ReservedPort
+from ipchain.node.control_client import connect
+from ipchain.rights.clauses import EDITIONS
 from ipchain.version import VERSION
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -41,11 +47,15 @@ FIRST_REPORTING_VERSION = (0, 5, 0)
 
 
 class Outcome(NamedTuple):
-    """The first response for each key, the blocks of each office at the end, and the number of retries."""
+    """The first response for each key, the blocks of each office at the end, and the number of retries.
+
+    `ordered_keys` are those that were first sent after the new edition came into force.
+    """
 
     acknowledged: dict
     ledgers: dict
     retries: int
+    ordered_keys: set
 
 
 def extract_commit(commit, folder):
@@ -122,6 +132,25 @@ class MixedNetwork:
         port = self.gateways[office].port
         self.restart(f"gateway-{office}", checkout, f"gateway {office} --port {port} --token-file token")
 
+    def fetch_law(self, office):
+        async def ask():
+            async with connect(self.folder / "network/offices" / office / "data", patience_s=PATIENCE_S) as client:
+                return (await client.law()).law
+
+        return asyncio.run(ask())
+
+    def adopt_installed_law(self):
+        proposer, *voters = self.gateways
+        assert self.fetch_law(proposer) != EDITIONS[-1]
+        self.run_until_success(f"node law {proposer} --propose")
+        for voter in voters:
+            self.run_until_success(f"node law {voter} --vote yes")
+        wait_for(lambda: set(map(self.fetch_law, self.gateways)) == {EDITIONS[-1]}, "the new edition")
+
+    def run_until_success(self, command):
+        """An office may not have the proposal, or the editions of its peers, yet."""
+        wait_for(lambda: self.spawn("command", ROOT, command).wait() == 0, command)
+
     def is_healthy(self):
         return all(gateway.fetch_status().get("ailment") == "" for gateway in self.gateways.values())
 
@@ -172,6 +201,8 @@ def start_old_network(folder, old, model):
 def run_upgrade(folder, old, model, filings, *, back=False):
     acknowledged = {}
     retried_keys = []
+    ordered_keys = set()
+    has_new_law = threading.Event()
     is_over = threading.Event()
 
     def file_once(gateway, key, wait_s):
@@ -188,7 +219,11 @@ def run_upgrade(folder, old, model, filings, *, back=False):
         """Every other filing is acknowledged while it is pending, and never asked for again."""
         for number in count():
             key = f"{office}-{number}"
-            wait_for(lambda key=key, wait_s=number % 2 * 5: file_once(gateway, key, wait_s), key)
+            wait_s = number % 2 * 5
+            if has_new_law.is_set():
+                ordered_keys.add(key)
+                wait_s = 0
+            wait_for(lambda key=key, wait_s=wait_s: file_once(gateway, key, wait_s), key)
             if is_over.wait(0.1):
                 return
 
@@ -210,11 +245,19 @@ def run_upgrade(folder, old, model, filings, *, back=False):
                     for restart in restarts:
                         restart(office, checkout)
                         check_network()
+            if not back:
+                network.adopt_installed_law()
+                has_new_law.set()
+                check_network()
+                for office in network.gateways:
+                    network.processes[office].kill()
+                    network.restart_office(office, ROOT)
+                    check_network()
         finally:
             is_over.set()
         for client in clients:
             client.result()
-        return Outcome(acknowledged, fetch_final_ledgers(network.gateways), len(retried_keys))
+        return Outcome(acknowledged, fetch_final_ledgers(network.gateways), len(retried_keys), ordered_keys)
 
 
 def fetch_final_ledgers(gateways):
@@ -243,9 +286,21 @@ def find_faults(outcome):
                 faults.append(f"{key} is on the copy of {office} {counts[key]} times")
             elif response["state"] != "pending" and response != by_key[key]:
                 faults.append(f"{key} differs from its acknowledgement on the copy of {office}")
+        faults += (f"{key} was overtaken on the copy of {office}" for key in find_overtaken(entries, outcome))
     if len(set(map(json.dumps, outcome.ledgers.values()))) != 1:
         faults.append("the copies differ")
     return faults
+
+
+def find_overtaken(entries, outcome):
+    """Yield the filings that were executed after a later, ordered one of the same client."""
+    highest_numbers = Counter()
+    for key in (entry["reference"] for entry in entries if entry["act"] == "register"):
+        office, number = key.split("-")
+        if int(number) < highest_numbers[office]:
+            yield key
+        elif key in outcome.ordered_keys:
+            highest_numbers[office] = int(number)
 
 
 def main():
@@ -268,6 +323,7 @@ def main():
             outcome = run_upgrade(folder, old, model, arguments.filings, back=arguments.back)
             faults = find_faults(outcome)
             totals = f"{len(outcome.acknowledged):,} acknowledged, {outcome.retries:,} retries"
+            totals += f", {len(outcome.ordered_keys):,} after the vote"
             print(
                 f"{model}: {totals}, {len(outcome.ledgers)} copies, {len(faults)} faults", *faults, sep="\n", flush=True
             )

@@ -201,7 +201,7 @@ def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment, 
     assert gateway.file("upgraded", "register", mark_named("other")).code == (409, "key-reused")
 
 
-def test_an_upgrade_under_load_loses_no_filing(tmp_path, old_release):
+def test_an_upgrade_under_load_loses_no_filing_and_keeps_the_order_after_the_vote(tmp_path, old_release):
     outcome = run_upgrade(tmp_path, old_release, "raft", filings=3)
     assert (outcome.retries > 0, find_faults(outcome)) == (True, [])
 
@@ -210,4 +210,5 @@ def test_an_upgrade_under_load_loses_no_filing(tmp_path, old_release):
     moved = outcome._replace(acknowledged={"EM-0": {"state": "final", "block": 0}})
     doubled = outcome._replace(ledgers=dict.fromkeys(outcome.ledgers, blocks * 2))
     forked = outcome._replace(ledgers={**outcome.ledgers, "EM": [*blocks, {"entries": []}]})
-    assert all(map(find_faults, (lost, moved, doubled, forked)))
+    reordered = outcome._replace(ledgers=dict.fromkeys(outcome.ledgers, blocks[::-1]))
+    assert all(map(find_faults, (lost, moved, doubled, forked, reordered)))
