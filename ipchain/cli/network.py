@@ -419,7 +419,9 @@ def _describe_health(status: NodeStatus | None, problem: str | None) -> str:
     if status is None:
         return f", {problem}" if problem else ""
     version = f"version {status.version}" if status.version else "version not reported (0.4.0 or earlier)"
-    return f", {version}, {status.role or 'waiting'}, height {status.height}, {problem or 'healthy'}"
+    entry_counts = {"held": status.held, "parked": status.parked, "skipped": status.skipped}
+    deferred = "".join(f", {state} entries {count:,}" for state, count in entry_counts.items() if count)
+    return f", {version}, {status.role or 'waiting'}, height {status.height}{deferred}, {problem or 'healthy'}"
 
 
 def _format_milliseconds(duration_us: int) -> str:

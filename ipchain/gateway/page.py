@@ -46,11 +46,15 @@ async def serve_page(call: Call) -> Response:
 
     leader_text = say("leads", office=status.leader, height=status.height) if status.leader else say("no-leader")
     responding = sum(member.answers for member in status.members)
+    progress_text = say("answering", count=responding, members=len(status.members), waiting=status.waiting)
+    if status.held or status.parked or status.skipped:
+        deferred_text = say("deferred", held=status.held, parked=status.parked, skipped=status.skipped)
+        progress_text = say.sentences(progress_text, deferred_text)
     return _render_page(
         say,
         status.office,
         title=say("title", network=status.network, office=status.office),
-        answer=(leader_text, say("answering", count=responding, members=len(status.members), waiting=status.waiting)),
+        answer=(leader_text, progress_text),
         ailment=status.ailment,
         freshness=call.freshness.describe(status.office).text(say.language),
         is_current=call.freshness.is_current,

@@ -368,6 +368,9 @@ async def fetch_status(call: Call) -> Status:
         freshness=standing.freshness,
         version=standing.version,
         gateway_version=VERSION,
+        held=standing.held,
+        parked=standing.parked,
+        skipped=standing.skipped,
     )
 
 

@@ -412,6 +412,12 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     """How current its copy of the ledger is."""
     version: str | None = None
     """Its version of ipchain; None from 0.4.0 and earlier, which report none."""
+    held: int = 0
+    """Of the `waiting` entries, its own that it keeps back behind those from before a restart or key change."""
+    parked: int = 0
+    """Entries whose predecessor has not arrived. It may never, so they do not count as `waiting`."""
+    skipped: int = 0
+    """Pending entries that a block has skipped."""
 
 
 class EndStateReply(Struct, frozen=True, array_like=True, tag=216):

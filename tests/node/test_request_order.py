@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 from gateway_harness import BEARER, gateway_of
 from msgspec.structs import replace
-from node_network import PATIENCE_S, mark, open_network
+from node_network import PATIENCE_S, mark, open_network, until
 from wording import wording
 
 from ipchain.interop.certificate import NOT_PROVEN, OTHER_LEDGER, issue_certificate
@@ -15,6 +15,7 @@ from ipchain.ledger.block import Batch
 from ipchain.node import endorsing
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.keys import open_signer
+from ipchain.node.status_page import collect_node_metrics, format_prometheus
 from ipchain.office.confidential_request import confidential_request
 from ipchain.office.mempool import Mempool
 from ipchain.office.queries import CertificateCheck, VoucherQuery
@@ -122,6 +123,24 @@ async def file_until_skipped(client):
             return block
 
 
+async def check_deferred_counts(network, client):
+    """The first sale is censored, the second is skipped, and those of later starts are held."""
+
+    async def has_skipped():
+        return (await client.standing()).skipped
+
+    def read_gateway():
+        with gateway_of(network, "EM") as gateway:
+            return gateway.get("/status", BEARER).json, gateway.ask("GET", "/").text
+
+    await until(has_skipped)
+    status, page = await asyncio.to_thread(read_gateway)
+    assert [status[count] for count in ("waiting", "held", "parked", "skipped")] == [4, 2, 0, 1]
+    assert wording("network.deferred", held=2, parked=0, skipped=1) in page
+    metrics = collect_node_metrics(await client.standing(), network.running["EM"].port, {}, has_room=True)
+    assert "\nipchain_held_entries 2\n" in format_prometheus(metrics)
+
+
 @pytest.mark.parametrize("model", ["raft", pytest.param("pbft", marks=pytest.mark.broad)])
 async def test_sales_keep_their_order_across_two_restarts(tmp_path, censored, model):
     peers = ("AU", "RU") if model == "raft" else ("AU", "JP", "RU")
@@ -135,6 +154,7 @@ async def test_sales_keep_their_order_across_two_restarts(tmp_path, censored, mo
                 assert (await client.hand_in(TODAY, "third", sale("cy", "di"))).is_pending
             async with network.run_in_process("EM"), network.client("EM") as client:
                 assert (await client.hand_in(TODAY, "fourth", sale("di", "ed"))).is_pending
+                await check_deferred_counts(network, client)
                 censored.clear()
                 references = ("first", "second", "third", "fourth")
                 assert await read_outcomes(client, references) == [(reference, "final") for reference in references]
