@@ -95,8 +95,8 @@ class SimulatedWorld:
     """One run of one scenario. Call `run` once, then read `trace` and `get_ledgers`.
 
     `signatures` changes only the signatures in the trace. `keep_messages` keeps single messages in the trace, and
-    `share_execution` lets offices with equal states reuse each other's results; neither changes the digest. Only a
-    scenario that garbles messages needs `noise`.
+    `share_execution` lets offices with equal states reuse each other's results, unless the scenario has
+    `independent_execution`; neither changes the digest. Only a scenario that garbles messages needs `noise`.
 
     Several worlds can share a `scheduler`, a `calendar` and `texts`: call `begin` on all, then `run_to_end` on all,
     then `end`. A ledger with `links` is given its `keys`, which its peers need before it exists.
@@ -129,7 +129,8 @@ class SimulatedWorld:
         )
         self.network = topology.make_network(scenario.seed)
         self.ciphers = build_ideal_ciphers(scenario, texts)
-        configs = build_office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
+        shared = SharedExecution() if share_execution and not scenario.independent_execution else None
+        configs = build_office_configs(scenario, signers, self.verifier, shared)
         short = ShortTrace(scenario, self.trace) if has_short_trace(scenario) else None
         garbles = None if noise is None else partial(self._garbles, noise)
         sizes = RecordSizeCache()
