@@ -15,6 +15,7 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Signatures, run_without_metrics
 from ipchain.names import SECOND, Micros
+from ipchain.random_streams import RandomStream
 from ipchain.scenario.completing.guarantees import are_links_within_fault_bound, has_refounding, is_within_fault_bound
 from ipchain.scenario.loader import load, load_cell, load_in_continuous_time, to_scenario_text
 from ipchain.scenario.model import Scenario
@@ -48,6 +49,7 @@ from ipchain.search.fuzz.schedule import (
     maybe_draw_leader_change_schedule,
     maybe_draw_non_validator_schedule,
     maybe_draw_slow_link_schedule,
+    maybe_with_pipeline_gap,
 )
 from ipchain.search.fuzz.settings import maybe_draw_settings_schedule
 from ipchain.search.fuzz.tuning import ModelName
@@ -119,6 +121,20 @@ def schedule_of(
     Seeds rotate through the `cells` of a comparison; empty means all. With `liars`, every generated schedule has
     Byzantine offices if the model tolerates them. `draw` is the version of the generator.
     """
+    schedule = _draw_for_target(target, seed, cells, liars=liars, draw=draw)
+    has_replicas = target != LAW_TARGET
+    if draw == "latest" and has_replicas and _executes_independently(seed):
+        return replace(schedule, independent_execution=True)
+    return schedule
+
+
+def _executes_independently(seed: int) -> bool:
+    """Select one seed of every eight. Its position varies, since seeds also rotate through a comparison's cells."""
+    group, position = divmod(seed, 8)
+    return position == RandomStream(group, "fuzz:independent-execution").below(8)
+
+
+def _draw_for_target(target: str, seed: int, cells: Sequence[CellCoordinates], *, liars: bool, draw: Draw) -> Scenario:
     if target in MODELS:
         return _draw_for_model(target, seed, liars=liars, draw=draw)
     if target == LEDGERS_TARGET:
@@ -156,12 +172,18 @@ def _draw_for_model(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenari
     if not schedule and is_at_least(draw, 3):
         schedule = maybe_draw_history_schedule(model, seed, liars=liars, draw=draw)
     if not schedule and draw == "latest" and not liars:
-        schedule = maybe_draw_slow_link_schedule(model, seed) or maybe_draw_late_message_schedule(model, seed)
+        schedule = maybe_draw_slow_link_schedule(model, seed)
+    if schedule:
+        return schedule
+
+    if draw == "latest" and not liars:
+        schedule = maybe_draw_late_message_schedule(model, seed)
     if not schedule and is_at_least(draw, 5):
         schedule = maybe_draw_non_validator_schedule(model, seed, liars=liars, draw=draw)
     if not schedule and is_at_least(draw, 6) and not liars:
         schedule = maybe_draw_leader_change_schedule(model, seed, draw)
-    return schedule or draw_schedule(model, seed, liars=liars, draw=draw)
+    schedule = schedule or draw_schedule(model, seed, liars=liars, draw=draw)
+    return maybe_with_pipeline_gap(schedule) if draw == "latest" else schedule
 
 
 def variant_of(

@@ -26,7 +26,8 @@ A version of the generator is called a draw. A numbered draw never changes, so a
 - Draw 6 adds `leader_changes`, misplaced acts in the stories, and for every protocol of a user a storm that lasts
   several of its timeouts.
 - The default, `latest`, is not pinned: it has all of draw 6, under the newest law, and adds `late_messages`,
-  `slow_links`, and the dealings of 2027-03 in the stories.
+  `slow_links`, `pipeline_gaps`, and the dealings of 2027-03 in the stories. One schedule in eight has
+  `independent_execution`.
 
 `fault_kinds` draws the faults, and `tuning` the protocol settings.
 """
@@ -76,8 +77,10 @@ from ipchain.search.fuzz.histories import History, list_histories, with_interrup
 from ipchain.search.fuzz.late_messages import with_late_messages
 from ipchain.search.fuzz.leader_changes import with_leader_changes
 from ipchain.search.fuzz.own_liars import with_behaviours, with_custom_protocol_attacks
+from ipchain.search.fuzz.pipeline_gaps import with_pipeline_gap
 from ipchain.search.fuzz.stories import with_story
 from ipchain.search.fuzz.time_bounds import (
+    AGREEMENT_US,
     LATER_FILING_TIMEOUTS,
     compute_agreement_bound_us,
     compute_progress_bound_us,
@@ -621,6 +624,24 @@ def maybe_draw_slow_link_schedule(model: ModelName, seed: int) -> Scenario | Non
     return replace(scenario, expect=(*scenario.expect, *map(_expect_always, guarantees)))
 
 
+def maybe_with_pipeline_gap(scenario: Scenario) -> Scenario:
+    """Append a pipeline gap under PBFT, and to one schedule in eight under the other built-in protocols.
+
+    All offices must then agree on every accepted request. A schedule that tests a calm ending keeps it.
+    """
+    model = scenario.consensus.model
+    has_calm_ending = any(expectation.id in {STEADY_LEADER, _ALL_AGREE} for expectation in scenario.expect)
+    if model not in get_args(ModelName) or has_calm_ending:
+        return scenario
+    rng = RandomStream(scenario.seed, f"fuzz:{model}:pipeline-gap")
+    if model != "pbft" and not rng.happens(1, 8):
+        return scenario
+
+    scenario = with_pipeline_gap(scenario, rng)
+    expectations = (*scenario.expect, _expect_agreement(AGREEMENT_US))
+    return replace(scenario, duration_us=scenario.duration_us + AGREEMENT_US, expect=expectations)
+
+
 def _build_consortium(
     model: ModelName, seed: int, settings: Settings, offices: tuple[OfficeId, ...], network: Network, draw: Draw
 ) -> Scenario:
@@ -634,6 +655,7 @@ def _build_consortium(
 
 
 STEADY_LEADER: Final = "steady-leader"
+_ALL_AGREE: Final = "all-agree"
 
 
 def _expects_steady_leader(scenario: Scenario) -> bool:
@@ -841,4 +863,4 @@ def _expect_final(step: Step, offices: tuple[OfficeId, ...], within_us: Micros) 
 def _expect_agreement(within_us: Micros) -> Expectation:
     """Expect all offices to reach one ledger in time, with every accepted request."""
     check = Always("registers-agree-after-faults")
-    return Expectation("all-agree", "always", check, "must", "", "", "", 0, within_us=within_us)
+    return Expectation(_ALL_AGREE, "always", check, "must", "", "", "", 0, within_us=within_us)
