@@ -1,0 +1,79 @@
+"""The default generator makes gaps in pipelines, and lets the offices of some schedules execute independently."""
+
+from dataclasses import replace
+from itertools import islice
+
+import pytest
+
+from ipchain.consensus.catalogue import MODELS
+from ipchain.experiment.runner import run_without_metrics
+from ipchain.ledger.entry_order import EntryOrder
+from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.loader import parse
+from ipchain.search.fuzz.campaign import play, schedule_of
+from ipchain.search.fuzz.guidance import draw_variant
+from ipchain.search.fuzz.pipeline_gaps import GAP_PREFIX
+from ipchain.trace import EntrySkipped
+
+
+def list_gap_faults(schedule):
+    return [fault for fault in schedule.faults if fault.id.startswith(GAP_PREFIX)]
+
+
+def draw_gap_schedules(model):
+    return filter(list_gap_faults, (schedule_of(model, seed) for seed in range(100)))
+
+
+def skips_entry(result):
+    return any(type(event) is EntrySkipped for _, event in result.trace.compact)
+
+
+@pytest.mark.slow
+def test_one_schedule_of_eight_executes_independently_but_none_of_a_pinned_generator():
+    (seed,) = (seed for seed in range(8) if schedule_of("hub", seed).independent_execution)
+
+    assert not schedule_of("hub", seed, draw=6).independent_execution
+
+
+def test_a_variant_keeps_the_gap_and_moves_no_fault_beyond_the_storm():
+    schedule = next(draw_gap_schedules("pbft"))
+    healed_us = next(step.at_us for step in schedule.steps if step.id == "core-settles")
+
+    for seed in range(5):
+        variant = draw_variant(schedule, seed)
+        assert list_gap_faults(variant) == list_gap_faults(schedule)
+        assert all(fault.from_us < healed_us for fault in variant.faults if fault not in schedule.faults)
+
+
+@pytest.mark.slow
+def test_a_gap_skips_an_entry_repeats_from_its_file_and_shows_a_ledger_that_never_skips(monkeypatch):
+    schedule = next(draw_gap_schedules("pbft"))
+    result = run_without_metrics(schedule, signatures="ideal")
+    reloaded, problems = parse(dump_resolved_yaml(schedule), schedule.name)
+
+    assert play(schedule).broken == ()
+    assert skips_entry(result)
+    assert reloaded is not None, problems
+    assert play(reloaded).digest == result.digest
+
+    original_init = EntryOrder.__init__
+    monkeypatch.setattr(EntryOrder, "__init__", lambda self, **_: original_init(self, is_enforced=False))
+    assert "office-order" in play(schedule).broken
+
+
+@pytest.mark.slow
+@pytest.mark.broad
+def test_at_least_30_of_100_pbft_schedules_skip_an_entry():
+    results = (run_without_metrics(schedule, signatures="ideal") for schedule in draw_gap_schedules("pbft"))
+
+    assert sum(1 for _ in islice(filter(skips_entry, results), 30)) == 30
+
+
+@pytest.mark.slow
+@pytest.mark.broad
+@pytest.mark.parametrize("target", [*MODELS, "ledgers"])
+def test_independent_execution_leaves_the_trace_of_a_schedule_alone(target):
+    for seed in range(3):
+        schedule = schedule_of(target, seed)
+        other = replace(schedule, independent_execution=not schedule.independent_execution)
+        assert play(other).digest == play(schedule).digest
