@@ -141,6 +141,8 @@ _NOTES: Final = {
     "recovery_time": "An episode counts from the end of its last fault, unless an earlier recovery within it took "
     "longer. A recovery that the next fault or the end of the run cuts short is unfinished.",
     "decision_time": "A refused motion gives no sample.",
+    "overtaken_by": "Refused requests count too. Filters select the overtaken requests; any request can overtake them. "
+    "The branches of a fork are merged by height.",
     "days_to_effect": "A limit on it can hold although some jurisdictions have no effect; its verdict names them.",
     "divergence": "It does not compare owners or licences; `disagreement_time` does.",
 }

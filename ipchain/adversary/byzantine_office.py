@@ -43,6 +43,7 @@ from ipchain.trace.events import Lied
 
 TICK: Final = "adversary:beat"
 DELAYED_SEND_PREFIX: Final = "adversary:later:"
+DELAYED_RECEIVE_PREFIX: Final = "adversary:withheld:"
 DOUBLE_TIMER_PREFIX: Final = "adversary:twin:"
 
 TICK_US: Final[Micros] = 1 * SECOND
@@ -79,6 +80,7 @@ class ByzantineOffice:
         """The number of doubles so far; timers of earlier ones are ignored."""
         self._tick_count = 0
         self._delayed_messages: dict[str, OutgoingMessage] = {}
+        self._withheld_messages: dict[str, tuple[OfficeId, Message]] = {}
         self._delayed_count = 0
 
     @property
@@ -118,6 +120,17 @@ class ByzantineOffice:
                 return NOTHING
             return self._filter_effects_of_double(now, self._double.receive(now, sender, message.message))
 
+        for name in self._active_behaviours:
+            find_delay = self._behaviours[name].receive_delay_us
+            delay_us = find_delay(message) if find_delay else 0
+            if delay_us:
+                self._delayed_count += 1
+                timer = f"{DELAYED_RECEIVE_PREFIX}{self._delayed_count}"
+                self._withheld_messages[timer] = (sender, message)
+                return (Observe(Lied(self._context.me, name, type(message).__name__, ())), SetTimer(timer, delay_us))
+        return self._deliver(now, sender, message)
+
+    def _deliver(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         context = self._context
         context.now = now
         attack_effects: list[Effect] = []
@@ -154,6 +167,8 @@ class ByzantineOffice:
         if timer.startswith(DELAYED_SEND_PREFIX):
             outgoing = self._delayed_messages.pop(timer)
             return (Send(outgoing.to, outgoing.message),)
+        if timer.startswith(DELAYED_RECEIVE_PREFIX):
+            return self._deliver(now, *self._withheld_messages.pop(timer))
         if timer.startswith(DOUBLE_TIMER_PREFIX):
             current_prefix = self._name_timer_of_double("")
             if self._double is None or not timer.startswith(current_prefix):

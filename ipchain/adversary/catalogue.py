@@ -21,7 +21,9 @@ from ipchain.adversary.forgery import replace_messages, tamper_with_certificates
 from ipchain.adversary.plugin_liar import PluginBehaviourAdapter
 from ipchain.adversary.variation import forward_mutated_messages, mutate_own_messages
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.core import Message
 from ipchain.consensus.message_table import MessageTable, Role
+from ipchain.names import Micros
 from ipchain.plugins.plugin import Plugin
 from ipchain.random_streams import RandomStream
 
@@ -45,6 +47,8 @@ class ByzantineBehaviour(Struct, frozen=True):
     double_kind: DoubleKind = ""
     is_leader_only: bool = False
     """Whether the behaviour applies only while the office is the leader."""
+    receive_delay_us: Callable[[Message], Micros] | None = None
+    """Returns how long an incoming message is held back before the other hooks and the office get it."""
 
 
 def _needs_role(*roles: Role) -> Callable[[MessageTable], bool]:
@@ -212,6 +216,8 @@ BYZANTINE_BEHAVIOURS: Final[Mapping[str, ByzantineBehaviour]] = MappingProxyType
             on_send=equivocation.drop_own_votes,
             on_reply=equivocation.agree_with_all,
         ),
+        # ---- unfair ordering ----
+        "front-run": ByzantineBehaviour(_fits_any_protocol, receive_delay_us=timing.delay_relayed_entries),
     }
 )
 """Every built-in behaviour."""

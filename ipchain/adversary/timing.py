@@ -15,6 +15,9 @@ LAST_PROPOSAL_KEY = "last proposal"
 
 PAUSE_US: Micros = 300 * MILLISECOND
 
+FRONT_RUN_US: Micros = 500 * MILLISECOND
+"""Below the default leader timeout of every built-in protocol, so that a front-running leader is not replaced."""
+
 
 def delay_until_timeout(
     context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
@@ -111,6 +114,11 @@ def censor(context: AttackContext, _sender: OfficeId, message: Message) -> Messa
     if len(remaining_entries) == len(message.entries):
         return message
     return Relay(remaining_entries) if remaining_entries else None
+
+
+def delay_relayed_entries(message: Message) -> Micros:
+    """Return how long a front-runner holds back a message. What it files itself meanwhile is proposed first."""
+    return FRONT_RUN_US if type(message) is Relay else 0
 
 
 # Attempts to replace a working leader.

@@ -8,7 +8,7 @@ without an entry, such as a forgery under a revoked key, is decided at its refus
 """
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final, Literal
 
@@ -117,7 +117,7 @@ class RequestTracker(BulkFold):
         self._executed: list[RequestTimeline] = []
         self._heights: list[int] = []
         """The heights of the requests in `_executed`, ascending."""
-        self.sample_cache: dict[tuple[WaitEnd, Micros, OfficeId | None], Waits] = {}
+        self.sample_cache: dict[tuple[Hashable, Micros, OfficeId | None], Waits] = {}
         """Samples cached since the last event, because tables ask for many statistics of them."""
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
@@ -167,6 +167,11 @@ class RequestTracker(BulkFold):
 
     def __iter__(self) -> Iterator[RequestTimeline]:
         return iter(self._by_reference.values())
+
+    @property
+    def in_ledger_order(self) -> Sequence[RequestTimeline]:
+        """The requests that some office has executed, by their position. The branches of a fork merge by height."""
+        return self._executed
 
     def iter_with_references(self) -> Iterator[tuple[str, RequestTimeline]]:
         """Yield each request after its reference, which for a step is the step's id."""
@@ -298,6 +303,11 @@ def find_ordinary_latency(requests: RequestTracker, end: Micros) -> Micros:
 def _collect_selected_waits(find_end: WaitEnd, requests: RequestTracker, sample_filter: SampleFilter) -> Waits:
     """Collect the waits at the filter's office, without those at the offices that its fault hit."""
     waits = collect_waits(find_end, requests, sample_filter.end, sample_filter.office)
+    return omit_hit_offices(waits, requests, sample_filter)
+
+
+def omit_hit_offices(waits: Waits, requests: RequestTracker, sample_filter: SampleFilter) -> Waits:
+    """Leave out the samples of the offices that the fault in `except_hit_by` hit."""
     if hit_offices := requests.fault_targets.get(sample_filter.except_hit_by):
         return Waits(*([wait for wait in group if wait.office not in hit_offices] for group in waits))
     return waits

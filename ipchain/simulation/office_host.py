@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Final, Protocol
 
-from ipchain.adversary.byzantine_office import DELAYED_SEND_PREFIX, TICK, ByzantineOffice
+from ipchain.adversary.byzantine_office import DELAYED_RECEIVE_PREFIX, DELAYED_SEND_PREFIX, TICK, ByzantineOffice
 from ipchain.consensus.core import (
     NOTHING,
     Broadcast,
@@ -593,7 +593,7 @@ class _HeldTimers(Timers):
         if office is None or self.running.get(timer) != serial:
             return
         # A Byzantine office keeps to the timing that the scenario gives it.
-        is_adversarial = timer.startswith((TICK, DELAYED_SEND_PREFIX))
+        is_adversarial = timer.startswith((TICK, DELAYED_RECEIVE_PREFIX, DELAYED_SEND_PREFIX))
         if not is_adversarial and self._holder.should_hold(now, timer, self._lengths_us[timer], office.height):
             self._scheduler.put(now + RECHECK_US, self, timer, serial)
         else:

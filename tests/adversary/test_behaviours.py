@@ -18,6 +18,7 @@ SAID = {
     "double-vote": {"Prepare", "CommitVote", "Vote", "Prevote", "Precommit"},
     "withhold-votes": {"Prepare", "CommitVote", "Vote", "Prevote", "Precommit"},
     "censor": {"Relay"},
+    "front-run": {"Relay"},
     "forge": {"Relay"},
     "campaign-early": {"ViewChange", "Timeout", "Precommit"},
     "trickle": {"Prepare", "CommitVote", "Vote", "Prevote", "Precommit"},

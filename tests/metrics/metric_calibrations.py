@@ -82,6 +82,12 @@ def format_filings(*times_s, office="JP"):
     return format_list("steps", *(format_filing(at_s, office) for at_s in times_s))
 
 
+def format_race(head_start_ms):
+    """Format a filing at JP and a later one at the hub, which comes first if the head start is less than one delay."""
+    later = "register: {right: rival, kind: trade-mark, at_office: EM, owner: ben}"
+    return format_list("steps", format_filing(2), f"{{at: {2000 + head_start_ms} ms, {later}}}")
+
+
 def format_load(per_second, until_s, size_bytes=1000):
     """Format an evenly spaced load at JP from 1 s on. It has exactly rate * time requests, whatever its phase."""
     return (
@@ -103,6 +109,13 @@ WAIT_BEFORE_PROPOSAL = "consensus.block_interval=800 ms"
 QUORUM_LOST = (PBFT, DISTANT_AU, format_filings(2, 5), "faults=[{at: 4 s, crash: [EM, US]}]")
 
 LATENCY = (
+    Calibration(
+        "overtaken_by",
+        "max",
+        Case((format_race(3),), 3 * MS),
+        Case((format_race(7),), 7 * MS),
+        irrelevant_change=(LONG_DELAY,),
+    ),
     Calibration(
         "time_to_final",
         "median",
