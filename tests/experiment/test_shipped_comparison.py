@@ -74,3 +74,11 @@ def test_latency_rises_where_the_load_fills_the_blocks():
     for protocol in ("raft", "pbft", "hotstuff"):
         light, full = (runs[f"{protocol}+{rate}"].figure("time_to_final.median") for rate in ("10-s", "40-s"))
         assert full > light
+
+
+@pytest.mark.slow
+def test_the_office_that_leads_wins_the_race_for_a_mark():
+    runs = run_first_seed("race-for-a-mark", "consensus", {"raft-qp", "raft-qx"})
+
+    assert runs["raft-qp"].figure("overtaken_by.max") == 0
+    assert runs["raft-qx"].figure("overtaken_by.max") == SECOND // 20
