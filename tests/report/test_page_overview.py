@@ -77,7 +77,7 @@ def test_the_demo_opens_with_its_verdict_its_answer_and_the_sources():
     page = read_page(data)
     assert read_class(page, "verdict-bar")[0].splitlines() == [
         "Holds",
-        "6 of 6 expectations hold. 12 invariants hold, and 2 had nothing to check.",
+        "6 of 6 expectations hold. 13 invariants hold, and 2 had nothing to check.",
         "tour · PBFT, 4 offices · seed 1 · Simulated. No legal effect. Not a statement by any office.",
     ]
     assert "third parties with notice" in text_of(page.find("header"))

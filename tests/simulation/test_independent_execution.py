@@ -3,10 +3,12 @@
 import pytest
 
 import ipchain
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.office.office import Office
 from ipchain.rights.actions import Assign
 from ipchain.rights.register import Registers
 from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.search.shrinking.shrink import shrink
 
 SALE = """\
 ipchain: 1
@@ -78,3 +80,14 @@ def test_the_resolved_scenario_keeps_the_setting():
 @pytest.mark.slow
 def test_live_offices_share_no_states():
     assert find_agreement(run_sale(transport="memory", speed="max")).observed.key == "held"
+
+
+@pytest.mark.slow
+@pytest.mark.broad
+@pytest.mark.usefixtures("diverging_replica")
+def test_a_shrunk_divergence_keeps_the_setting_and_still_fails():
+    scenario = ipchain.load_text(SALE, overrides=[INDEPENDENT]).value
+    shrunk = ipchain.load_text(shrink(scenario, "same-ledger", where=WorkerPool(1)).body)
+
+    assert shrunk.value.independent_execution
+    assert ipchain.run(shrunk).verdict == "does-not-hold"
