@@ -116,7 +116,7 @@ def test_nothing_fits_because_of_the_links_and_only_after_longer_timeouts():
     assert {"long", "longer"} <= {*hotstuff.remedies, *hotstuff.also_tried}
     assert f"pacemaker_timeout: {hotstuff.timeouts['pacemaker_timeout']}" in advice.replays[wait.replay]
     assert list(against_replays(advice)) == []
-    assert "链路太慢" in render_advice_page(advice, "zh").decode()
+    assert wording("advice.limit-bandwidth", "zh") in render_advice_page(advice, "zh").decode()
 
 
 @pytest.mark.slow

@@ -163,5 +163,6 @@ def test_an_office_without_a_file_gets_no_ruling():
 def test_an_answer_on_the_owner_does_not_call_an_effective_licence_ineffective(office, right, others):
     facts = run_in(office, right, license_to_cleo(ELSEWHERE, territory=[office]), *others)
     ground = ask(facts, owner="nova").because[-1].en
-    assert ground.startswith("Licences do not affect ownership: Cleo holds a licence of")
+    licence = pattern("law.licensees", number=1, parties="Cleo")
+    assert pattern("law-grounds.ownership-unaffected", clause=licence).match(ground)
     assert ";" not in ground

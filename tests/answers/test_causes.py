@@ -6,7 +6,7 @@ from typing import get_args
 
 import pytest
 from msgspec import structs
-from wording import pattern, wording
+from wording import as_sentence, pattern, wording
 
 import ipchain
 from ipchain.answers import replays
@@ -79,7 +79,9 @@ def two_sales(ask="owner: m, but_for: [first]"):
 @pytest.mark.slow
 def test_a_cause_is_told_in_both_languages():
     said = causes(load("asia-cut-off"))["cut"].said
-    assert said.en == "Had all offices stayed connected, KAZE would be in force until 14 January 2046."
+    change = wording("but-for.stayed-connected", offices=wording("but-for.all-offices"))
+    status = wording("ask.would-in-force", subject="KAZE", where="", day="14 January 2046")
+    assert said.en == as_sentence(wording("but-for.would", change=change, answer=status))
     assert said.in_language("zh").startswith(wording("but-for.stayed-connected", "zh", offices="各局"))
 
 
@@ -98,7 +100,8 @@ def test_without_a_stated_publication_the_office_publishes_at_once():
     found = causes(story("settles: m", *steps), search_causes)["gazette"]
     own_file = RunFacts(run(story("settles: m", filing, "{jump: 2026-07-01}", "{jump: 1 year}")))
     assert (found.finding, found.value) == ("decides", reply_to(own_file, own_file.scenario.ask[0]).value)
-    assert found.said.en.startswith("Had UKIPO published the trade mark at once, ")
+    change = wording("but-for.at-once-advertise", office="UKIPO", right="the trade mark")
+    assert pattern("but-for.would", change=change).match(found.said.en)
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ import pytest
 from drawn_stories import played
 from test_later_assignees import assign, find_falsehoods, license_to_cleo, run_dealings
 from test_statements import MARK, ask
-from wording import pattern, wording
+from wording import as_sentence, pattern, wording
 
 from ipchain.answers.causes import find_all_causes
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -78,7 +78,8 @@ def test_an_invalid_mark_has_a_day_of_decision_and_no_last_day_of_protection(att
 
 
 def test_a_challenge_is_admitted_rather_than_accepted(attacked):
-    assert ask(attacked, outcome="attack").answer.en.startswith("Yes: UKIPO admitted the challenge")
+    admission = pattern("ask.holds-did-admit", office="UKIPO", act=pattern("answer.act-challenge"))
+    assert pattern("ask.verdict", verdict="yes", what=admission).match(ask(attacked, outcome="attack").answer.en)
 
 
 def test_a_transformation_names_the_priority_date_that_it_keeps(attacked):
@@ -90,10 +91,11 @@ def test_a_transformation_names_the_priority_date_that_it_keeps(attacked):
 def test_a_transformation_of_a_subsequent_designation_keeps_the_date_of_that():
     first = {"at": "2026-04-01", "extend": RIGHT | {"to": ["DE"], "route": "madrid"}}
     answer = ask(run_attack(claims_priority=False, earlier_designations=[first]), ranks_from="nova-jp").answer.en
-    assert answer.endswith("from 1 June 2026 in Japan, the date of the Madrid designation.")
+    rank = pattern("ask.full-from-day-kept", day="1 June 2026", where=" in Japan", kept=wording("ask.kept-designation"))
+    assert as_sentence(rank).fullmatch(answer)
 
 
 def test_no_ground_suggests_that_recordal_would_cure_a_licence_from_a_former_owner():
     facts = run_dealings(assign(), license_to_cleo("GB", territory=["GB"]))
     (ground,) = ask(facts, legal_effect="licence").because
-    assert "Ann no longer owned NOVA" in ground.en
+    assert wording("law-refusals.not-owner-former", party="Ann", right="NOVA") in ground.en

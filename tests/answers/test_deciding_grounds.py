@@ -209,10 +209,14 @@ ask: {{metric: time_to_final}}
 """
     (question,) = ipchain.run(ipchain.load_text(text)).answer.questions
     grounds = " ".join(list_grounds(question))
-    assert ("the validators EUIPO and UKIPO were down, the others did not form a quorum" in grounds) == is_quorum_lost
-    assert "the ledger had no leader" in grounds
+    no_quorum = pattern("answer.too-few-validators", count=2, offices="EUIPO and UKIPO")
+    assert bool(no_quorum.search(grounds)) == is_quorum_lost
+    assert is_quorum_lost or pattern("answer.nobody-led").search(grounds)
 
 
 def test_a_refused_designation_has_the_reason_of_the_designated_office():
     (statement,) = run_case("periods/ca-madrid-refusal-in-time").answer.statements
-    assert "was refused, because another owner had an earlier mark" in statement.answer.en
+    refusal = pattern(
+        "ask.full-no-because", fails=pattern("ask.fails-did-extend"), why=pattern("law-refusals.earlier-mark")
+    )
+    assert refusal.match(statement.answer.en)

@@ -4,7 +4,7 @@ import pytest
 from test_first_screen_notes import format_screen
 from test_never_in_force import LATER, act, file_at
 from test_statements import ASSIGNMENT, FILING, ask, run_steps
-from wording import pattern
+from wording import any_pattern, pattern, wording
 
 from ipchain.answers.compose import build_answer
 from ipchain.answers.effects import describe_unexpected_effects
@@ -44,8 +44,12 @@ def test_an_answer_does_not_suggest_that_a_designation_that_ended_was_ever_prote
     facts = run_steps(FILING, DESIGNATION, LATER, act("surrender", "DE"), offices=["DE", "US"])
     reply = ask(facts, legal_effect=slots)
     assert reply.value == {"US": "ended"}
-    assert "was never a basis of protection" in reply.answer.en
-    assert "从未" in reply.answer.zh
+    for language in ("en", "zh"):
+        effective = wording("ask.protective", language)
+        keys = ("ask.full-effect-never-protected", "ask.full-where-never-protected")
+        assert any(
+            pattern(key, language, effective=effective).search(reply.answer.in_language(language)) for key in keys
+        )
 
 
 def test_an_assignment_has_no_last_day_where_it_was_never_recorded():
@@ -75,7 +79,7 @@ def test_only_the_effect_against_third_parties_is_open_while_the_time_to_record_
     facts = run_steps(FILING, DESIGNATION, ASSIGNMENT, offices=["DE", "US"])
     line = describe_line(facts, "sale")
     assert pattern("law.line-time-to-record-runs", places="the United States").search(line.en)
-    assert "对抗第三人" in line.zh
+    assert pattern("law.line-time-to-record-runs", "zh").search(line.zh)
 
 
 @pytest.mark.parametrize(("steps", "count"), [([], 1), ([act("grant", "JP")], 0)], ids=["pending", "granted"])
@@ -84,8 +88,9 @@ def test_an_answer_on_a_licence_says_once_that_the_patent_is_still_an_applicatio
     facts = run_steps(
         file_at("JP", "patent"), *steps, licence, act("assign", "JP", **TO_BOB), ask={"legal_effect": "license"}
     )
-    assert format_screen(build_answer(facts)).count("pending application") == count
+    keys = ("answer.still-application", "answer.awaits-grant", "ask.full-not-yet")
+    assert len(any_pattern(keys).findall(format_screen(build_answer(facts)))) == count
 
     reply = ask(facts, legal_effect="license")
     assert reply.value == {"JP": "in-effect"}
-    assert sum("未决申请" in ground.zh for ground in reply.because) == count
+    assert sum(bool(any_pattern(keys, "zh").search(ground.zh)) for ground in reply.because) == count

@@ -86,7 +86,7 @@ def test_a_forged_sale_and_the_resale_fall_and_good_faith_decides_on_what_the_bu
 @pytest.mark.parametrize(("law", "upheld"), [("2027-01", "yes"), ("2027-02", "no")])
 def test_it_stays_contested_if_the_challenge_fails_and_under_an_older_law(law, upheld):
     run = effects(FORGED, *claim("ann", upheld), law=law, forged="unknown")
-    assert "that entry remains on the ledger" in describe_key_theft(run).extra_clause
+    assert pattern("answer.thief-stands", count=1).search(describe_key_theft(run).extra_clause)
 
 
 @pytest.mark.slow

@@ -4,6 +4,7 @@ import pytest
 from test_assignee_law_cases import MARK, PATENT, run_in
 from test_later_assignees import MONTH, assign, license_to_cleo
 from test_statements import ask
+from wording import any_pattern, as_sentence, pattern, wording
 
 pytestmark = pytest.mark.slow
 
@@ -29,9 +30,11 @@ def test_a_dealing_that_binds_no_owner_is_not_effective_in_any_output(office, ri
     for subject in ("licence", {"of": "licence", "at_office": office}):
         answered = ask(facts, legal_effect=subject)
         assert (answered.value, answered.not_bound) == ({office: "no-effect"}, {office: ["Bob"]})
-        assert "does not bind the later acquirer Bob" in answered.answer.en
+        keys = ("ask.full-effect-lost-for-lack-of-notice", "ask.full-where-lost-for-lack-of-notice")
+        assert any_pattern(keys, acquirer="Bob").search(answered.answer.en)
         assert "Bob" in answered.answer.zh
-    assert ("not binding on the owner" in ask(facts, owner="nova").answer.en) == (grant is pledge_late)
+    ownership = ask(facts, owner="nova").answer.en
+    assert bool(pattern("ask.outranked-burden").search(ownership)) == (grant is pledge_late)
 
 
 @pytest.mark.parametrize(
@@ -64,10 +67,12 @@ def test_a_licence_that_stays_effective_names_the_buyer_who_takes_free(sale, set
     facts = run_in("GB", MARK, license_late("GB"), MONTH, assign(**BEFORE_RECORDAL, **sale), **settings)
     answered = ask(facts, legal_effect="licence")
     assert (answered.value, answered.not_bound) == ({"GB": "in-effect"}, {"GB": ["Bob"]})
-    assert answered.answer.en.endswith("in the United Kingdom, however, it does not bind the assignee Bob.")
-    assert "不得对抗受让人" in answered.answer.zh
+    exception = wording("ask.full-except-free", places="the United Kingdom", subject=wording("ask.it"), party="Bob")
+    assert answered.answer.en.endswith(f"{exception}.")
+    assert pattern("ask.full-except-free", "zh").search(answered.answer.zh)
 
 
 def test_the_answer_says_where_it_is_not_known_whether_the_buyer_is_bound():
     facts = run_in("CN", MARK, license_late("CN"), MONTH, assign(office="CN", **BEFORE_RECORDAL))
-    assert ask(facts, legal_effect="licence").answer.en.endswith("binds the assignee Bob in China is not known.")
+    exception = pattern("ask.full-except-unknown", party="Bob", places="China")
+    assert as_sentence(exception).search(ask(facts, legal_effect="licence").answer.en)

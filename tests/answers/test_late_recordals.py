@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from test_later_assignees import find_falsehoods
 from test_statements import ask
-from wording import pattern, wording
+from wording import any_pattern, pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -204,7 +204,7 @@ def test_a_scenario_can_assume_the_fact():
     answer = ask(facts, legal_effect={"of": "sale", "at_office": "MA"})
 
     assert "4 September 2029" in answer.answer.en
-    assert "a recordal counts from the date of the entry" in join_grounds(answer)
+    assert wording("law-statements.rank-recordal_from", value=wording("law-values.stage-entry")) in join_grounds(answer)
     assert not answer.missing_facts
 
 
@@ -324,7 +324,8 @@ def test_python_answers_about_a_past_day_alike():
 def test_a_renewal_that_a_jump_follows_at_once_is_not_dated_after_that_jump():
     renewal = "id: renewal, renew: {right: luna, at_office: GB}"
     facts = run_at_hub("GB", "jump: 2035-12-04", renewal, "jump: 2037-01-06")
-    assert "reached the ledger only" not in join_grounds(ask(facts, status="luna"))
+    late_entry = any_pattern(("law.entered-later", "law-grounds.submitted-in-time", "law-grounds.dated-by-receipt"))
+    assert not late_entry.search(join_grounds(ask(facts, status="luna")))
 
 
 @pytest.mark.parametrize(("law", "since"), [("2027-04", "2029-09-04"), ("2027-03", "2029-08-28")])

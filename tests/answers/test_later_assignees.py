@@ -9,7 +9,7 @@ import pytest
 from legal_model import Model
 from legal_properties import wrong_in
 from test_statements import MARK, ask, run_steps
-from wording import pattern, wording
+from wording import as_sentence, pattern, wording
 
 from ipchain.answers import later_assignees
 from ipchain.answers.compose import build_answer
@@ -179,7 +179,8 @@ def test_a_what_if_on_knowledge_says_that_the_assignee_would_be_bound():
     question = {"legal_effect": "licence", "but_for": ["to-bob.knew_of=licence"]}
     answer = build_answer(run_dealings(license_to_cleo(), MONTH, assign(), ask=question))
     (result,) = lay_out_answer(answer).questions[0].but_for_results
-    assert result.en.endswith("would be the same, but the licence would bind Bob in the United Kingdom.")
+    bound = wording("but-for.would-be-bound", dealing="the licence", party="Bob", places="the United Kingdom")
+    assert as_sentence(pattern("but-for.other-assignees", clauses=bound)).fullmatch(result.en)
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import json
 import re
 
 import pytest
-from wording import wording
+from wording import capitalize, wording
 
 import ipchain
 from ipchain.answers.law_questions import list_replies
@@ -109,7 +109,15 @@ def test_the_questions_lead_from_a_co_owners_licence_to_its_effect():
         questions += (law_question.question.en for law_question in answered.law_questions)
         answered = ask(story + paste(answered))
 
-    assert "Must the co-owners consent to a licence of a trade mark?" in questions
+    assert (
+        capitalize(
+            wording(
+                "answer.question",
+                clause=wording("law-questions.consent", role="the co-owners", act="a licence", kind="trade mark"),
+            )
+        )
+        in questions
+    )
     assert answered.value == {"KE": "no-effect"}
 
 

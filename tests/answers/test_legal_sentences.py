@@ -205,7 +205,7 @@ def test_designations_fall_with_the_basic_mark_and_wipo_has_no_territory():
     assert asked.value == {office: {"is": "no", "day": "2026-01-01", "classes": []} for office in ("DE", "JP", "AU")}
     ground = wording("clauses.dependency")
     assert any(ground[1:] in one.en and "Art. 6(3)" in one.en for one in asked.because)
-    assert "Japan and Australia cease with it" in lines_of(answer)["cancel"]
+    assert wording("law.line-fall", count=2, places="Japan and Australia") in lines_of(answer)["cancel"]
     assert "WIPO" not in answer.law.en
 
 
@@ -240,11 +240,12 @@ def test_the_register_of_a_stopped_office_is_read_from_the_longest_copy(law):
 def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_behind(law):
     result = result_of("stale-certificate-valid", law)
     lines, shown = lines_of(answer_to(result)), render_run_page(collect_run_data(result), "en").decode()
-    assert lines["cert"].startswith("issued, with Aurora as owner; the copy of the ledger at CNIPA lacked 1 entry")
-    assert lines["v"].startswith("genuine, but outdated since 1 January 2026")
-    assert lines["q"].startswith(
-        "answered: the owner is Aurora; published at EUIPO; the copy of the ledger at CNIPA lacked"
-    )
+    behind = wording("law.asked-behind", office="CNIPA", count=1)
+    assert lines["cert"].startswith(f"{wording('law.asked-issued', owners='Aurora')}; {behind}")
+    assert pattern("law.asked-outdated", day="1 January 2026").match(lines["v"])
+    owner = wording("law.asked-owner", owners="Aurora")
+    state = wording("law.asked-state", state="published", offices="EUIPO")
+    assert lines["q"].startswith(wording("answer.line-answered", reply=f"{owner}; {state}; {behind}"))
     assert [line for line in (lines["cert"], lines["v"], lines["q"]) if line not in shown] == []
 
 
@@ -252,12 +253,19 @@ def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_be
 def test_two_ledgers_with_two_owners_say_so_whatever_is_asked():
     result = result_of("two-owners-two-ledgers", "2026-12")
     answer, owner = answer_to(result), reply(result, owner=result.scenario.steps[0].right)
-    two, told = 'different owners of AURORA: Volga Trading on "europe" and Aurora Foods on "east"', all_of(answer)
-    assert two in told
-    assert two in owner.grounds[0]
+    europe = wording("law.owner-on", owners="Volga Trading", ledger="europe")
+    east = wording("law.owner-on", owners="Aurora Foods", ledger="east")
+    disagreement = pattern("law.ledgers-disagree", right="AURORA", owners=f"{europe} and {east}")
+    told = all_of(answer)
+    assert disagreement.search(told)
+    assert disagreement.search(owner.grounds[0])
     assert {one for title in owner.value.values() for one in title["in_law"].values()} == {"contested"}
-    assert "accepted the exclusive licence of AURORA to Carpathia from Aurora Foods, who was no longer" in told
-    assert "refused the licence of AURORA to Carpathia from Volga Trading, who was an owner" in told
+    exclusive_licence = wording("answer.act-exclusive-licence", right="AURORA", to="Carpathia")
+    from_seller = wording("answer.crossed-from-seller", act=exclusive_licence, party="Aurora Foods")
+    assert wording("answer.crossed-entered", office="Rospatent", act=from_seller) in told
+    licence = wording("answer.act-licence", right="AURORA", to="Carpathia")
+    from_buyer = wording("answer.crossed-from-buyer", act=licence, party="Volga Trading")
+    assert wording("answer.crossed-refused", office="Rospatent", act=from_buyer) in told
     assert "contested" in lines_of(answer)["lic"]
 
 
@@ -303,7 +311,8 @@ def test_a_frozen_mark_is_sold_after_unfreeze():
 def test_upheld_without_an_opposition_gets_advice_and_the_answer_says_that_the_patent_ended():
     assert [one.code for one in examine(path_of("upheld-ends-patent"))[1]] == ["W640"]
     (asked,) = answer_to(result_of("upheld-ends-patent")).questions
-    assert re.match(r"No: the patent never came into force.*\(status: discontinued\)", asked.answer.en)
+    status = pattern("ask.full-never-in-force", subject="the patent", state="discontinued")
+    assert pattern("ask.verdict", verdict="no", what=status).match(asked.answer.en)
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ import re
 
 import pytest
 from test_statements import FILING, MARK, ask, run_steps
-from wording import pattern
+from wording import pattern, wording
 
 import ipchain
 
@@ -45,7 +45,7 @@ def test_an_application_that_ended_never_came_into_force(office, steps):
     facts = run_steps(*steps, act("renew", office), offices=["DE", "US"])
     status = ask(facts, status={"right": "nova", "at_office": office})
     assert pattern("ask.full-never-in-force").search(status.answer.en)
-    assert "从未生效" in status.answer.zh
+    assert pattern("ask.full-never-in-force", "zh").search(status.answer.zh)
 
     refusal = ask(facts, outcome="renew")
     texts = (status.answer, *status.because, refusal.answer, *refusal.because)
@@ -57,14 +57,14 @@ def test_a_licence_of_an_application_ends_without_a_claim_that_the_right_was_in_
     steps = (file_at("EM"), act("license", "EM", **terms), LATER, act("surrender", "EM", consent=["bob"]))
     reply = ask(run_steps(*steps, offices=["EM", "DE"]), legal_effect="license")
     texts = " ".join(text.en for text in (reply.answer, *reply.because))
-    assert "ended with the right" in texts
+    assert pattern("law-effects.ended-with-right").search(texts)
     assert not IMPLIES_PROTECTION.search(texts)
 
 
 def test_a_registered_mark_that_ended_keeps_its_last_day():
     status = ask(run_steps(FILING, LATER, act("surrender", "DE")), status="nova")
     assert pattern("ask.full-ended").search(status.answer.en)
-    assert any("last day of protection: 11 March 2026" in ground.en for ground in status.because)
+    assert any(wording("answer.right-last-day", day="11 March 2026") in ground.en for ground in status.because)
 
 
 @pytest.mark.parametrize(("status", "key"), [("refused", "never-in-force"), ("cancelled", "ended")])

@@ -83,4 +83,5 @@ def test_notice_does_not_cure_a_refusal():
 
 def test_an_extension_is_described_as_a_basis_of_protection():
     facts = run_steps(FILING, EXTENSION, {"jump": "2 years"})
-    assert "is a basis of protection in" in ask(facts, legal_effect="abroad").answer.en
+    effect = pattern("ask.full-where-in-effect", effective=wording("ask.protective"))
+    assert effect.search(ask(facts, legal_effect="abroad").answer.en)

@@ -8,7 +8,7 @@ from dealing_stories import draw_dealing_story
 from drawn_stories import played
 from legal_statements import Statements, find_contradictions, list_copies, read_offices, read_st96, read_tables
 from planted_contradictions import PLANTED_BUGS, finds_planted_bug, keep_sold_designation_in_force
-from wording import as_sentence, wording
+from wording import as_sentence, pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -103,12 +103,13 @@ def test_a_sold_designation_falls_with_its_basic_mark_in_every_output():
 
     assert status.value["JP"] == {"is": "no", "day": "2029-03-06", "classes": []}
     assert "2036" not in " ".join(sentence.en for sentence in (status.answer, *status.because))
-    assert "the designations of Japan and the United Kingdom cease with it" in lines["decision"]
+    assert wording("law.line-fall", count=2, places="Japan and the United Kingdom") in lines["decision"]
     assert result.right("nova/2").statuses["JP"] == "cancelled"
     assert "JP" not in result.right("nova").statuses
     assert result.ask("status", "nova", at_office="JP", as_of="2029-03-05").value["JP"]["is"] == "yes"
     with keep_sold_designation_in_force():
-        assert "is in force until 8 September 2036" in ipchain.run(SOLD_DESIGNATION).answer.questions[0].answer.en
+        in_force = pattern("ask.full-in-force", where="", day="8 September 2036")
+        assert in_force.search(ipchain.run(SOLD_DESIGNATION).answer.questions[0].answer.en)
 
 
 @pytest.mark.slow
@@ -180,9 +181,10 @@ def test_a_licence_for_goods_that_were_sold_ends_with_their_division():
     surrender = {"right": "nova/2", "at_office": "GB", "by": "bob"}
     steps = (license_to_lena("GB", "GB", part_of=[9]), {"jump": "2027-01-05"}, {"assign": sale})
 
-    assert "lena holds a licence" in " ".join(ask(play(*steps), owner="nova").grounds)
+    assert pattern("law.licensees", number=1, parties="lena").search(" ".join(ask(play(*steps), owner="nova").grounds))
     result = play(*steps, {"surrender": surrender}, {"jump": "2028-01-04"})
-    assert ask(result, legal_effect={"of": "licence", "at_office": "GB"}).answer == "no, not since 5 January 2027"
+    effect = ask(result, legal_effect={"of": "licence", "at_office": "GB"})
+    assert effect.answer == wording("ask.effect-ended", day="5 January 2027")
     assert [extract.right for extract in RunFacts(result).registers.extracts if extract.licences] == ["nova/2"]
 
 

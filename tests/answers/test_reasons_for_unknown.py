@@ -9,6 +9,7 @@ from drawn_stories import on_two_ledgers, played, questions_on, story_of
 from test_assignee_law_cases import MARK, run_in
 from test_later_assignees import assign
 from test_statements import ask, run_steps
+from wording import pattern
 
 from ipchain.experiment.facts.run_facts import RunFacts
 
@@ -25,7 +26,7 @@ def test_an_assignment_that_the_wrong_office_refused_leaves_the_owner_unknown_fo
     answered = ask(run_steps(filing, assign(office="JP"), offices=["JP", "US"]), owner="nova")
     assert answered.value["nova"]["in_law"] == {"US": "unknown"}
     first, second = (answered.because[position].en for position in answered.main_grounds[:2])
-    assert "may have passed title in the United States" in first
+    assert pattern("law-grounds.refused-may-pass-title", places="the United States").search(first)
     assert REASON.search(second)
 
 
@@ -37,7 +38,7 @@ def test_an_office_without_a_file_is_the_reason_even_without_an_assignment():
 
 def test_a_claim_to_some_classes_is_the_reason():
     facts = run_in("DE", MARK, assign(office="DE"), assign("ann", "dan", "DE", part_of=[9], signed="2026-12-01"))
-    assert "does not track legal owners by class" in ask(facts, owner="nova").because[0].en
+    assert pattern("law-grounds.owners-differ-by-class").search(ask(facts, owner="nova").because[0].en)
 
 
 def list_unexplained(story, seed):

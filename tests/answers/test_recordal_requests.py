@@ -5,7 +5,7 @@ from datetime import date
 from functools import cache
 
 import pytest
-from wording import pattern
+from wording import any_pattern, pattern
 
 import ipchain
 from ipchain.answers.rows import list_rows_of_run
@@ -137,8 +137,12 @@ def test_an_answer_names_the_assumed_processing_time_and_not_the_outage(mode):
 
     for question in (effect, owner):
         main_grounds = " ".join(question.because[position].en for position in question.main_grounds)
-        assert re.search("assume.*14 days", main_grounds)
-        assert sum("JPO received the request" in ground.en for ground in question.because) == 1
+        pending = any_pattern(("recordal.pending", "recordal.pending-recordal"), office="JPO", term="14 days")
+        assert pending.search(main_grounds)
+        receipt = any_pattern(
+            ("recordal.pending", "recordal.pending-recordal", "law.recordal-from-entry"), office="JPO"
+        )
+        assert sum(bool(receipt.search(ground.en)) for ground in question.because) == 1
         assert not any("down" in ground.en or "crash" in ground.en for ground in question.because)
     assert not any(pattern("recordal.pending").search(ground.en) for ground in after_entry.because)
     assert any(pattern("recordal.assumed-times").search(remark.en) for remark in answer.remarks)

@@ -6,6 +6,7 @@ import re
 
 import pytest
 from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
+from wording import pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_draft
@@ -71,8 +72,8 @@ def test_a_stale_answer_says_that_the_name_had_changed():
     steps = (FILING, RENAMING | {"at": "6 s"}, query("GB") | {"at": "9 s"})
     faults = [{"at": "5 s", "partition": {"isolate": "GB"}}]
     rows = run_rows(*steps, faults=faults, consensus={"model": "hub", "first_leader": "DE"})
-    assert "the owner is Ann;" in rows["at-gb"]
-    assert f"in fact the owner was {NEW_NAME}" in rows["at-gb"]
+    assert wording("law.asked-owner", owners="Ann") + ";" in rows["at-gb"]
+    assert pattern("law.asked-other-owner", owners=NEW_NAME).search(rows["at-gb"])
 
 
 def run_with_metrics(*steps, **settings):

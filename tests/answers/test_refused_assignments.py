@@ -4,6 +4,7 @@ import pytest
 from test_assignee_law_cases import ELSEWHERE, MARK, run_in
 from test_later_assignees import assign, license_to_cleo
 from test_statements import ask
+from wording import pattern
 
 pytestmark = pytest.mark.slow
 
@@ -59,7 +60,7 @@ def test_the_recorded_buyer_gets_the_share_that_a_claim_leaves(office, sale, cla
     assert owners[office] == expected
     answered = find_effect(facts, "to-bob", office)
     assert answered.value == {office: "in-effect"}
-    assert "passes only the share or the classes" in answered.because[0].en
+    assert pattern("law-effects.outranked-in-part").search(answered.because[0].en)
 
 
 def test_the_recorded_buyer_keeps_the_classes_that_a_claim_does_not_cover():

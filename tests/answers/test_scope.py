@@ -1,6 +1,9 @@
 """Outside the scope of the law, answers, expectations, reports and the gateway say "not known", with the reason."""
 
+from html import unescape
+
 import pytest
+from wording import any_pattern, as_sentence, pattern, wording
 
 import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -76,9 +79,9 @@ def test_a_granted_european_patent_is_unknown_in_each_state(law):
     assert [status(result, office) for office in ("DE", "FR", "US", "EP")] == ["unknown", "unknown", "no", "yes"]
     assert owner(result, "DE") == "unknown"
     answer = result.ask("status", "r", at_office="DE").answer
-    assert answer.en == "Not known: the national effect of a European patent is outside the simulator's scope."
-    assert "欧洲专利" in answer.zh
-    assert "each state is not known" in result.ask("status", "r").answer.en
+    assert answer.en == as_sentence(wording("ask.unknown-since", why=wording("scope.european-patent")))
+    assert wording("scope.european-patent", "zh") in answer.zh
+    assert wording("scope.national-upkeep") in result.ask("status", "r").answer.en
 
 
 def test_a_pending_national_application_does_not_deny_the_european_patent():
@@ -114,7 +117,7 @@ def test_a_dealing_at_the_epo_has_an_unknown_effect_in_the_states(dealing, law):
 
 
 def test_a_licence_for_one_state_is_not_advised_to_extend_a_european_patent():
-    with pytest.raises(ScenarioError, match="outside the simulator's scope; write EP"):
+    with pytest.raises(ScenarioError, match=r"European patent.* scope.* EP\b"):
         run(["EP", "DE"], filing("EP"), licence("EP", ["DE"]))
 
 
@@ -138,7 +141,7 @@ def test_an_extension_is_no_validation(route):
 
     assert (status(result, "DE"), effect(result, "validation", "DE")) == ("unknown", "unknown")
     texts = (*result.answer.sentences, *result.answer.remarks)
-    assert any("cannot validate a European patent" in text.en for text in texts)
+    assert any(pattern("scope.request-validation").search(text.en) for text in texts)
     assert "HOLDS" not in findings(result)
 
 
@@ -199,7 +202,8 @@ def test_the_register_of_an_absent_office_is_unknown_from_the_next_day(decision)
 
     assert [status(result, "DE"), owner(result, "DE"), effect(result, "licence", "DE")] == ["unknown"] * 3
     assert [status(result, "DE", as_of=day) for day in ("2036-01-10", "2036-01-11")] == ["yes", "unknown"]
-    assert "10 January 2036, so the ledger no longer shows its register" in result.answer.questions[0].answer.en
+    absence = any_pattern(("scope.left", "scope.suspended"), day="10 January 2036")
+    assert absence.search(result.answer.questions[0].answer.en)
     assert not any("§ 47" in text.en or "no longer in force" in text.en for text in result.answer.remarks)
     assert not any("§ 47" in text.en for text in result.answer.questions[0].because)
     assert findings(result) == ["NOT_TESTED", "DOES_NOT_HOLD", "HOLDS"]
@@ -239,7 +243,7 @@ def test_the_register_of_an_observer_is_never_shown():
     result = run(MEMBERS, filing("EM", "trade-mark"), consensus={"model": "raft", "members": MEMBERS[:3]})
 
     assert status(result, "JP") == "no"
-    assert "DPMA is not a member" in result.ask("status", "r", at_office="DE").answer.en
+    assert wording("scope.never-joined", office="DPMA") in result.ask("status", "r", at_office="DE").answer.en
 
 
 # ---- requests that cannot be written
@@ -248,9 +252,9 @@ def test_the_register_of_an_observer_is_never_shown():
 @pytest.mark.parametrize(
     ("offices", "steps", "message"),
     [
-        (["IB"], [filing("IB") | {"id": "sale"}], "cannot file a PCT application"),
+        (["IB"], [filing("IB") | {"id": "sale"}], wording("scope.request-international-application")),
         (["JP", "IB"], [filing("JP"), sale("IB")], "Rule 92bis"),
-        (["EP", "DE"], [*GRANTED, sale("DE")], "national effect of a European patent"),
+        (["EP", "DE"], [*GRANTED, sale("DE")], wording("scope.european-patent")),
         (["IB", "CN", "DE"], [*DESIGNATED, sale("IB", "first"), step("record", "CN", "sale")], "Art. 16(2)"),
         (["IB", "CN", "DE"], [*DESIGNATED, sale("DE")], "at_office: IB"),
         (["DE"], [filing("DE", "trade-mark"), licence("DE", ["DE"]), sale("DE", from_="cem")], "transfer a licence"),
@@ -273,8 +277,8 @@ def test_a_succession_may_be_a_merger():
 @pytest.mark.parametrize(
     ("offices", "steps", "question", "reason"),
     [
-        (["EP", "GB"], [filing("EP"), sale("EP")], {"legal_effect": "sale"}, "national effect of a European patent"),
-        (["EP", "DE"], GRANTED, {"status": {"right": "r", "at_office": "FR"}}, "national effect of a European patent"),
+        (["EP", "GB"], [filing("EP"), sale("EP")], {"legal_effect": "sale"}, wording("scope.european-patent")),
+        (["EP", "DE"], GRANTED, {"status": {"right": "r", "at_office": "FR"}}, wording("scope.european-patent")),
         (["JP", "US"], [filing("JP")], {"ranks_from": {"right": "r", "at_office": "US"}}, "international phase"),
         (["JP", "US"], [filing("JP"), sale("JP")], {"legal_effect": {"of": "sale", "at_office": "US"}}, "PCT"),
         (MEMBERS, [*GERMAN_MARK, *motion("expel-office", "DE"), jump("2037-01-01")], {"owner": "r"}, "DPMA left"),
@@ -282,7 +286,7 @@ def test_a_succession_may_be_a_merger():
     ],
 )
 def test_the_report_gives_the_reason(offices, steps, question, reason):
-    assert reason in run(offices, *steps, ask=question).report().html
+    assert reason in unescape(run(offices, *steps, ask=question).report().html)
 
 
 # ---- a day between contract and entry

@@ -4,6 +4,7 @@ from fractions import Fraction
 
 import pytest
 from drawn_stories import played
+from wording import pattern, wording
 
 from ipchain.answers.compose import build_answer, build_draft
 from ipchain.answers.replies import localize_reply, reply_to
@@ -80,7 +81,8 @@ def test_a_conflict_with_a_licence_that_has_ended_is_in_the_past():
     facts = run_steps(filing, first, second, {"jump": "2 years"}, offices=["EM"], parties=["Ann", "Bob", "Cem"])
 
     grounds = " ".join(ground.en for ground in ask(facts, legal_effect="cem").because)
-    assert "conflicted with the exclusive licence of NOVA to Bob" in grounds
+    rival = wording("answer.act-exclusive-licence", right="NOVA", to="Bob")
+    assert pattern("ask.conflicted", steps=rival).search(grounds)
     assert "conflicts" not in grounds
 
 
@@ -104,9 +106,10 @@ def test_a_counterfactual_is_in_the_conditional_or_has_no_statement(assigned):
 def test_a_note_that_repeats_the_answer_is_left_out():
     facts = RunFacts(run("royalty-in-grace", measured=False))
     notes = " ".join(remark.en for remark in build_answer(facts, ((),)).remarks)
-    assert "owes nothing for ORBIT" in " ".join(build_draft(facts).remarks)
-    assert "owes nothing for ORBIT" not in notes
-    assert "under the licence of NOVA, Umbra Systems owes 1,000 EUR" in notes
+    settled = pattern("law.royalty-settled", right="ORBIT")
+    assert settled.search(" ".join(build_draft(facts).remarks))
+    assert not settled.search(notes)
+    assert wording("law.royalty-owed", right="NOVA", party="Umbra Systems", debts="1,000 EUR") in notes
 
 
 def test_a_quick_step_gets_neither_a_time_nor_a_block_number(assigned):
@@ -178,13 +181,15 @@ def test_a_wait_across_midnight_without_a_jump_is_given_as_a_duration():
     facts = run_steps(filing, faults=[cut_off], duration="86500 s")
     assert facts.step_results["filing"].decided_on.day == 3
     answer = ask(facts, outcome="filing").answer
-    assert answer.en.startswith("Yes: the application for NOVA was committed to the ledger, after a wait")
+    committed = wording("ask.holds-did-register", act=wording("answer.act-register", right="NOVA"))
+    assert pattern("ask.verdict", verdict="yes", what=pattern("ask.full-yes-after", holds=committed)).match(answer.en)
 
 
 @pytest.mark.slow
 def test_the_commit_latency_says_that_it_ignores_a_refused_request():
     consensus, *_ = describe_measures(RunFacts(run("asia-cut-off")))
-    assert "(max), not counting 1 refused request that waited for 56 s; downtime 56 s" in consensus.text.en
+    latency = wording("measures.without-refused", latency="(max)", count=1, waited="56 s")
+    assert f"{latency}; {wording('measures.downtime-of', length='56 s')}" in consensus.text.en
 
 
 @pytest.mark.slow

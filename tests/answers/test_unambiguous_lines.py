@@ -83,8 +83,9 @@ def test_the_rule_against_assigning_a_work_speaks_of_its_copyright():
 @pytest.mark.slow
 def test_a_first_screen_gives_the_date_of_a_jump_and_the_rule_of_a_refusal_once():
     screen = print_case("restoration/em-mark-restored")
-    assert "Time passes until 15 January 2037.\n" in screen
-    assert screen.count("a lapsed right can be restored within 1 year") == 1
+    assert as_sentence(wording("caption.jumps-to", day="15 January 2037")) + "\n" in screen
+    rule = wording("law-statements.restoration-within", value=wording("law-values.within", value="1 year"))
+    assert screen.count(rule) == 1
     assert "[1]" not in screen
 
 

@@ -8,6 +8,7 @@ from unittest.mock import patch
 import pytest
 from drawn_stories import played
 from legal_properties import falsehoods_in
+from wording import pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -68,7 +69,8 @@ def test_acts_are_recorded_and_no_date_changes_the_right(law):
     assert {(row.has_effect, row.reason, row.grounds) for row in run.legal_effects["sale"]} == {
         ("unknown", "law-unknown", ())
     }
-    assert "no data on the law of Kenya" in build_answer(run).law.en
+    laws = wording("law-grounds.law-of", place="Kenya")
+    assert pattern("law-grounds.law-unknown", laws=laws).search(build_answer(run).law.en)
     assert list(falsehoods_in(result, Counter())) == []
 
 

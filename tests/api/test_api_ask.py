@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from shared_runs import played
+from wording import pattern, wording
 
 import ipchain
 from ipchain.errors import UsageError
@@ -13,7 +14,7 @@ from ipchain.errors import UsageError
 def test_an_answer_has_its_value_grounds_steps_and_causes():
     told = played("double-sale").ask("owner", "drill", but_for="first-sale.received_on")
 
-    assert str(told).startswith('Who owns the patent "drill"')
+    assert pattern("ask.owner", right=wording("answer.right-of-kind", kind="patent", name="drill")).match(str(told))
     assert told.value["drill"]["record"] == {"umbra": "1/1"}
     assert told.because
     assert told.steps

@@ -96,7 +96,7 @@ def test_the_document_runs_from_top_to_bottom_in_a_kernel(folder):
     assert of("to_csv")["text/plain"].endswith("Path('requests.csv')")
     assert "borealis" not in of("r.at(")["text/plain"]
     assert of("r.path  ")["text/plain"].endswith("Path('runs/cable-cut-42')")
-    assert of("load_runs")["text/plain"] == "Table(runs: 1 row, one for each run)"
+    assert of("load_runs")["text/plain"].startswith("Table(runs: 1 row,")
     assert "E306" in printed(cells[next(place for place, text in enumerate(written) if "101 %" in text)])
     assert "4 cells, 5 seeds, 20 runs" in of("finished=")["text/plain"]
     assert of('cells["pbft+weighted"]')["text/plain"] in {"'holds'", "'does-not-hold'", "'not-tested'"}

@@ -128,7 +128,7 @@ def test_seeds_are_those_of_every_cell(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", [(), (-1,), (True,), (1.0,), ("1",)])
 def test_what_is_no_seed_is_refused(tmp_path, seeds):
-    with pytest.raises(UsageError, match="a seed is a whole number from 0"):
+    with pytest.raises(UsageError, match=r"seed .*whole number.* 0"):
         two(tmp_path).with_seeds(seeds)
 
 

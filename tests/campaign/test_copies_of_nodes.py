@@ -8,6 +8,7 @@ import recoveries
 from recoveries import DAY, simulate
 
 from ipchain.cli.filing import parse_action
+from ipchain.node import peer_checks
 from ipchain.node.control_client import connect
 from ipchain.office.queries import RightQuery
 
@@ -126,7 +127,7 @@ def test_a_third_office_that_was_down_finds_the_rollback_of_hub_and_member_when_
         schedule.start("JP")
         await asyncio.sleep(15)
         if later_filings:
-            assert "a copy or an old snapshot of the hub" in schedule.log("JP")[-1]["why"]
+            assert peer_checks._FORKED_HUB in schedule.log("JP")[-1]["why"]
         else:
             assert [(await schedule.status(office)).may_vote for office in schedule.offices] == [False, False, True]
             assert await exists(schedule, "EM", "first")

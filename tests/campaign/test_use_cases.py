@@ -6,13 +6,14 @@ import pytest
 import yaml
 from msgspec.structs import replace
 from use_cases import NUMBERS, answer_to, central_of, failure_of, judged, judged_first, rows, under_hub
+from wording import pattern
 
 # isort: split
 # `use_cases` has put the folders of these on the path.
 from first_line_model import judge, value
 from legal_model import clauses_in
 from raw_run import Run
-from wording import pattern, with_grounds
+from wording import with_grounds
 
 from ipchain.answers import queries
 from ipchain.answers.compose import build_draft
@@ -118,7 +119,7 @@ def test_the_day_of_receipt_decides_the_double_sale_and_is_told():
     told = pattern("answer.received-earlier", office="USPTO", stated="2 June 2026", day="3 June 2026")
     slow, right = (answer_to(played("double-sale", f"steps.first-sale.received_on=2026-06-0{day}")) for day in (2, 3))
 
-    assert "the legal owner is Borealis Trading" in slow.text()
+    assert pattern("ask.full-legal-owner", owner_count=1, owners="Borealis Trading").search(slow.text())
     assert "Borealis Trading" not in right.text()
     assert [bool(told.search(all_of(answer))) for answer in (slow, right)] == [True, False]
 

@@ -2,6 +2,7 @@
 
 import io
 import os
+import re
 import subprocess
 import sys
 from contextlib import chdir, redirect_stderr, redirect_stdout
@@ -125,3 +126,11 @@ def process(*words, cwd, **changes):
 def write(folder, **scenarios):
     for name, text in scenarios.items():
         (Path(folder) / f"{name}.ipchain.yaml").write_text(text, encoding="utf-8")
+
+
+def read_reproduction(output):
+    """Read the conclusion of a reproduced archive: its name, what was compared, and how many of how many runs agree."""
+    conclusion = output.splitlines()[-1]
+    name, reproduced, total = re.fullmatch(r"Reproduced (\S+):\D+(\d+)\D+(\d+)\D*", conclusion).groups()
+    criteria = set(re.findall(r"trace hash|results|outcomes|verdicts", conclusion))
+    return name, criteria, int(reproduced), int(total)

@@ -7,7 +7,10 @@ import zipfile
 
 import pytest
 import yaml
-from commands import HEALTHY, ipchain, write
+from commands import HEALTHY, ipchain, read_reproduction, write
+from wording import mentions
+
+from ipchain.version import code_sha256
 
 STORY = "ipchain: 1\nextends: base.ipchain.yaml\nnetwork: {profile: measured, delays: delays.csv}\n"
 COMPARED = """\
@@ -58,7 +61,7 @@ def test_an_archive_alone_reproduces_its_run_and_its_comparison(home, tmp_path):
     shutil.copy(home / "runs.ipchain.zip", tmp_path / "download")
     said = ipchain("run", "download", "--jobs", "1", cwd=tmp_path)
     assert said.code == 0, said.all
-    assert "Reproduced download: same trace hash and results in 2 of 2." in said.out
+    assert read_reproduction(said.out) == ("download", {"trace hash", "results"}, 2, 2)
     for file in (RUN + "summary.json", "runs/both/data/runs.csv"):
         assert (tmp_path / file).read_bytes() == (home / file).read_bytes()
     assert "download --seed" not in said.out
@@ -95,8 +98,9 @@ def test_another_version_says_so_also_in_an_archive_that_was_packed_again(home, 
     older = {RUN + "provenance.json": (b'"code_sha256": "', b'"code_sha256": "00')}
     said = run_changed(home, tmp_path, older, prefix="study/")
     assert said.code == 0
-    assert "Another version made this archive" in said.out
-    assert "same trace hash in 1 of 1" in said.out
+    assert code_sha256()[:12] in said.out, "both builds are named"
+    assert f"00{code_sha256()[:10]}" in said.out
+    assert read_reproduction(said.out)[1:] == ({"trace hash"}, 1, 1)
 
 
 @pytest.mark.slow
@@ -155,7 +159,9 @@ def test_the_code_in_an_archive_runs_only_when_it_is_allowed(tmp_path):
 
 @pytest.mark.slow
 def test_damage_and_size_are_named(home, tmp_path, monkeypatch):
-    assert "not the file that was archived" in run_changed(home, tmp_path, {"README.md": b""}, resealed=False).err
+    altered = run_changed(home, tmp_path, {"README.md": b""}, resealed=False)
+    assert altered.code == 2
+    assert mentions(altered.err, "damaged", "README.md", "archived")
     monkeypatch.setattr("ipchain.report.archive.reading.MAX_ARCHIVE_BYTES", 1000)
     assert "--allow-large" in run_changed(home, tmp_path, {}).err
     assert run_changed(home, tmp_path, {}, "--allow-large", "--dry-run").code == 0
@@ -163,4 +169,4 @@ def test_damage_and_size_are_named(home, tmp_path, monkeypatch):
     for raw in (b"", whole[:-40], whole[:200] + bytes(50) + whole[250:]):
         (tmp_path / "a.zip").write_bytes(raw)
         said = ipchain("run", "a.zip", "--allow-large", cwd=tmp_path)
-        assert (said.code, "a.zip is damaged" in said.err) == (2, True)
+        assert (said.code, mentions(said.err, "a.zip", "damaged")) == (2, True)

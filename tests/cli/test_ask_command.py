@@ -8,7 +8,7 @@ import shutil
 import pytest
 from commands import HEALTHY, ipchain, write
 from releases import RELEASED, unpack
-from wording import wording
+from wording import mentions, pattern, wording
 
 import ipchain as api
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
@@ -203,7 +203,7 @@ def test_a_run_without_events_is_played_again_and_nothing_is_written(home):
     said = ipchain("ask", "bare/story-1", "owner", "nova", "--json", cwd=home)
 
     assert json.loads(said.out) == answer("runs/story-1 owner nova", home)
-    assert "without its events, so it is run again" in said.err
+    assert mentions(said.err, "bare/story-1", "events", "again")
     assert sorted(home.rglob("*")) == files
 
 
@@ -249,7 +249,8 @@ def test_what_a_checker_observed_is_told_in_chinese_too(tmp_path):
     told = answer("latest always one-title --lang zh", tmp_path)
 
     assert told == json.loads(encode_json_file(result.ask("always", "one-title")))
-    assert "ask the whole run" in refusal(f"{next(tmp_path.glob('runs/latest/ledgers/*'))}", tmp_path)
+    ledger = next(tmp_path.glob("runs/latest/ledgers/*"))
+    assert mentions(refusal(str(ledger), tmp_path), str(ledger), str(ledger.parents[1])), "it names the whole run"
 
 
 @pytest.mark.slow
@@ -277,7 +278,7 @@ def test_the_runs_of_every_release_answer(release, tmp_path):
         without_events = answer(f"{run} owner {right} --as-of 2040-01-01", tmp_path)
         assert without_events["value"] == with_events["value"]
         assert without_events["rerun"] is None or without_events["rerun"]["differences"] == []
-    assert "is a comparison, and a question is put to one run" in refusal("two", tmp_path)
+    assert mentions(refusal("two", tmp_path), "two", "comparison", "question")
 
 
 @pytest.mark.slow
@@ -298,10 +299,12 @@ def test_compare_of_two_runs_begins_with_what_changed(home):
     said = ipchain("compare", "runs/story-1", "runs/edited-1", cwd=home)
 
     head, question, now, before, *_ = said.out.splitlines()
-    assert (said.code, head) == (0, "What changed from runs/story-1 to runs/edited-1:")
-    assert ("Who owns NOVA" in question, "Cyd" in now, "Bob" in before) == (True, True, True)
-    assert said.out.index("other answers are the same") < said.out.index("commit_latency")
-    assert "现在" in ipchain("compare", "runs/story-1", "runs/edited-1", "--lang", "zh", cwd=home).out
+    assert (said.code, head) == (0, wording("what-changed.head", before="runs/story-1", now="runs/edited-1"))
+    assert pattern("ask.owner", right="NOVA").search(question)
+    assert ("Cyd" in now, "Bob" in before) == (True, True)
+    assert pattern("what-changed.others-same").search(said.out).end() < said.out.index("commit_latency")
+    chinese = ipchain("compare", "runs/story-1", "runs/edited-1", "--lang", "zh", cwd=home).out
+    assert pattern("what-changed.now", "zh").search(chinese)
 
 
 @pytest.mark.slow

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from commands import HEALTHY, ipchain, write
 from tools import require
+from wording import mentions
 
 from ipchain.node.broker import certificates
 from ipchain.node.broker.address import Credentials
@@ -146,7 +147,7 @@ def test_a_renewal_whose_result_would_not_work_fails_and_names_the_folder(networ
     renewal = network("renew")
 
     assert renewal.code != 0
-    assert "does not fit key.pem" in " ".join(renewal.err.split())
+    assert mentions(renewal.err, "certificate", home, "fit", "key.pem")
     assert "Renewed" not in renewal.out
 
 

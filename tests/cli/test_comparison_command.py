@@ -9,6 +9,7 @@ import signal
 import subprocess
 import sys
 import time
+from html import unescape
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
@@ -16,7 +17,7 @@ import jsonschema
 import msgspec
 import pytest
 from commands import HEALTHY, environment, ipchain, write
-from wording import wording
+from wording import mentions, wording
 
 from ipchain import compare
 from ipchain.consensus.tolerance import build_unweighted_tolerance
@@ -78,8 +79,8 @@ def test_a_comparison_is_run_judged_shown_and_filed(here):
     assert re.search(r"HOLDS +near +3 of 3 .* baseline", said.out)
     assert "minus near" not in said.out
     assert "minus near" in run(here, "compared.ipchain.yaml", "-v").out
-    assert "Simulated, no legal effect." in said.out
-    assert "Reproduce: ipchain run compared.ipchain.yaml        exit 0" in said.out
+    assert "no legal effect" in said.out
+    assert mentions(said.out, "ipchain run compared.ipchain.yaml exit 0")
     assert set(files(here / "runs/compared")) >= {
         "summary.json", "summary.md", "junit.xml", "scenario.yaml", "scenario.resolved.yaml", "data/runs.csv",
         "data/expectations.csv", "data/records.jsonl", "near/scenario.resolved.yaml", "far/scenario.resolved.yaml",
@@ -143,9 +144,8 @@ def test_a_damaged_record_is_reported(here):
     (shelf,) = (here / "runs/.finished").iterdir()
     shelf.write_bytes(shelf.read_bytes().replace(b'"holds"', b'"hold"', 1))
     said = run(here, "compared.ipchain.yaml")
-    assert "damaged: " in said.out
-    assert "this run is done again" in said.out
-    assert "executed  1 run in" in said.out
+    assert mentions(said.out, "damaged", shelf.name, "again")
+    assert mentions(said.out, "executed 1 run")
     assert said.code == 0
 
 
@@ -183,17 +183,17 @@ def test_3_where_the_time_was_over(here):
 
 @pytest.mark.slow
 def test_2_for_wrong_usage(here):
-    for words, told in (
-        (("--where", "network=wide"), "no cell of this comparison has 'wide'; variants: near, far"),
-        (("--where", "networks=near"), "did you mean 'network'?"),
-        (("--scheduler", "tcp://x:1"), "--jobs and --scheduler exclude each other"),
+    for words, facts in (
+        (("--where", "network=wide"), ("'wide'", "near, far")),
+        (("--where", "networks=near"), ("'network'?",)),
+        (("--scheduler", "tcp://x:1"), ("--jobs", "--scheduler")),
     ):
         said = run(here, "compared.ipchain.yaml", *words)
         assert said.code == 2, said
-        assert told in said.err
+        assert mentions(said.err, *facts)
     said = run(here, "healthy.ipchain.yaml", "--where", "network=near")
     assert said.code == 2
-    assert "no comparison was named" in said.err
+    assert mentions(said.err, "--where", "comparison")
 
 
 def test_4_without_the_extra_for_clusters(here, monkeypatch):
@@ -371,22 +371,25 @@ def test_a_variant_as_baseline_pairs_the_cells_as_python_does(here):
     assert [row["mean"]["value"] for row in differences] == list(table["estimate"])
     assert [row["adjusted_p"] for row in differences] == list(table["adjusted_p"])
     assert "minus network=far" in said.err
-    assert re.findall(r"(\S+) +2 of 2 runs hold +baseline", said.err) == ["three+far", "four+far"]
+    assert re.findall(r"(\S+) +2 of 2 .* baseline", said.err) == ["three+far", "four+far"]
     assert "Minus network=far" in (here / "again/summary.md").read_text()
-    assert "minus its counterpart with network=far" in (here / "again/report.html").read_text()
+    baseline = wording("comparison.baseline-variants", variants="network=far")
+    assert wording("comparison.figures-lead", baseline=baseline) in unescape((here / "again/report.html").read_text())
 
-    for baseline, message in (
-        ("networks=far", "did you mean 'network'?"),
-        ("network=wide", "no cell has 'wide'; variants: near, far"),
-        ("network=far,network=near", "name one variant of 'network'"),
-        ("network=far,", "there is no axis ''"),
+    for baseline, facts in (
+        ("networks=far", ("'network'?",)),
+        ("network=wide", ("'wide'", "near, far")),
+        ("network=far,network=near", ("one variant", "'network'")),
+        ("network=far,", ("axis ''",)),
     ):
         refused = ipchain(*command, baseline, cwd=here)
         assert refused.code == 2
-        assert message in refused.err
+        assert mentions(refused.err, *facts)
 
     run(here, "grid.ipchain.yaml", "-q", "--seeds", "1", "--where", "network=far")
-    assert "no two cells differ" in ipchain("compare", "latest", "--baseline", "network=far", cwd=here).err
+    unpaired = ipchain("compare", "latest", "--baseline", "network=far", cwd=here)
+    assert unpaired.code == 2
+    assert mentions(unpaired.err, "--baseline network=far", "differ")
 
 
 @pytest.mark.slow
@@ -433,7 +436,7 @@ def test_a_comparison_without_its_records_says_that_they_are_missing(here):
         said = ipchain(*words, cwd=here)
         assert said.code == 2, said
         assert "summary.json" not in said.err
-    assert "runs/compared has no data/records.jsonl" in ipchain("compare", "runs/compared", cwd=here).err
+    assert mentions(ipchain("compare", "runs/compared", cwd=here).err, "runs/compared", "data/records.jsonl")
 
 
 @pytest.mark.slow
@@ -510,14 +513,14 @@ def test_a_run_without_events_gives_what_it_has(here):
     ipchain("run", "healthy.ipchain.yaml", "-q", "--trace", "none", cwd=here)
     said = ipchain("export", "runs/healthy-5", cwd=here)
     assert said.code == 0
-    assert "not written: requests, events, series, offices, votes, decisions; the run kept no events" in said.out
+    assert mentions(said.out, "requests, events, series, offices, votes, decisions;", "--trace all")
 
 
 @pytest.mark.slow
 def test_a_comparison_is_exported_by_run_and_by_check(here):
     run(here, "compared.ipchain.yaml", "-q")
     said = ipchain("export", "runs/compared", "--to", "jsonl", cwd=here)
-    assert "6 rows, one for each run" in said.out
+    assert re.search(r"runs\.jsonl\W+6 rows", said.out)
     rows = [json.loads(line) for line in (here / "runs/compared/data/runs.jsonl").read_text().splitlines()]
     assert [(row["network"], row["seed"]) for row in rows] == [
         (name, seed) for name in ("near", "far") for seed in (1, 2, 3)

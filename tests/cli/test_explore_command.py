@@ -4,6 +4,7 @@ import json
 import re
 
 import pytest
+from wording import pattern
 
 from ipchain.cli.app import main
 from ipchain.consensus.core import Observe
@@ -36,11 +37,11 @@ def test_a_broken_rule_is_told_saved_and_lived_again(tmp_path, capsys, monkeypat
         assert main(["explore", "raft", "--save", str(story)]) == 1
         told = capsys.readouterr().out
         assert "FAILED   raft.one-vote-per-term" in told
-        assert "on receiving RequestVote" in told
+        assert pattern("messages.violation-after", kind="RequestVote").search(told)
         assert main(["explore", str(story)]) == 1
         assert "FAILED" in capsys.readouterr().out
     assert main(["explore", str(story)]) == 3, "the mended office says something else: that is no proof"
-    assert "no longer applies at step" in capsys.readouterr().out
+    assert re.search(r"schedule .* step \d+", capsys.readouterr().out)
 
 
 @pytest.mark.slow

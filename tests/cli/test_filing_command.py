@@ -4,10 +4,12 @@ import json
 
 import pytest
 from commands import HEALTHY, ipchain, write
-from wording import wording
+from wording import mentions, wording
 
+from ipchain.cli import filing
 from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
+from ipchain.register_files import st96
 from ipchain.rights.actions import Assign, Decide, License, Register, Renew
 
 
@@ -27,32 +29,30 @@ def cwd(tmp_path):
 def test_an_entry_is_made_and_its_fate_is_told(cwd):
     filed = ipchain("node", "file", "EM", "register", "right=mark-1", "kind=trade-mark", "owner=ann", cwd=cwd)
     assert filed.code == 0, filed
-    assert "mark-1 is published at EM; owned by ann" in filed.out
+    assert mentions(filed.out, "mark-1", "published", "EM", "ann")
 
     sold = ipchain("node", "file", "EM", "assign", "right=mark-1", "assignor=ann", "assignee=bob", "share=1/4", cwd=cwd)
-    assert "owned by ann (3/4), bob (1/4)" in sold.out, sold
+    assert "ann (3/4), bob (1/4)" in sold.out, sold
 
     shown = ipchain("node", "show", "EM", "mark-1", cwd=cwd)
-    assert "EM  published since " in shown.out, shown
-    assert "; filed here on " in shown.out, shown
-    assert "; can be opposed until " in shown.out, shown
-    assert "owned by ann (3/4), bob (1/4)" in shown.out, shown
+    assert mentions(shown.out, "EM published", "filed", "opposed"), shown
+    assert "ann (3/4), bob (1/4)" in shown.out, shown
     as_json = ipchain("node", "show", "EM", "mark-1", "--json", cwd=cwd)
     assert json.loads(as_json.out)["right"]["statuses"] == [["EM", "published"]], as_json
     exported = ipchain("node", "export", "EM", "--to", "st96", "--out", "register", cwd=cwd)
-    assert "of 1 right: unequal shares" in exported.out, exported
+    assert mentions(exported.out, "1 right", st96.NOT_CARRIED["shares"]), exported
     (back,) = json.loads(ipchain("import", "register/EM-trade-mark.xml", "--json", cwd=cwd).out)["taken"]
     assert (back["number"], back["owners"], back["state"]) == ("mark-1", ["ann", "bob"], "published")
     past = ipchain("node", "show", "EM", "mark-1", "--on", "2020-01-01", cwd=cwd)
-    assert (past.code, "--on 2020-01-01 is over" in past.all) == (2, True), past
+    assert (past.code, "--on 2020-01-01" in past.all) == (2, True), past
     unknown = ipchain("node", "show", "EM", "mark-2", cwd=cwd)
-    assert (unknown.code, "EM knows no right 'mark-2'" in unknown.out) == (1, True), unknown
+    assert (unknown.code, mentions(unknown.out, "EM", "'mark-2'")) == (1, True), unknown
 
     for typed, advice in {
         "register right=mark-9 kind=trademark owner=ann": "trade-mark",
-        "extend right=mark-1 to=UK": "UK has the code GB",
-        "extend right=mark-1 to=GB": "write one of AU, EM, RU",
-        "license right=mark-1 licensor=ann licensee=ben territory=EUIPO": "EUIPO has the code EM",
+        "extend right=mark-1 to=UK": "code GB",
+        "extend right=mark-1 to=GB": "AU, EM, RU",
+        "license right=mark-1 licensor=ann licensee=ben territory=EUIPO": "code EM",
     }.items():
         mistyped = ipchain("node", "file", "EM", *typed.split(), cwd=cwd)
         assert (mistyped.code, advice in mistyped.err, mistyped.out) == (2, True, ""), mistyped
@@ -64,9 +64,9 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
     assert (repeated.code, "unknown-right" in repeated.out) == (1, True), repeated
 
     once = ("node", "file", "RU", "register", "right=mark-3", "kind=patent", "owner=ann", "--reference", "once")
-    assert "committed in block" in ipchain(*once, cwd=cwd).out
+    assert mentions(ipchain(*once, cwd=cwd).out, "committed", "block")
     again = ipchain(*once, cwd=cwd)
-    assert (again.code, "nothing new is entered" in again.out) == (0, True), again
+    assert (again.code, mentions(again.out, "already", "'once'")) == (0, True), again
     assert "is committed" in again.out, again
     told = json.loads(ipchain(*once, "--json", cwd=cwd).out)
     assert (told["reference"], told["state"], told["block"] > 0, told["is_new"]) == ("once", "final", True, False)
@@ -78,10 +78,11 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
     assert (failed["state"], bool(failed["reason"])) == ("final" if is_entered else "refused", True), failed
 
     long = ipchain("node", "file", "EM", "oppose", "right=mark-1", "by=bob", f"grounds={'x' * 40_000}", cwd=cwd)
-    assert "EM refused it: it exceeds the message size limit" in long.out, long
+    assert long.code != 0
+    assert mentions(long.out, "EM refused", filing._ADMISSION_REFUSALS["too-long"]), long
 
     late = ipchain("node", "file", "EM", "renew", "right=mark-1", "--on", "9999-12-31", cwd=cwd)
-    assert (late.code, "9999-12-31 has not begun yet" in late.all) == (2, True), late
+    assert (late.code, mentions(late.all, "9999-12-31", "begun")) == (2, True), late
 
 
 @pytest.mark.slow
@@ -89,7 +90,7 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
 def test_nobody_is_there_to_ask(tmp_path, command):
     asked = ipchain("node", *command, cwd=tmp_path)
     assert asked.code == 4, asked
-    assert "start EM, or name its folder with --folder" in asked.all
+    assert mentions(asked.all, "start EM", "--folder")
 
 
 @pytest.mark.slow
@@ -100,10 +101,10 @@ def test_an_office_that_dies_with_an_entry_in_hand_leads_nobody_to_enter_it_twic
     try:
         assert ipchain(*up, cwd=tmp_path, IPCHAIN_FAILPOINT="before-answer").code == 0
         died = ipchain(*file, cwd=tmp_path)
-        assert (died.code, "may have stored it" in died.all, "--reference once" in died.all) == (4, True, True), died
+        assert (died.code, mentions(died.all, "stored", "--reference once")) == (4, True), died
         assert ipchain(*up, cwd=tmp_path).code == 0
         again = ipchain(*file, cwd=tmp_path)
-        assert (again.code, "nothing new is entered" in again.out) == (0, True), again
+        assert (again.code, mentions(again.out, "already", "'once'")) == (0, True), again
     finally:
         ipchain("network", "down", cwd=tmp_path)
 

@@ -94,9 +94,10 @@ def test_every_report_of_a_failed_run_names_the_check_before_any_answer(tmp_path
     build = Build(tmp_path, "--seeds", seeds, late=scenario)
 
     answer = build.junit.find(".//property[@name='answer']").get("value")
+    failure = wording("summaries.does-not-hold", check="quick", observed="commit_latency.")
     for element in ("failure", "system-out"):
-        assert build.junit.find(f".//{element}").text.startswith("quick does not hold: commit_latency.")
-    assert "quick does not hold: commit_latency." in build.job_summary.replace("\\", "").partition(answer)[0]
+        assert build.junit.find(f".//{element}").text.startswith(failure)
+    assert failure in build.job_summary.replace("\\", "").partition(answer)[0]
     assert build.terminal.splitlines()[1].split()[:4] == ["FAILED", "quick", "commit_latency.max", "measured"]
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from commands import ipchain
 from releases import RELEASED, unpack
+from wording import mentions
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine, load
@@ -198,7 +199,7 @@ def test_a_refusal_in_a_scenario_fits_the_screen(command):
 
     assert max(map(len, text.splitlines())) <= 120
     assert "'status: registered'" in text
-    assert "or set 'status: registered' if all are (for applications, filed)." in unwrap(text)
+    assert mentions(unwrap(text), "'status: registered'", "filed)."), "the end of the advice is not cut off"
 
 
 def test_the_command_that_reads_a_table_back_can_be_pasted():

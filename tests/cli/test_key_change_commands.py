@@ -7,9 +7,11 @@ from shutil import copytree, rmtree
 import pytest
 from commands import HEALTHY, ipchain
 from printed_advice import advised
+from wording import mentions
 
 from ipchain.errors import InvariantViolation
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
+from ipchain.identity.key_history import REASONS
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys import (
@@ -214,10 +216,10 @@ def test_a_stolen_key_is_revoked_and_its_office_does_not_start_with_it(network):
     assert node(network, *words).code == 0
     assert renew(network, "EM-event-change.yaml").code == 0
 
-    with pytest.raises(KeyRefused, match="has no event key for EM"):
+    with pytest.raises(KeyRefused, match=r"no event key.* EM"):
         hand(network)
     shown = ipchain("consortium", "show", "consortium.yaml", cwd=network).out
-    assert "event key of EM: none after block 100; its entries after block 90 can be contested" in shown
+    assert mentions(shown, "event key", "EM: none", "block 100", "block 90", "contested")
     consortium = read_consortium(network / "consortium.yaml")
     assert [consortium.key_history.is_contestable_at("EM", height) for height in (90, 91, 101)] == [False, True, False]
     assert hand(network, "AU").office == "AU"
@@ -227,7 +229,7 @@ def test_a_stolen_key_is_revoked_and_its_office_does_not_start_with_it(network):
 def test_the_others_revoke_a_key_when_two_thirds_of_them_agree(network):
     change = "EM-event-change.yaml"
     assert "ipchain node agree" in node(network, "revoke", "EM", "event").out
-    assert "nobody signed it who may end this key" in renew(network, change).err
+    assert REASONS["not-authorised"] in renew(network, change).err
     assert node(network, "agree", "AU", change).code == 0
     assert renew(network, change).code == 2
     assert "AU, RU" in node(network, "agree", "RU", change).out
@@ -290,7 +292,7 @@ def test_a_name_is_resolved_to_the_keys_of_a_height(network):
     assert event_key("--height", 100) != new
     for stranger in ("did:ipchain:pacific:JP", "did:ipchain:atlantic:EM", "did:web:example.org"):
         said = ipchain("consortium", "resolve", "consortium.yaml", stranger, cwd=network)
-        assert (said.code, "is no member of 'pacific'" in said.err) == (2, True)
+        assert (said.code, mentions(said.err, stranger, "member", "'pacific'")) == (2, True)
 
 
 @pytest.mark.slow
@@ -310,7 +312,8 @@ def test_keys_are_put_under_a_new_passphrase(network):
     consortium = read_consortium(network / "consortium.yaml")
     after = open_signer(network / "EM" / "keys", consortium, "EM", Secret(b"another"))
     assert after.sign("pbft", b"said") == before.sign("pbft", b"said")
-    assert "no keys in nowhere" in ipchain("node", *words, "--keys", "nowhere", cwd=network, WORDS=SECRET).err
+    keyless = ipchain("node", *words, "--keys", "nowhere", cwd=network, WORDS=SECRET)
+    assert (keyless.code, mentions(keyless.err, "keys", "nowhere")) == (2, True)
 
 
 @pytest.mark.slow
@@ -342,7 +345,8 @@ def test_an_office_agrees_with_the_key_that_counts_by_now(network):
     change = "EM-event-change.yaml"
     node(network, "revoke", "EM", "event")
     assert node(network, "agree", "RU", change).code == 0
-    assert "AU has had several event keys" in node(network, "agree", "AU", change).err
+    ambiguous = node(network, "agree", "AU", change)
+    assert (ambiguous.code, mentions(ambiguous.err, "AU", "event keys", "--at-window", "--consortium")) == (2, True)
     assert node(network, "agree", "AU", change, "--consortium", "consortium.yaml").code == 0
     assert renew(network, change, 200).code == 0
 

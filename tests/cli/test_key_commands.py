@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 from commands import ipchain
+from wording import mentions
 
 from ipchain.node.keys.key_file import MIN_COST
 
@@ -41,20 +42,21 @@ def test_three_offices_make_their_keys_and_one_file(tmp_path, passphrase):
     assert made.code == 0, made
     shown = ipchain("consortium", "show", "consortium.yaml", "--card", cards[1], cwd=tmp_path)
     assert shown.code == 0
-    assert "The keys of EM are in it." in shown.out
+    assert mentions(shown.out.splitlines()[-1], "keys", "EM")
+    assert "revoked" not in shown.out
     (fingerprint,) = [line for line in made.out.splitlines() if line.startswith("fingerprint")]
     assert fingerprint in shown.out
 
     again = ipchain("consortium", "make", "cable-cut", *cards, cwd=tmp_path)
     assert again.code == 2
-    assert "already there" in again.err
+    assert mentions(again.err, "consortium.yaml", "--force")
     twice = ipchain("consortium", "make", "cable-cut", *cards, cards[0], "--force", cwd=tmp_path)
     assert "two cards" in twice.err
 
     assert keygen(tmp_path, "--passphrase-file", passphrase, "--keys", "new").code == 0
     other = ipchain("consortium", "show", "consortium.yaml", "--card", "new/public-keys.yaml", cwd=tmp_path)
     assert other.code == 1
-    assert "are not in it" in other.out
+    assert mentions(other.out.splitlines()[-1], "new/public-keys.yaml", "not")
 
 
 def test_a_passphrase_comes_from_a_descriptor(tmp_path):

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 from commands import HEALTHY, environment, ipchain, write
-from wording import wording
+from wording import mentions, wording
 
 LIVE = ("run", "healthy.ipchain.yaml", "--transport", "memory")
 
@@ -73,4 +73,4 @@ def test_several_live_runs_begin_with_their_total_time(tmp_path):
 
     assert "about 2 s" in said.err.splitlines()[0]
     assert said.out.startswith("healthy · seed 1: ")
-    assert "live over memory, speed 20" in said.out
+    assert mentions(said.out, "live", "memory, speed 20")

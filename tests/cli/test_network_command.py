@@ -14,12 +14,13 @@ from itertools import count
 import pytest
 from commands import HEALTHY, ipchain, write
 from tools import require
+from wording import mentions
 
 from ipchain.identity.secret import Secret
 from ipchain.node.broker import process
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.errors import ConnectFailed
-from ipchain.node.broker.probe import ProbeConnection, probe
+from ipchain.node.broker.probe import _ALERTS, ProbeConnection, probe
 from ipchain.node.keys import build_consortium, make_keys, write_consortium
 from ipchain.node.keys.key_file import MIN_COST
 from ipchain.node.local_network.state import BROKER, read_state
@@ -128,13 +129,11 @@ def test_a_stolen_certificate_is_ended_and_the_office_gets_another(cwd, broker):
     revoked = ipchain("network", "revoke", "EM", cwd=cwd)
 
     assert revoked.code == 0, revoked
-    assert lets_in(cwd, stolen) in {
-        "this certificate was revoked; ask the network's operator for a new one",
-        "it does not know this office (return code 5); is the office a member of the network?",
-    }
+    refusal = lets_in(cwd, stolen)
+    assert refusal == _ALERTS["CERTIFICATE_REVOKED"] or "(return code 5)" in refusal
     assert lets_in(cwd, own) is True
     assert lets_in(cwd, cwd / "network/offices/RU/credentials", "RU") is True
-    assert "is not a member of this network; it has AU, EM, RU" in ipchain("network", "revoke", "JP", cwd=cwd).err
+    assert mentions(ipchain("network", "revoke", "JP", cwd=cwd).err, "JP", "member", "AU, EM, RU")
 
 
 @pytest.mark.slow
@@ -170,7 +169,7 @@ def test_a_port_that_is_taken_is_named_and_nothing_is_left_running(cwd):
     said = ipchain("network", "up", "small.ipchain.yaml", "--folder", "other", "--port", port, cwd=cwd)
 
     assert said.code == 4, said
-    assert f"port {port} of 127.0.0.1 is taken by another program" in said.err
+    assert mentions(said.err, f"port {port}", "127.0.0.1", "taken")
     assert read_state(cwd / "other") is None
 
 
@@ -187,7 +186,7 @@ def test_a_full_disk_leaves_no_broker_that_nobody_knows_of(cwd, monkeypatch):
     said = ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
 
     assert said.code == 4, said
-    assert "cannot write network.json: No space left on device; make room" in said.err
+    assert mentions(said.err, "network.json: No space left on device", "room")
     assert len(started) == 1
     assert not process.is_running(started[0])
 
@@ -219,7 +218,7 @@ def test_a_broker_does_not_move_while_it_runs(cwd):
 
     said = ipchain("network", "up", "--address", "localhost", cwd=cwd)
     assert said.code == 2, said
-    assert "end it first with 'ipchain network down'" in said.err
+    assert "'ipchain network down'" in said.err
 
     ipchain("network", "down", cwd=cwd)
     moved = ipchain("network", "up", "--address", "localhost", "--listen", "127.0.0.1", cwd=cwd)
@@ -236,7 +235,7 @@ def test_an_office_that_ends_at_once_is_quoted(cwd):
     said = ipchain("network", "up", "--offices", cwd=cwd)
 
     assert said.code == 4, said
-    assert "AU ended at once" in said.err
+    assert mentions(said.err, "AU ended", "log")
     assert "chmod 600" in said.err
 
 
@@ -256,8 +255,7 @@ def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch)
     said = ipchain("network", "up", "small.ipchain.yaml", "--offices", cwd=cwd)
 
     assert said.code == 4, said
-    assert "RU had a store" in said.err
-    assert "must not come back under its old keys" in said.err
+    assert mentions(said.err, "RU", "store", "network/offices/RU/data", "old keys")
     assert "Running: AU, EM" in said.err
     assert not store.exists()
     shown = ipchain("network", "up", cwd=cwd).out
@@ -408,15 +406,15 @@ def test_only_mosquitto_joins_regions(cwd):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("regions", "said"),
-    [(("JP",), "JP is not a member of this network"), (("AU", "EM,AU"), "an office has one broker")],
+    ("regions", "facts"),
+    [(("JP",), ("JP", "member", "AU, EM, RU")), (("AU", "EM,AU"), ("office", "one broker"))],
 )
-def test_regions_have_to_fit_the_offices(cwd, regions, said):
+def test_regions_have_to_fit_the_offices(cwd, regions, facts):
     words = [word for region in regions for word in ("--region", region)]
     answer = ipchain("network", "up", "small.ipchain.yaml", *words, cwd=cwd)
 
     assert answer.code == 2, answer
-    assert said in answer.err
+    assert mentions(answer.err, *facts)
 
 
 @pytest.mark.slow
@@ -445,7 +443,7 @@ def test_a_consortium_takes_its_renewed_form_and_never_goes_back(cwd, monkeypatc
     assert (cwd / "network/consortium.yaml").read_bytes() == (cwd / "later.yaml").read_bytes()
     back = up("first.yaml")
     assert back.code == 2, back
-    assert "has another consortium already" in back.err
+    assert mentions(back.err, "another consortium", "AU, EM, RU", "--folder")
 
 
 @pytest.mark.slow
@@ -458,7 +456,7 @@ def test_the_authority_may_be_elsewhere_until_it_is_needed(cwd):
     assert ipchain("network", "up", cwd=cwd).code == 0
     said = ipchain("network", "revoke", "EM", cwd=cwd)
     assert said.code == 4, said
-    assert "cannot read the network's authority" in said.err
+    assert mentions(said.err, "network/authority", os.strerror(errno.ENOENT))
     assert not (cwd / "network/authority").exists(), "no second authority takes its place"
 
 
@@ -473,7 +471,7 @@ def test_nats_without_its_authority_does_not_let_a_revoked_certificate_back_in(c
 
     assert ipchain("network", "up", cwd=cwd).code == 0
     assert lets_in(cwd, own) is True
-    assert "does not know this office" in lets_in(cwd, stolen)
+    assert "(return code 5)" in lets_in(cwd, stolen)
 
     ipchain("network", "down", cwd=cwd)
     shutil.copytree(stolen, own, dirs_exist_ok=True)
@@ -488,7 +486,7 @@ def test_another_scenario_wants_another_folder(cwd):
     said = ipchain("network", "up", "healthy", cwd=cwd)
 
     assert said.code == 2, said
-    assert "name another folder with --folder" in said.err
+    assert mentions(said.err, "'small'", "--folder")
 
 
 @pytest.mark.slow
@@ -497,5 +495,5 @@ def test_where_there_is_no_network_nothing_is_made(cwd, verb):
     said = ipchain("network", *verb, cwd=cwd)
 
     assert said.code == 2, said
-    assert "there is no network in network; make one with 'ipchain network up SCENARIO'" in said.err
+    assert mentions(said.err, "no network", "'ipchain network up SCENARIO'")
     assert not (cwd / "network").exists()

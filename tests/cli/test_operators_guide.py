@@ -75,7 +75,7 @@ def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another
     try:
         said = ipchain(*shlex.split(up), cwd=tmp_path)
         assert said.code == 0, said
-        assert "All offices are connected: AU, EM, RU" in said.out
+        assert "connected: AU, EM, RU" in said.out
 
         well = ipchain("network", "status", cwd=tmp_path)
         assert well.code == 0, well

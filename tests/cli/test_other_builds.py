@@ -8,8 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from commands import HEALTHY, ipchain, write
-from wording import pattern
+from commands import HEALTHY, ipchain, read_reproduction, write
+from wording import mentions, pattern
 
 import ipchain as api
 from ipchain.random_streams import RandomStream
@@ -194,8 +194,7 @@ def test_a_run_with_several_ledgers_answers_and_is_reproduced(tmp_path):
 def test_a_repeated_folder_says_that_its_outcomes_are_the_same(old, tmp_path):
     output = succeed("run", "old", cwd=tmp_path).out
 
-    assert "the trace hash differs" in output
-    assert "The step outcomes and verdicts are the same." in output
+    assert mentions(output, "trace hash", "differs", "outcomes", "verdicts", "same")
 
 
 @pytest.mark.slow
@@ -203,8 +202,8 @@ def test_an_archive_of_an_earlier_release_is_reproduced_by_its_outcomes(old, tmp
     output = run_as_archive(old, tmp_path)
 
     assert output.code == 0
-    assert "times and metrics are not confirmed" in output.out
-    assert output.out.endswith("Reproduced study.zip: same outcomes and verdicts in 1 of 1.\n")
+    assert mentions(output.out, "1 of 1", "metrics", "not confirmed")
+    assert read_reproduction(output.out) == ("study.zip", {"outcomes", "verdicts"}, 1, 1)
 
 
 @pytest.mark.slow
@@ -237,9 +236,8 @@ def test_a_built_in_check_may_be_idle_but_not_broken_in_the_archive(old, tmp_pat
     output = run_as_archive(old, tmp_path)
 
     assert output.code == 3
-    assert [line for line in output.out.splitlines() if ": check " in line] == [
-        f"  old: check {broken['term']}: was failed, is holds"
-    ]
+    (difference,) = (line for line in output.out.splitlines() if ": check " in line)
+    assert mentions(difference, f"old: check {broken['term']}:", "failed", "holds")
 
 
 @pytest.mark.slow
@@ -271,14 +269,14 @@ def test_a_comparison_is_reproduced_by_the_verdicts_of_its_cells(tmp_path):
     with other_build():
         succeed("run", "both", "--jobs", "1", cwd=tmp_path)
 
-    assert "same outcomes and verdicts in 1 of 1" in run_as_archive("runs/both", tmp_path).out
+    assert read_reproduction(run_as_archive("runs/both", tmp_path).out) == ("study.zip", {"outcomes", "verdicts"}, 1, 1)
 
     edit(tmp_path / "runs/both", "summary.json", '"verdict": "holds"', '"verdict": "does-not-hold"')
     (tmp_path / "study.zip").unlink()
     output = run_as_archive("runs/both", tmp_path)
     assert output.code == 3
-    assert "cell hub: was failed, is holds" in output.out
-    assert "check one-owner [raft]: was failed, is holds" in output.out
+    for subject in ("cell hub:", "check one-owner [raft]:"):
+        assert any(mentions(line, subject, "failed", "holds") for line in output.out.splitlines())
 
 
 def test_advice_for_which_this_version_would_ask_other_trials_outlives_a_changed_trace(tmp_path):
@@ -330,7 +328,7 @@ def test_an_archive_keeps_its_records_and_warns_of_the_new_reading(home, tmp_pat
     output = run_as_archive(home / "old/marks-1", tmp_path)
 
     assert output.code == 0, output.all
-    assert "parses the register files of DE differently" in output.err
+    assert mentions(output.err, "register files", "DE", "'ipchain import'")
     assert (tmp_path / "new/marks-1" / RECORDS).read_bytes() == (home / "old/marks-1" / RECORDS).read_bytes()
     assert "same trace hash" in succeed("run", "new/marks-1", cwd=tmp_path).out
     succeed("export", "new/marks-1", cwd=tmp_path)
@@ -362,7 +360,7 @@ def test_an_archive_whose_records_and_files_disagree_is_refused(home, tmp_path, 
 
     output = run_as_archive(folder, tmp_path)
 
-    assert (output.code, "its records of DE are not those of its files" in output.err) == (2, True)
+    assert (output.code, mentions(output.err, "damaged", "records", "DE", "files")) == (2, True)
 
 
 @pytest.mark.parametrize("change", [('"kind":"trade-mark"', '"kind":"spell"'), ('["Aurora AG"]', "[]"), ("{", "[")])

@@ -5,6 +5,7 @@ import shlex
 
 import pytest
 from commands import BROKEN, HEALTHY, WRONG, ipchain, write
+from wording import mentions
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.tolerance import build_unweighted_tolerance
@@ -200,7 +201,7 @@ def test_init_and_copy_replace_nothing_unless_forced(tmp_path):
     (tmp_path / "demo/my-question.ipchain.yaml").unlink()
     said = ipchain("init", "demo", cwd=tmp_path)
     assert said.code == 2
-    assert "demo/README.md is already there" in said.err
+    assert mentions(said.err, "demo/README.md", "--force")
     assert readme.read_text() == "mine"
     assert not (tmp_path / "demo/my-question.ipchain.yaml").exists()
     assert ipchain("init", "demo", "--force", cwd=tmp_path).code == 0

@@ -9,6 +9,7 @@ import pytest
 from commands import ipchain as run_command
 from commands import write
 from msgspec.structs import replace
+from wording import mentions, pattern, wording
 
 import ipchain
 from ipchain.report.data.run import FILE, RunData
@@ -179,7 +180,8 @@ def test_a_failed_outcome_is_observed_in_chinese(tmp_path):
         "expect: [{outcome: {step: filing, is: refused}}]\n"
     )
     output = run(tmp_path, text.replace("offices: 4", "offices: [EM, JP, US]"), "--lang", "zh").out
-    assert re.search("check-1 不成立：.*结果为“已确认”", output)  # noqa: RUF001
+    outcome = pattern("observed.observed:outcome", "zh", word=wording("word-outcome.final", "zh"))
+    assert pattern("summaries.does-not-hold", "zh", check="check-1", observed=outcome).search(output)
     assert "confirmed after" not in output
 
 
@@ -225,9 +227,9 @@ def test_what_the_author_named_is_not_translated_or_confused_with_a_built_in(tmp
 
 @pytest.mark.slow
 def test_a_dry_run_states_the_warm_up_that_the_comparison_will_have(tmp_path):
-    assert "set it to exclude them" in run(tmp_path, COMPARISON, "--dry-run").out
+    assert "no 'measure.warm_up'" in run(tmp_path, COMPARISON, "--dry-run").out
     long_comparison = COMPARISON.replace("duration: 8 s", "duration: 70 s").replace("until: 6 s", "until: 60 s")
-    assert "The first 6 s of every run are left out" in run(tmp_path, long_comparison, "--dry-run").out
+    assert mentions(run(tmp_path, long_comparison, "--dry-run").out, "first 6 s", "metrics")
 
 
 @pytest.mark.slow

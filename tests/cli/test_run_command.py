@@ -13,7 +13,7 @@ from xml.etree import ElementTree as ET
 import pytest
 from commands import BROKEN, HEALTHY, LONG, UNTESTED, WISH, WRONG, environment, ipchain, process, write
 from tools import require
-from wording import pattern, wording
+from wording import as_sentence, pattern, wording
 
 from ipchain.cli.play import run_and_save
 from ipchain.errors import ComputerError, InvariantViolation
@@ -471,7 +471,7 @@ def test_the_answer_comes_first_and_the_header_names_the_seed(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
     lines = said.out.splitlines()
     assert lines[0] == "A mark is registered while nothing goes wrong"
-    assert lines[1] == "It held throughout that a right has exactly one owner of record."
+    assert lines[1] == as_sentence(wording("ask.holds-always", guarantee=wording("guarantees.one-owner")))
     assert any(line.endswith("simulated · seed 9 · 3 offices · raft · one-office-one-vote") for line in lines)
 
 

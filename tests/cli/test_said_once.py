@@ -4,6 +4,7 @@ import json
 
 import pytest
 from commands import ipchain as run_command
+from wording import as_sentence, capitalize, pattern, wording
 
 import ipchain
 from ipchain.answers.layout import lay_out_answer
@@ -23,7 +24,10 @@ steps:
   - {id: early, renew: {right: nova, at_office: EM}}
 """
 REFUSED = "expect:\n  - outcome: {step: early, is: refused}\n"
-REFUSAL = "The renewal of the trade mark was refused, because"
+RENEWAL = wording("answer.act-renew", right="the trade mark")
+RENEWAL_REFUSED = wording("ask.fails-did-enter", act=RENEWAL)
+REFUSAL = capitalize(wording("ask.full-no-because", fails=RENEWAL_REFUSED, why=""))
+IN_FORCE = wording("ask.full-in-force", subject="the trade mark", where="", day="14 January 2036")
 
 ADMISSION = """\
 ipchain: 1
@@ -73,16 +77,21 @@ def test_without_ask_every_format_leads_with_the_subject_of_the_expectation(repo
 def test_without_ask_and_expectations_the_answer_is_a_dated_statement():
     (statement,) = lay_out_answer(ipchain.run(ipchain.load_text(EARLY_RENEWAL, "early")).answer).questions
     assert statement.question.en == ""
-    assert statement.answer[0].en == "As of 14 January 2027, the trade mark is in force until 14 January 2036."
-    assert statement.answer[0].zh.startswith("截至2027年1月14日，该商标")  # noqa: RUF001
+    as_of = wording("ask.occasion-as-of", day="14 January 2027")
+    assert statement.answer[0].en == as_sentence(wording("ask.on-occasion", occasion=as_of, clause=IN_FORCE))
+    as_of = wording("ask.occasion-as-of", "zh", day="2027年1月14日")
+    mark = wording("answer.only-right", "zh", kind="商标")
+    assert statement.answer[0].zh.startswith(wording("ask.on-occasion", "zh", occasion=as_of, clause=mark))
 
 
 def test_two_acts_of_the_same_name_are_told_apart_by_their_days():
     timely = "  - jump: 3110 days\n  - {id: timely, renew: {right: nova, at_office: EM}}\n"
     text = EARLY_RENEWAL + timely + REFUSED + "  - outcome: {step: timely, is: committed}\n"
     first, second = ipchain.run(ipchain.load_text(text, "twice")).answer.statements
-    assert first.answer.en.startswith("On 14 January 2027, the renewal of the trade mark was refused")
-    assert second.answer.en == "On 21 July 2035, EUIPO accepted the renewal of the trade mark."
+    first_day, second_day = (wording("ask.occasion-on", day=day) for day in ("14 January 2027", "21 July 2035"))
+    assert pattern("ask.on-occasion", occasion=first_day, clause=RENEWAL_REFUSED).match(first.answer.en)
+    accepted = wording("ask.holds-did-enter", office="EUIPO", act=RENEWAL)
+    assert second.answer.en == as_sentence(wording("ask.on-occasion", occasion=second_day, clause=accepted))
 
 
 def test_the_workbench_shows_statements_for_a_file_without_ask():
@@ -93,14 +102,15 @@ def test_the_workbench_shows_statements_for_a_file_without_ask():
 
     view = Workbench().play("early", EARLY_RENEWAL + REFUSED + "  - at_end: {right: nova, owner: lumen}\n", {}).answer
     assert view.statements[0].en.startswith(REFUSAL)
-    assert view.questions[0].short.en == "The trade mark is in force until 14 January 2036"
+    assert view.questions[0].short.en == capitalize(IN_FORCE)
 
 
 def test_a_written_question_keeps_its_yes_with_the_grounds_below_it(report):
     terminal, folder = report(EARLY_RENEWAL + "ask: {status: nova}\n")
-    assert "Yes: the trade mark is in force until 14 January 2036. because The renewal" in terminal
+    because = wording("ask.label-because")
+    assert pattern("ask.verdict", verdict="yes", what=f"{IN_FORCE}. {because} {capitalize(RENEWAL)}").search(terminal)
     markdown = read_file(folder, "summary.md")
-    assert markdown.index("Because") < markdown.index("| Time")
+    assert markdown.index(capitalize(because)) < markdown.index("| Time")
 
 
 def test_measures_that_do_not_concern_the_run_need_verbose(report):
@@ -114,16 +124,16 @@ def test_measures_that_do_not_concern_the_run_need_verbose(report):
 
 def test_a_vote_precedes_its_effect_and_is_no_cause_worth_stating(report):
     terminal, folder = report(ADMISSION)
-    assert terminal.index(": adopted.") < terminal.index("is now a member")
+    assert terminal.index(": adopted.") < terminal.index(wording("timeline.admit-office", office="KIPO"))
     assert "Governance" in terminal
-    assert "what if" not in terminal
+    assert wording("ask.label-but-for") not in terminal
     (cause,) = json.loads(read_file(folder, "summary.json"))["answer"]["questions"][0]["but_for"]
     assert cause["finding"] == "decides"
 
 
 def test_several_jurisdictions_make_a_list_that_no_footnote_repeats(report):
     terminal, folder = report("licence-record-matrix")
-    item = "In Japan and Russia, it has not taken effect, even between the parties."
+    item = as_sentence(wording("ask.full-where-not-created", offices="in Japan and Russia", subject=wording("ask.it")))
     assert f"- {item}" in terminal
     assert terminal.count("Japan and Russia") == 1
     assert f"- **{item}**" in read_file(folder, "summary.md")
@@ -134,9 +144,7 @@ def test_several_jurisdictions_make_a_list_that_no_footnote_repeats(report):
     assert not any("；" in part["zh"] for part in parts)  # noqa: RUF001
 
 
-@pytest.mark.parametrize(
-    ("name", "fact"), [("stolen-key", "forged with a stolen key"), ("holders-key", "takes effect")]
-)
+@pytest.mark.parametrize(("name", "fact"), [("stolen-key", "forged with"), ("holders-key", "takes effect")])
 def test_a_ground_is_not_repeated_as_a_note_or_footnote(report, name, fact):
     terminal, _ = report(name)
     assert terminal.count(fact) == 1
@@ -145,10 +153,12 @@ def test_a_ground_is_not_repeated_as_a_note_or_footnote(report, name, fact):
 
 def test_a_refusal_is_stated_once_among_several_statements(report):
     terminal, _ = report("cn-pledged")
-    answer = terminal.partition("keeps the only copy")[0]
-    assert answer.count("the required consent of Vesta was missing") == 2, "of the licence and of the assignment"
-    assert "At another attempt, CNIPA accepted the assignment" in answer
-    assert "lacks the consent" not in terminal
+    answer = terminal[: terminal.index(wording("timeline.copies", offices="CNIPA", count=1))]
+    refusal = wording("law-refusals.consent-missing", parties="Vesta")
+    assert answer.count(refusal) == 2, "of the licence and of the assignment"
+    accepted = wording("ask.holds-did-enter", office="CNIPA", act="the assignment")
+    assert pattern("ask.on-occasion", occasion=wording("ask.occasion-again"), clause=accepted).search(answer)
+    assert not pattern("law.consent-lacking").search(terminal)
 
 
 def test_a_statement_is_not_repeated_as_a_note(report):

@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
+from wording import mentions
 
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
@@ -57,7 +58,7 @@ def test_a_long_story_becomes_a_few_lines_that_break_the_same_check(monkeypatch,
 
     (file,) = (tmp_path / "regressions").iterdir()
     head = file.read_text(encoding="utf-8").splitlines()[:3]
-    assert head[0].startswith("# Written by ipchain shrink.")
+    assert mentions(head[0], "#", "ipchain shrink")
     assert head[0].endswith("'commit-quorum'.")
     assert file.name.startswith("no-final-without-quorum-"), "the name of a known failure stays"
     assert "always: commit-quorum" in file.read_text(encoding="utf-8")

@@ -10,6 +10,7 @@ from commands import environment, ipchain, process
 from tools import require
 
 import ipchain as package
+from ipchain.cli import run_options
 
 HEAVY = (
     "cyclopts",
@@ -91,7 +92,7 @@ def test_help_starts_with_the_four_first_commands_and_ends_with_its_own_options(
 def test_the_options_of_run_are_grouped(tmp_path):
     page = ipchain("run", "--help", cwd=tmp_path, COLUMNS="80").out
     headings = re.findall(r"^╭─ (.*?) ─", page, re.MULTILINE)
-    assert headings == ["Scenario", "Output", "Live runs", "Several runs and comparisons", "CI"]
+    assert headings == ["Scenario", "Output", "Live runs", run_options._SEVERAL.name, "CI"]
     assert page.count("IPCHAIN_") == 1
     assert page.index("Output") < page.index("--quiet") < page.index("Live runs")
 

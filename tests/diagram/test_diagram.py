@@ -1,5 +1,6 @@
 """A violation explains itself by its messages: what is shown, what is left out, and where it appears."""
 
+import re
 import shutil
 import subprocess
 import sys
@@ -8,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from msgspec import Struct
+from wording import pattern
 
 import ipchain
 from ipchain.api.errors import DoesNotHold
@@ -340,7 +342,7 @@ def test_run_report_shrink_and_pytest_show_it(tmp_path):
     command(tmp_path, "ipchain", "report", "runs/latest", "--lang", "zh")
     page = (tmp_path / "runs/latest/report.zh.html").read_text()
     assert row in page
-    assert "提交区块 3" in page
+    assert pattern("messages.commits", "zh", office=re.compile(r"[A-Z]{2}"), height=3).search(page)
 
 
 class Vote(Struct):

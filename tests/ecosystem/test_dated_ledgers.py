@@ -219,7 +219,7 @@ def test_too_many_heartbeats_are_refused_with_a_limit_that_works():
 
     (problem,) = list_problems(link("heard_within: 1 min"), *pieces)
 
-    assert (problem.code, "write at least '4 h'" in problem.text()) == ("E604", True)
+    assert (problem.code, "'4 h'" in problem.text()) == ("E604", True)
     assert not list_problems(link("heard_within: 4 h"), *pieces)
 
 

@@ -8,7 +8,7 @@ from itertools import combinations
 
 import pytest
 from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, scenario_of, steps, text_of
-from wording import pattern, with_grounds, wording
+from wording import mentions, pattern, with_grounds, wording
 
 import ipchain
 from ipchain.api.result import facts_of
@@ -39,9 +39,13 @@ def test_the_first_line_answers_the_question_and_the_folder_can_be_repeated_and_
     summary = json.loads((folder / "summary.json").read_text(encoding="utf-8"))
 
     assert code == 0
-    assert re.match(r".*\nIs the licence .*Volga.* in Russia.*\?\nYes", said)
+    _, question, answer, *_ = said.splitlines()
+    assert mentions(question, "licence", "Volga", "Russia")
+    assert question.endswith("?")
+    assert pattern("ask.yes").match(answer)
     notes = (folder / "summary.md").read_text(encoding="utf-8")
-    assert re.search(r"EUIPO accepted the licence .*Daintree.* refused: ", notes)
+    accepted = wording("answer.crossed-entered", office="EUIPO", act="the licence")
+    assert any(mentions(line, accepted, "Daintree", "refused:") for line in notes.splitlines())
     assert [(one["sender"], one["recognised"], one["weakest_layer"]) for one in summary["links"]] == [
         ("register", 2, None),  # every office refuses a licence of a frozen right
         ("platform", 0, None),

@@ -8,6 +8,7 @@ from test_ledgers_reports import command
 from test_moves import MOVED, MOVES, broken, faults, halt, keepers, link, motion, sale
 from test_standstill import FOUND
 from two_ledgers import EXTENDED, FILED, outcomes, scenario_of, steps, text_of
+from wording import mentions
 
 import ipchain
 from ipchain.api.errors import NoSuchName
@@ -128,20 +129,20 @@ def test_an_existing_right_crosses_once_it_is_entered(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("holdings", "country", "codes", "words"),
+    ("holdings", "country", "codes", "facts"),
     [
-        ("{EE: marks.csv}", "MT", ["E413"], "EE is a member of several ledgers"),
-        ("{EE: {files: marks.csv, ledger: west}}", "MT", [], ""),
-        ("{EM: {files: marks.csv, ledger: east}}", "EE", ["E413"], "EM is not a member of the ledger 'east'"),
-        ("{EM: {files: marks.csv, ledger: north}}", "MT", ["E412"], "north"),
-        ("{EM: marks.csv}", "JP", ["W630"], "also designate JP, outside the ledger 'west'"),
+        ("{EE: marks.csv}", "MT", ["E413"], ("EE", "several ledgers")),
+        ("{EE: {files: marks.csv, ledger: west}}", "MT", [], ()),
+        ("{EM: {files: marks.csv, ledger: east}}", "EE", ["E413"], ("EM", "not", "member", "'east'")),
+        ("{EM: {files: marks.csv, ledger: north}}", "MT", ["E412"], ("north",)),
+        ("{EM: marks.csv}", "JP", ["W630"], ("JP", "outside", "'west'")),
     ],
 )
-def test_holdings_belong_to_one_ledger(holdings, country, codes, words, tmp_path):
+def test_holdings_belong_to_one_ledger(holdings, country, codes, facts, tmp_path):
     _, problems = with_marks(tmp_path, SHARED, f"holdings: {holdings}", marks=MARKS.replace("MT", country))
 
     assert [one.code for one in problems] == codes
-    assert all(words in problem.message for problem in problems)
+    assert all(mentions(problem.message, *facts) for problem in problems)
 
 
 @pytest.mark.slow

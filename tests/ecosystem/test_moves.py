@@ -414,7 +414,9 @@ def test_every_report_of_a_single_move_says_that_rights_are_territorial(tmp_path
     files = [tmp_path / "runs" / "one-1" / name for name in (*REPORTS, "ledgers/east/report.html")]
 
     assert code == 0
-    assert said.splitlines()[1].startswith("JPO took over the title to the trade mark")
-    assert re.search(r'\n  because +.*moved from the ledger "west" to JPO on the ledger "east"', said)
+    title = wording("answer.act-move", right="the trade mark")
+    assert said.splitlines()[1].startswith(wording("ask.holds-did-move", office="JPO", act=title))
+    arrival = pattern("answer.move-arrived", sender="west", office="JPO", receiver="east")
+    assert re.search(rf"\n  {wording('ask.label-because')} +.*{arrival.pattern}", said)
     for report in (said, *(file.read_text(encoding="utf-8") for file in files)):
         assert TERRITORIAL_NOTE in report

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import same_law
 from two_ledgers import EXTENDED, FILED, outcomes, played, scenario_of, seen, steps
-from wording import pattern, wording
+from wording import any_pattern, pattern, wording
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -69,7 +69,8 @@ def test_the_answer_says_that_dealings_stop_only_on_the_sender():
 def test_an_exclusive_licence_travels_with_the_title():
     line = lines(found("move-drops-exclusive-licence"))["l2"]
 
-    assert "conflicts with the exclusive licence of AURORA to Borealis" in line
+    rival = wording("answer.act-exclusive-licence", right="AURORA", to="Borealis")
+    assert wording("law.line-conflicts", steps=rival) in line
 
 
 @pytest.mark.slow
@@ -111,18 +112,20 @@ def test_a_sub_licence_does_not_overtake_its_parent(seed):
 def test_two_exclusive_licences_collide_by_whatever_route_they_come():
     result = found("two-exclusive-licences-by-two-routes")
 
-    rival = "the exclusive licence of AURORA to Borealis"
-    conflict = f"conflicts with {rival} (submitted to EUIPO) and {rival} (submitted to Rospatent)"
-    assert lines(result)["r2"].startswith(f"on the ledger; it {conflict}")
-    assert conflict in said(result)
+    rival = wording("answer.act-exclusive-licence", right="AURORA", to="Borealis")
+    rivals = f"{rival} (submitted to EUIPO) and {rival} (submitted to Rospatent)"
+    assert lines(result)["r2"].startswith(f"on the ledger; {wording('law.line-conflicts', steps=rivals)}")
+    assert any_pattern(("law.line-conflicts", "ask.conflicting"), steps=rivals).search(said(result))
 
 
 @pytest.mark.slow
 def test_a_licence_from_the_former_owner_is_told():
     result, later = found("two-owners-two-ledgers"), found("two-owners-two-ledgers", pauses=True)
 
-    assert "Rospatent accepted the exclusive licence" in said(result)
-    assert "Rospatent refused the licence" in said(result)
+    assert pattern("answer.crossed-entered", office="Rospatent", act=pattern("answer.act-exclusive-licence")).search(
+        said(result)
+    )
+    assert pattern("answer.crossed-refused", office="Rospatent", act=pattern("answer.act-licence")).search(said(result))
     assert {one.owners for part in result.parts.values() for _, one in part.trace.only(RegisterShown)} == {
         (("volga", 1, 1),)
     }
@@ -135,9 +138,14 @@ def test_an_older_edition_publishes_nothing_and_gets_the_same_report():
 
     assert not seen(result, ItemsKept)
     why = wording("answer.unheard-edition", edition="2026-12")
-    assert f'Volga Trading on "europe" and Aurora Foods on "east"; {why}' in said(result)
-    assert "Rospatent accepted the exclusive licence" in said(result)
-    assert "Rospatent refused the licence" in said(result)
+    europe = wording("law.owner-on", owners="Volga Trading", ledger="europe")
+    east = wording("law.owner-on", owners="Aurora Foods", ledger="east")
+    report = said(result)
+    assert f"{europe} and {east}; {why}" in report
+    assert pattern("answer.crossed-entered", office="Rospatent", act=pattern("answer.act-exclusive-licence")).search(
+        report
+    )
+    assert pattern("answer.crossed-refused", office="Rospatent", act=pattern("answer.act-licence")).search(report)
     assert result.metrics["crossed"].total == 2
 
 
@@ -241,7 +249,8 @@ class TestSameRecord:
             lambda *how: [one for one in lacking(*how) if one.item_type != "title" or one.version == 1],
         )
 
-        assert "different owners of mark" in self.broken()["same-record"]
+        difference = pattern("observed.same-record.differ", what=wording("observed.same-record.title"), right="mark")
+        assert difference.search(self.broken()["same-record"])
 
     @pytest.mark.slow
     def test_an_item_that_is_counted_as_copied_and_is_not_is_found(self, monkeypatch):
@@ -252,7 +261,8 @@ class TestSameRecord:
             lambda self, name, items, at: copy_in(self, name, [one for one in items if one.version == 1], at),
         )
 
-        assert "different owners of mark" in self.broken()["same-record"]
+        difference = pattern("observed.same-record.differ", what=wording("observed.same-record.title"), right="mark")
+        assert difference.search(self.broken()["same-record"])
 
     @pytest.mark.slow
     def test_news_on_its_way_is_excused_only_while_the_link_is_not_quiet(self, monkeypatch):

@@ -19,7 +19,7 @@ from test_moves import (
     remarks,
 )
 from two_ledgers import EXTENDED, FILED, outcomes, played, scenario_of, seen, steps, text_of
-from wording import pattern, wording
+from wording import mentions, pattern, wording
 
 import ipchain
 from ipchain.api.export import table
@@ -135,8 +135,10 @@ def test_a_healthy_link_has_no_such_note():
 def test_signers_that_are_gone_are_named_before_and_after_the_run():
     pieces = (link(more=", signatures: 3"), steps(FILED, *EXPELLED, LATER))
 
-    assert warnings(*pieces) == [("W619", "after 'expel', 'bridge' needs 3 signatures of 'west', which has 2 signers")]
-    assert 'requires 3 signatures from "west", and only 2 signers are left' in remarks(played(*pieces))
+    ((code, message),) = warnings(*pieces)
+    assert code == "W619"
+    assert mentions(message, "'expel'", "'bridge'", "3 signatures", "'west'", "2 signers")
+    assert wording("answer.still-signers-gone", needed=3, sender="west", count=2) in remarks(played(*pieces))
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ import json
 import re
 
 import pytest
-from wording import pattern
+from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -173,7 +173,7 @@ def test_all_runs_share_one_warm_up_which_the_terminal_states(file, capsys, monk
     file.write_text(LONG_LOAD, encoding="utf-8")
     terminal, folder = run_command(file, capsys, monkeypatch)
     assert set(ipchain.load_runs(folder)["warm_up_us"]) == {14 * SECOND}
-    assert "exclude the first 14 s of every run" in terminal
+    assert wording("comparison.warm-up-chosen", length="14 s") in terminal
 
 
 def test_congestion_gives_no_higher_throughput_than_the_offered_load():
@@ -212,13 +212,14 @@ def test_a_difference_from_a_lower_bound_is_a_bound_without_an_interval(file, ca
 def test_stored_runs_are_compared_with_their_account(file, capsys, monkeypatch):
     file.write_text(f"{COMMON_KEYS}faults: {OUTAGE}".replace("warm_up: 0 s", "warm_up: 1 s"), encoding="utf-8")
     terminal, _ = run_command(file, capsys, monkeypatch, "--seed", "1")
-    assert "metrics exclude a warm-up of 1 s" in terminal
+    assert pattern("measures.after-warm-up", length="1 s").search(terminal)
     run_command(file, capsys, monkeypatch, "--seed", "2")
 
     folders = sorted((file.parent / "runs").glob("stall-*"))
     pending = sum(json.loads((folder / "summary.json").read_text("utf-8"))["requests"]["pending"] for folder in folders)
     assert main(["compare", *map(str, folders)]) == 0
-    assert f"committed, {pending} pending" in " ".join(capsys.readouterr().out.split())
+    requests = pattern("measures.requests-pending", before=pattern("measures.requests-committed"), count=pending)
+    assert requests.search(" ".join(capsys.readouterr().out.split()))
 
 
 def test_throughput_and_offered_load_are_those_of_one_ledger():

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from wording import pattern
+from wording import as_clause, pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -205,7 +205,7 @@ def test_the_refused_share_and_its_reason_are_found():
 def test_a_comparison_names_the_refused_load_in_every_output(tmp_path, capsys):
     folder = run_comparison(INPUTS / "refused-load.ipchain.yaml", tmp_path)
     assert pattern("compared.load-refused").search(" ".join(capsys.readouterr().out.split()))
-    assert all("no register for this kind of right" in text for text in read_outputs(folder))
+    assert all(as_clause(wording("reasons.kind-not-kept")) in text for text in read_outputs(folder))
 
 
 # ---- healthy runs -------------------------------------------------------------------------------

@@ -11,6 +11,7 @@ from certified_at_offices import OFFICES, filed_everywhere
 from gateway_harness import API, BEARER, gateway_of
 from key_commands import DAY
 from node_network import PATIENCE_S, open_network
+from wording import mentions, wording
 
 from ipchain.interop.certificate_file import read_certificate
 from ipchain.interop.consortium_keys import MissingVouchers, check_certificate_file, find_missing_vouchers
@@ -87,7 +88,7 @@ def test_the_response_says_which_vouchers_are_missing_until_a_member_adds_one(ne
     assert (incomplete.status, complete.status) == (200, 200)
     assert [incomplete.headers[name] for name in documented] == ["not-proven", "outcome-not-proven", "1", "AU, JP, RU"]
     assert [complete.headers[name] for name in documented] == ["genuine", None, None, None]
-    assert "1 more member from among AU, JP and RU" in incomplete.text.splitlines()[-1]
+    assert mentions(incomplete.text.splitlines()[-1], wording("verification.missing-members", count=1), "AU, JP and RU")
     assert complete.text.endswith("-----END IPCHAIN CERTIFICATE-----\n")
     verdicts = [verify_certificate(response.text.encode(), keys).verdict for response in (incomplete, complete)]
     assert verdicts == ["not-proven", "genuine"]

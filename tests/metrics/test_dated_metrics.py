@@ -5,6 +5,7 @@ from functools import cache
 
 import pytest
 from metric_calibrations import format_register
+from wording import as_sentence, wording
 
 import ipchain
 from ipchain.names import DAY, HOUR, MINUTE, SECOND
@@ -145,7 +146,7 @@ ask: {metric: {name: time_to_final, stat: max, at_office: DE}}
 def test_an_upgrade_that_is_six_months_late_answers_with_its_days():
     question = run(LATE_UPGRADE).answer.questions[0]
 
-    assert question.answer.en == "The slowest request at DPMA took 184 days."
+    assert question.answer.en == as_sentence(wording("ask.frame-slowest", where=" at DPMA", value="184 days", when=""))
     assert "184 days" in question.because[0].en
 
 

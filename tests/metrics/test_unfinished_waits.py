@@ -4,6 +4,7 @@ import json
 from fractions import Fraction
 
 import pytest
+from wording import pattern, wording
 
 import ipchain
 from ipchain.metrics.metric import has_too_few_samples
@@ -143,13 +144,16 @@ def test_every_output_marks_the_lower_bound(tmp_path):
 
     (asked,) = summary["answer"]["questions"]
     assert asked["is_lower_bound"]
-    assert "at least 40 s; 1 of 2 requests was not committed" in asked["answer"]["en"]
-    assert "commit latency at least 40 s" in summary["measures"][0]["text"]["en"]
+    unfinished = wording("ask.unfinished-time_to_final", count=1, total=2)
+    assert wording("ask.lower-bound", time="40 s", unfinished=unfinished) in asked["answer"]["en"]
+    assert f"commit latency {wording('measures.at-least', time='40 s')}" in summary["measures"][0]["text"]["en"]
     assert "p95 at least 40.000 s" in (folder / "summary.md").read_text("utf-8")
     assert "p95 at least 40.000 s" in repr(result.metrics["time_to_final"])
 
     page = result.report("en", reader="researcher").html.replace("\N{NO-BREAK SPACE}", " ")
-    assert "the 95th percentile at least 40 s" in page
+    assert pattern("charts.latency_unfinished_finding", nearly_all=wording("measured.at-least", value="40 s")).search(
+        page
+    )
     assert "committed within 40 s" not in page
 
     rows = [row for row in result.metrics.to_frame() if row["metric"] == "time_to_final" and row["is_lower_bound"]]

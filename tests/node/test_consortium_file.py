@@ -168,9 +168,9 @@ def test_offices_and_cards_must_match(tmp_path):
     scenario = load("cable-cut")
     members = {card.office: card.keys for card in cards_of(tmp_path, scenario)}
 
-    with pytest.raises(UsageError, match="the office AU, whose public keys are missing"):
+    with pytest.raises(UsageError, match=r"AU.* public keys .*missing"):
         build_consortium(NETWORK, scenario, {office: keys for office, keys in members.items() if office != "AU"})
-    with pytest.raises(UsageError, match="US is not a member of 'cable-cut'"):
+    with pytest.raises(UsageError, match=r"US .*member.* 'cable-cut'"):
         build_consortium(NETWORK, scenario, members | {"US": members["AU"]})
     with pytest.raises(UsageError, match="no name for a network"):
         build_consortium("simulated/cable-cut", scenario, members)

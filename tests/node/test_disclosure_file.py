@@ -9,8 +9,10 @@ import pytest
 from key_fixtures import consortium_in
 from msgspec.structs import replace as changed
 from node_network import mark, open_network, until
+from wording import mentions
 
 from ipchain.cli.app import main
+from ipchain.cli.contents import _UNREADABLE_REASONS, _VERIFICATION_RESULTS
 from ipchain.encoding import encode
 from ipchain.errors import UsageError
 from ipchain.identity.confidential import Opening
@@ -106,13 +108,14 @@ def test_offices_read_and_check_a_text_at_their_windows(tmp_path, capsys, monkey
         asyncio.run(file())
         read = ("contents", "read", "GB", "terms", "--entered-by", "EM", "--folder", "GB")
 
-        assert said(*read, "--out", "proof.json") == (
-            0, f"Entered by EM on {DAY} under 'terms', for GB:\n{TEXT}\n"
-        )  # fmt: skip
+        code, output = said(*read, "--out", "proof.json")
+        heading, _, text = output.partition("\n")
+        assert (code, text) == (0, f"{TEXT}\n")
+        assert mentions(heading, "EM", str(DAY), "'terms'", "GB")
         assert (tmp_path / "proof.json").stat().st_mode & 0o777 == 0o600
         assert said(*read, "--out", "proof.json")[0] == 2, "nothing is written over"
         code, told = said("contents", "read", "EM", "terms", "--folder", "EM")
-        assert (code, "EM is not among the offices that may read it" in told) == (1, True)
+        assert (code, _UNREADABLE_REASONS["not-named"].format(office="EM") in told) == (1, True)
 
         by_office = ("--office", "EM", "--folder", "EM")
         by_keys = ("--consortium", "consortium.yaml")
@@ -122,7 +125,8 @@ def test_offices_read_and_check_a_text_at_their_windows(tmp_path, capsys, monkey
         (tmp_path / "other.json").write_text(json.dumps(proof | {"text": "Royalty: 2 %"}), encoding="utf-8")
         for how in (by_office, by_keys):
             code, told = said("contents", "verify", "other.json", *how)
-            assert (code, "This is NOT the text that EM entered" in told) == (1, True)
+            _, verdict = _VERIFICATION_RESULTS["another-text"]
+            assert (code, verdict.format(office="EM") in told) == (1, True)
 
     assert said("contents", "verify", "proof.json")[0] == 2
     assert said("contents", "verify", "proof.json", *by_office)[0] == 4, "it does not run any more"

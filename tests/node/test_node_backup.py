@@ -6,6 +6,7 @@ import shutil
 import pytest
 from key_commands import files, typed
 from node_network import PATIENCE_S, open_network, until
+from wording import mentions
 
 from ipchain.node.control_client import connect
 
@@ -43,9 +44,9 @@ def test_a_lost_store_comes_back_from_a_copy_and_does_not_vote(trio):
     files(trio, 2)
 
     taken = backup(trio, "running.db")
-    assert (taken.returncode, "running.db is there already" in taken.stderr) == (2, True)
+    assert (taken.returncode, mentions(taken.stderr, "running.db", "already")) == (2, True)
     other = typed(trio, "node", "backup", "RU", "other.db", "--data", trio.data("EM"))
-    assert (other.returncode, "runs EM, not RU" in other.stderr) == (2, True)
+    assert (other.returncode, mentions(other.stderr, "runs EM", "RU")) == (2, True)
 
     trio.kill("EM")
     assert backup(trio, "stopped.db").returncode == 0
@@ -55,7 +56,7 @@ def test_a_lost_store_comes_back_from_a_copy_and_does_not_vote(trio):
         return typed(trio, "node", "restore", office, copy, *consortium, "--data", trio.data(office))
 
     there = restore("running.db")
-    assert (there.returncode, "there is a store" in there.stderr) == (2, True)
+    assert (there.returncode, mentions(there.stderr, "store", str(trio.data("EM")), "move")) == (2, True)
     shutil.rmtree(trio.data("EM"))
     foreign = typed(trio, "node", "restore", "RU", "running.db", *consortium, "--data", trio.data("EM"))
     assert foreign.returncode == 4, foreign
@@ -79,7 +80,8 @@ def test_a_lost_store_comes_back_from_a_copy_and_does_not_vote(trio):
 
 def test_a_copy_that_cannot_be_made_is_told_and_the_office_goes_on(trio):
     files(trio, 1)
-    assert "there is no folder" in backup(trio, "nowhere/copy.db").stderr
+    misplaced = backup(trio, "nowhere/copy.db")
+    assert (misplaced.returncode, mentions(misplaced.stderr, "folder", "nowhere")) == (2, True)
     trio.kill("RU")
     shutil.rmtree(trio.data("RU"))
     absent = backup(trio, "copy.db", "RU")

@@ -5,6 +5,7 @@ import json
 import pytest
 from key_commands import files, rotate, typed
 from node_network import open_network
+from wording import mentions
 
 pytestmark = pytest.mark.slow
 
@@ -91,4 +92,4 @@ def test_a_key_that_has_voted_since_the_ledger_set_it_gets_no_empty_store_from_t
     four.data("EM").rename(four.folder / "old-data")
 
     assert four.start("EM").wait(30) == 2
-    assert "had a store under this key" in four.log("EM")
+    assert any(mentions(line, "EM", "store", "this key", str(four.data("EM"))) for line in four.log("EM").splitlines())

@@ -7,15 +7,17 @@ from datetime import UTC, datetime
 import pytest
 from key_commands import files, rotate, typed
 from node_network import NETWORK, PATIENCE_S, mark, open_network, until
+from wording import mentions
 
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change, to_key_act
+from ipchain.identity.key_history import REASONS
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.control_client import connect
 from ipchain.node.keys.changes import format_change_file, read_change
 from ipchain.node.keys.event_keys import create_event_key
 from ipchain.node.keys.key_file import derive_public_key
 from ipchain.node.keys.key_store import open_key
-from ipchain.node.status_page import describe_health_problem
+from ipchain.node.status_page import _KEYLESS, describe_health_problem
 from ipchain.office.confidential_request import confidential_request
 from ipchain.office.queries import ContentsQuery
 
@@ -111,7 +113,7 @@ def test_what_cannot_be_changed_there_is_told(trio):
     files(trio, 1)
     said = rotate(trio, role="consensus")
     assert said.returncode == 2
-    assert "a network that runs under raft cannot change consensus keys" in said.stderr
+    assert mentions(said.stderr, "raft", "consensus keys")
     assert rotate(trio, "EM", "nowhere").returncode == 4
 
 
@@ -122,7 +124,7 @@ def test_two_thirds_of_the_others_end_a_key_whose_office_has_lost_everything(tri
     said = typed(trio, "node", "revoke", "EM", "event", *consortium, "--at-window", trio.data("AU"))
     assert "ipchain node enter EM-event-change.yaml --at-window" in said.stdout, said.stderr
     early = typed(trio, "node", "enter", "EM-event-change.yaml", "--at-window", trio.data("AU"))
-    assert (early.returncode, "nobody signed it who may end this key" in early.stderr) == (2, True)
+    assert (early.returncode, REASONS["not-authorised"] in early.stderr) == (2, True)
 
     path = trio.folder / "EM-event-change.yaml"
     network, signed = read_change(path)
@@ -147,9 +149,9 @@ def test_an_office_without_an_event_key_says_that_it_is_not_well(trio):
         async with connect(trio.data("EM"), patience_s=PATIENCE_S) as office:
             return describe_health_problem(await office.standing())
 
-    assert "its event key was revoked" in asyncio.run(ails())
+    assert _KEYLESS[EVENT.value] in asyncio.run(ails())
     said = rotate(trio, "EM", "EM", *medium)
-    assert "of EM had ended before; the new one counts after block" in said.stdout, said.stderr
+    assert mentions(said.stdout, "EM", "ended", "new", "after block"), said.stderr
     files(trio, 2)
     assert "key" not in asyncio.run(ails())
 

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 from node_network import mark, open_network, until
+from wording import mentions
 
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused
@@ -98,7 +99,7 @@ def test_an_office_with_a_damaged_witness_stays_out_where_a_colleague_has_forgot
                     async with network.run_in_process("RU") as office:
                         await until(lambda: is_unconfirmed(network))
                         assert office.find_refusal()[0] == "quarantine"
-                        assert "Offices that restarted meanwhile cannot" in office.find_refusal()[1]
+                        assert mentions(office.find_refusal()[1], "restarted", "cannot")
                     network.lines["RU"] = [line for line in network.lines["RU"] if "unconfirmed" not in line]
 
     async def knows_a_leader(office):

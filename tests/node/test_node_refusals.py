@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 from node_network import NETWORK, NodeNetwork, open_network, scenario_of
+from wording import mentions
 
 from ipchain.cli.app import main
 from ipchain.cli.node_run import FAILPOINT_VARIABLE
@@ -95,7 +96,7 @@ def test_an_office_that_lost_its_store_is_given_no_second_one_until_it_has_anoth
 
     code, said = refusal(capfd, words)
     assert code == 2
-    assert "EM had a store under this key" in said
+    assert mentions(said, "EM", "store", "this key", str(tmp_path / "data"))
     assert not (tmp_path / "data").exists()
 
     renewed = network_of(tmp_path, "second")

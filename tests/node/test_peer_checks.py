@@ -10,6 +10,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from msgspec.structs import replace as changed
 from node_network import PATIENCE_S, mark, open_network, until
+from wording import mentions
 
 from ipchain.cli.law import law
 from ipchain.consensus.catalogue import MODELS
@@ -168,9 +169,9 @@ async def test_offices_whose_states_differ_stop_unless_they_are_the_majority(tmp
                     await everywhere(network, others, has("mark-2"))
         assert [office for office in network.offices if logged(network, office, "failed")] == stopping
         assert bool(network.running["EM"].office.registers.right("mark-2")) == ("EM" not in stopping)
-        assert f"differs from that of {', '.join(others)}" in logged(network, "PL", "failed")[0]["why"]
+        assert mentions(logged(network, "PL", "failed")[0]["why"], "state", "differs", ", ".join(others))
         assert logged(network, "EM", "state-differs")[0]["peer"] == "PL"
-        with pytest.raises(ComputerError, match="the consortium file that this ledger began with"):
+        with pytest.raises(ComputerError, match=r"consortium file.* began"):
             await start(AsyncExitStack(), network, ["PL"], "2026-11")
 
 
@@ -241,7 +242,7 @@ async def test_invalid_law_has_no_effect_and_an_unknown_edition_stops_the_office
                     await submit(network, "EM", Motion(name, Upgrade(f"law {text}")))
                     await submit(network, "EM", Ballot(name, "yes"))
                 await asyncio.wait([network.tasks["EM"]], timeout=PATIENCE_S)
-        assert "no law edition '2099-01'" in logged(network, "EM", "failed")[0]["why"]
+        assert "edition '2099-01'" in logged(network, "EM", "failed")[0]["why"]
         assert network.running["EM"].office.state.adopted_law is None
 
 

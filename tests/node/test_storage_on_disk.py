@@ -16,6 +16,7 @@ from pathlib import Path
 import pytest
 from storage_cases import bodies, made_records, real_records
 from tools import require
+from wording import mentions
 
 from ipchain.errors import InvariantViolation
 from ipchain.node.storage import disk as disk_module
@@ -283,7 +284,7 @@ def test_a_second_start_is_refused_and_told_by_whom(node):
         [sys.executable, "-c", textwrap.dedent(script)], capture_output=True, text=True, check=False, timeout=60
     )
 
-    assert f"is in use by process {os.getpid()}" in second.stderr
+    assert mentions(second.stderr, "FolderLocked", f"process {os.getpid()}")
     store.close()
     opened(node).store.close()
 

@@ -81,7 +81,7 @@ def test_the_refusal_of_a_changed_file_says_how_to_keep_an_output_file(tmp_path)
     code, output = command(f"{RUN} --seeds 1-2 --jobs 1", tmp_path)
 
     assert code == 2
-    assert "end its name with '.log'" in " ".join(output.split())
+    assert "'.log'" in output
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,7 @@ import shutil
 
 import pytest
 from own_code import command, example_in, small_in
+from wording import wording
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
@@ -121,8 +122,8 @@ def test_a_subclass_from_python_is_reported_under_its_own_name_also_without_its_
     assert result.trace_hash == ipchain.run(scenario).trace_hash
     folder = result.save(tmp_path / "runs")
     assert command(["report", str(folder)], tmp_path)[0] == 0
-    assert "a variant of raft" in (folder / "report.html").read_text()
-    assert "raft 的变体" in result.report(lang="zh").html
+    assert wording("models.caution-variant", model="mine", base="raft") in (folder / "report.html").read_text()
+    assert wording("models.caution-variant", "zh", model="mine", base="raft") in result.report(lang="zh").html
     assert '"model": "mine"' in (folder / "summary.json").read_text()
 
 

@@ -7,6 +7,7 @@ from functools import partial
 
 import pytest
 from own_code import EXAMPLE, command, example_in, small_in
+from wording import mentions
 
 import ipchain
 from ipchain import extend
@@ -293,7 +294,7 @@ def test_an_object_that_cannot_be_written_down_runs_here_and_says_so_elsewhere(t
     assert is_placeholder_source((tmp_path / "runs/latest/beside/handed/uses_an_object.py").read_bytes())
     sys.modules["ipchain.plugins.plugin"]._PROVIDED_DEFINITIONS.clear()
     code, said = command("run runs/latest --allow-code", tmp_path)
-    assert (code, "'kept' holds an object of type AgreementGuarantee" in said) == (2, True)
+    assert (code, mentions(said, "'kept'", "type AgreementGuarantee")) == (2, True)
 
 
 @pytest.mark.parametrize(

@@ -24,8 +24,12 @@ from ipchain.scenario.sections.metric_words import LINK_METRICS, METRICS
 from ipchain.sentences.catalogue import load_section
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
-SPLIT = (
-    "With consensus = trusting, the ledger forked in 2 of 2 runs; this did not happen with consensus = wary (2 runs)."
+SPLIT = wording(
+    "compared.here-not-there",
+    where="with consensus = trusting",
+    what=wording("compared.split", runs=" in 2 of 2 runs"),
+    there="with consensus = wary",
+    runs=2,
 )
 SPLIT_WITH_CAVEAT = f"{SPLIT} {wording('compared.few-seeds', runs=2)}"
 OF_CONSENSUS = wording("compared.instead-of", after="consensus = qqpbft", before="consensus = qqraft").capitalize()

@@ -10,7 +10,7 @@ from html import unescape
 import msgspec
 import pytest
 from msgspec.structs import replace
-from wording import wording
+from wording import capitalize, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -320,7 +320,7 @@ def test_a_metric_that_only_a_limit_names_has_a_column(metrics):
         f"sweep: {{consensus: [hub, raft]}}\ncompare: {{seeds: 1{metrics}}}\n"
         "expect: [{limit: {metric: replication_lag, stat: max, below: 100}}]\n"
     )
-    heading = "Highest replication lag in entries"
+    heading = capitalize(wording("compared.stat-max", figure=wording("word-figure.office_lag")))
 
     assert heading in [each.en for each in compare(text).answer.table.headings]
     assert heading in build_sheet(text).tables[0].headings

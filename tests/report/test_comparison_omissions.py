@@ -44,10 +44,11 @@ def test_beside_a_conditional_difference_every_difference_states_its_scope():
         return (1000 + seed) * (2 if is_slower else 1)
 
     answer = summarize_planted(LATENCIES[:2], find_value, seeds=20).answer
-    clauses = (
-        "the median commit latency rose by a factor of 2 (median over runs) in every case; "
-        "the commit latency (p90) rose by a factor of 2 (median over runs) with network = far."
+    median, p90 = (
+        wording("compared.median-over-runs", what=wording("compared.times", figure=metric, ratio=2))
+        for metric in ("median commit latency", "commit latency (p90)")
     )
+    clauses = f"{wording('compared.in-every-case', what=median)}; {p90} with network = far."
     assert answer.sentences[0].en.endswith(clauses)
     assert answer.differences[0].en.endswith(clauses)
 

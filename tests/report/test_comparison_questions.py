@@ -79,12 +79,15 @@ def test_variants_that_answer_alike_stand_together_and_an_idle_axis_is_not_named
 
     assert values == {"lax+near": adopted, "lax+far": adopted, "strict+near": rejected, "strict+far": rejected}
     assert said(VOTE)[::2] == [passed.question.en, entered.question.en]
-    assert said(VOTE)[1].startswith("The answer is yes with <b>two</b> thirds, but no with unanimity")
+    answer = pattern(
+        "compared.two-answers", answer="yes", where="with <b>two</b> thirds", why="", other="no", there="with unanimity"
+    )
+    assert answer.match(said(VOTE)[1])
 
 
 @pytest.mark.slow
 def test_an_answer_holds_no_wait():
-    assert said(VOTE)[3] == "The answer is yes with every option."
+    assert said(VOTE)[3] == wording("compared.one-answer", answer="yes", where=wording("compared.everywhere"), why="")
 
 
 @pytest.mark.slow
@@ -153,7 +156,10 @@ def test_a_split_comes_before_the_question_and_a_failed_check_after_its_answer()
 
     assert wording("compared.split", runs=" in 2 of 2 runs") in split
     assert question == shown(text).summary.questions[0].question.en
-    assert answer == "The answer is yes with consensus = wary, but no with consensus = trusting."
+    wary, trusting = (wording("compared.with", variants=f"consensus = {name}") for name in ("wary", "trusting"))
+    assert answer == wording(
+        "compared.two-answers", answer="yes", where=wary, why="", other="no", there=trusting, other_why=""
+    )
     assert pattern("compared.failed", check="quick").search(failed)
 
 
@@ -173,10 +179,13 @@ def test_one_shared_ledger_has_no_crossed_entry_and_is_not_asked_about_titles():
     crossed, titles, sale = said(text)[1::2]
     one_ledger = shown(text).summary.answer.table.rows[0]
 
-    assert re.search(r"came to 0 with .*, 1 with .* and 2 with a link that shares only titles", crossed)
-    assert titles == "The answer is yes with two ledgers."
+    amounts = re.compile(r"0 with .*, 1 with .* and 2 with .* only titles")
+    assert pattern("compared.listed", amounts=amounts).search(crossed)
+    yes = {"answer": "yes", "where": "with two ledgers", "why": ""}
+    assert titles == wording("compared.one-answer", **yes)
     assert one_ledger.fields[1].text.en == wording("compared.not-asked")
-    assert sale.startswith("The answer is yes with two ledgers, but no with one ledger (")
+    no = {"other": "no", "there": "with one ledger", "other_why": re.compile(r" \(.+")}
+    assert pattern("compared.two-answers", **yes, **no).match(sale)
 
 
 @pytest.mark.slow
@@ -412,9 +421,12 @@ def test_an_unfinished_comparison_claims_nothing_of_the_options_that_never_ran()
     real = comparison(VOTE, None)
     answer = summarize_comparison(replace(real, runs=real.runs[:3])).answer
 
-    assert answer.sentences[1].en == "The answer is yes with <b>two</b> thirds."
-    assert [row.fields[0].text.en for row in answer.table.rows] == ["yes", "yes", "not run", "not run"]
-    assert answer.caveat.en.startswith("Some options have only 1 run;")
+    assert answer.sentences[1].en == wording(
+        "compared.one-answer", answer="yes", where="with <b>two</b> thirds", why=""
+    )
+    not_run = wording("compared.not-run")
+    assert [row.fields[0].text.en for row in answer.table.rows] == ["yes", "yes", not_run, not_run]
+    assert answer.caveat.en.startswith(wording("compared.uneven-seeds", runs=1))
 
 
 def test_control_characters_and_wide_letters_in_labels_keep_the_terminal_table_aligned():

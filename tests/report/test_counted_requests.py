@@ -3,6 +3,7 @@
 import json
 
 import pytest
+from wording import capitalize, pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -69,11 +70,13 @@ def test_a_commit_latency_says_that_it_leaves_out_refused_requests():
     result = ipchain.run(ipchain.load(BASE | {"steps": steps}))
 
     percentile = result.ask("metric", "time_to_final").answer
-    assert percentile.en.startswith("Of the requests that were not refused, 95 % were committed within ")
-    assert percentile.zh.startswith("未被拒绝的请求中")
-    assert "that was not refused" in result.ask("metric", "time_to_final", stat="max").answer.en
-    assert result.ask("metric", "time_to_final", at_office="GB").answer.en.startswith("95 % of the requests at UKIPO")
-    assert "Of 2 requests that were not refused, half" in result.report("en", reader="researcher").html
+    assert pattern("ask.frame-final-within-unrefused", where="", share=95).match(percentile.en)
+    assert pattern("ask.frame-final-within-unrefused", "zh", when="", where="").match(percentile.zh)
+    assert pattern("ask.frame-slowest-unrefused").match(result.ask("metric", "time_to_final", stat="max").answer.en)
+    at_ukipo = result.ask("metric", "time_to_final", at_office="GB").answer
+    assert pattern("ask.frame-final-within", share=95, where=" at UKIPO").match(at_ukipo.en)
+    finding = pattern("charts.latency_finding", requests=wording("charts.latency_unrefused", count=2))
+    assert finding.search(result.report("en", reader="researcher").html)
 
 
 def test_a_comparison_asks_one_question_although_only_some_runs_have_refusals(tmp_path, capsys):
@@ -87,5 +90,5 @@ def test_a_comparison_asks_one_question_although_only_some_runs_have_refusals(tm
     main(["run", str(file), "--jobs", "1", "--runs", str(tmp_path / "runs")])
 
     terminal = " ".join(capsys.readouterr().out.split())
-    assert terminal.count("Of the requests that were not refused, within what time were 95 % committed?") == 1
-    assert "% of the requests committed" not in terminal
+    assert terminal.count(capitalize(wording("ask.final-within-unrefused", where="", share=95, when="")) + "?") == 1
+    assert not pattern("ask.final-within", share=95, where="").search(terminal)

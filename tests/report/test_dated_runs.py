@@ -5,6 +5,7 @@ from functools import cache
 from html import unescape
 
 import pytest
+from wording import as_sentence, pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -30,7 +31,10 @@ ask: {outcome: filing}
 """
 RUN_TIME = re.compile(r"(?<![\d:,] )(?<![\d:])\d:\d\d\b")
 """A time since the start of the run, such as `2:31`."""
-CONFIRMED_AFTER = "Yes: the application for the trade mark was committed to the ledger, after a wait of {}."
+COMMITTED = wording("ask.holds-did-register", act=wording("answer.act-register", right="the trade mark"))
+CONFIRMED_AFTER = as_sentence(
+    wording("ask.verdict", verdict="yes", what=wording("ask.full-yes-after", holds=COMMITTED, waited="{}"))
+)
 
 
 @cache
@@ -74,7 +78,8 @@ def test_an_outage_of_a_day_in_continuous_time_reads_as_a_day():
     result = ipchain.run(ipchain.load_text(text))
 
     assert result.answer.questions[0].answer.en == CONFIRMED_AFTER.format("1 day")
-    assert result.ask("metric", "time_to_final", stat="max").answer.en == "The slowest request took 1 day."
+    slowest = wording("ask.frame-slowest", where="", value="1 day", when="")
+    assert result.ask("metric", "time_to_final", stat="max").answer.en == as_sentence(slowest)
 
 
 @pytest.mark.slow
@@ -165,8 +170,9 @@ def test_a_stored_run_answers_and_its_resolved_file_repeats_it(tmp_path, monkeyp
 
     assert re.search(r"2026-07-16 00:00 .*after 2 days 12 h", terminal)
     assert RUN_TIME.findall(terminal + (folder / "summary.md").read_text()) == []
-    assert "Had JPO stayed connected, the trade mark would rank from 13 July 2026" in answer
-    assert "Had the date of receipt counted, the trade mark would rank from 13 July 2026" in answer
+    rank = pattern("ask.would-from-day", subject="the trade mark", day="13 July 2026")
+    for change in (wording("but-for.stayed-connected", offices="JPO"), wording("but-for.set-dated_by-receipt")):
+        assert pattern("but-for.would", change=change, answer=rank).search(answer)
     resolved = ipchain.load_text((folder / "scenario.resolved.yaml").read_text(), "dated")
     assert ipchain.run(resolved).trace_hash == play().trace_hash
 
@@ -175,7 +181,8 @@ def test_a_stored_run_answers_and_its_resolved_file_repeats_it(tmp_path, monkeyp
 def test_a_live_run_has_the_same_days():
     result = ipchain.run(ipchain.load_text(STORY), transport="memory", speed="max")
 
-    assert result.ask("ranks_from", "nova").answer.en == "The trade mark ranks from 16 July 2026 in Japan."
+    rank = wording("ask.full-from-day", subject="the trade mark", day="16 July 2026", where=" in Japan")
+    assert result.ask("ranks_from", "nova").answer.en == as_sentence(rank)
 
 
 @pytest.mark.slow
@@ -201,7 +208,8 @@ def test_the_page_shows_the_days_of_an_outage_and_only_the_written_steps(length,
 
     assert view.questions[0].short.en.startswith(answer)
     assert (cut.period and cut.period.en) == period
-    assert re.findall(r"n the ledger since (\d+ July 2026)", filing.outcome.en if filing.outcome else "") == entered
+    entered_on = pattern("rows.entered-on", day=re.compile(r"(\d+ July 2026)"))
+    assert entered_on.findall(filing.outcome.en if filing.outcome else "") == entered
     assert [row.number for row in view.rows if row.kind == "step"] == [1, 2, 3, 4]
     assert (cut.day.en, filing.day.en) == ("13 Jul", "13 Jul, 03:00")
 

@@ -1,6 +1,7 @@
 """The three lines that sum up a run: consensus, interoperability and governance."""
 
 import pytest
+from wording import wording
 
 import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -76,7 +77,10 @@ def test_the_consensus_line_of_a_load_has_the_committed_beside_the_offered_load(
 @pytest.mark.slow
 def test_a_ledger_that_only_refused_says_why_it_has_no_latency():
     lines = [line.text.en for line in describe_measures(RunFacts(run("five-in-a-row"))) if line.topic == "consensus"]
-    assert lines[-1].startswith("south: 0 of 1 committed, 1 refused; no commit latency (only refused requests); ")
+    requests = wording(
+        "measures.requests-refused", before=wording("measures.requests-committed", count=0, offered=1), count=1
+    )
+    assert lines[-1].startswith(f"south: {requests}; {wording('run-summary.only-refused')}; ")
 
 
 @pytest.mark.sampled(4)

@@ -1,6 +1,7 @@
 """A run's measures as tiles: what is marked, what is never 0, and that they follow the terminal's clauses."""
 
 import pytest
+from wording import wording
 
 import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -30,16 +31,19 @@ def build_tiles_with(**keys):
 def test_the_demo_has_the_measures_of_all_three_topics():
     tiles = build_tiles(load("tour"))
     assert [(tile.value.en, tile.label.en) for tile in tiles.values()] == [
-        ("4.4 s", "commit latency (max)"),
-        ("4.4 s", "downtime"),
-        ("1", "leader change"),
-        ("9 of 9", "committed"),
-        ("Effective in 3 of 5", "jurisdictions, over 3 transactions"),
-        ("0 days", "time to effect (max)"),
-        ("1 of 3", "effective at UKIPO"),
-        ("1 of 1", "motion adopted"),
-        ("3 of 4 votes", "needed"),
-        ("2 offices", "can block"),
+        ("4.4 s", wording("tile-label.time-of-few", metric="commit latency")),
+        ("4.4 s", wording("tile-label.downtime-of")),
+        ("1", wording("tile-label.leader-changes", count=1)),
+        ("9 of 9", wording("tile-label.requests-committed")),
+        (
+            wording("tile-value.effective-targets", effective=3, total=5),
+            wording("tile-label.effective-targets", total=5, count=3),
+        ),
+        ("0 days", wording("tile-label.slowest")),
+        ("1 of 3", wording("tile-label.effective-at", office="UKIPO")),
+        ("1 of 1", wording("tile-label.motions", count=1)),
+        ("3 of 4 votes", wording("tile-label.needs")),
+        ("2 offices", wording("tile-label.block-together")),
     ]
     assert all(tile.label.zh and not tile.label.zh.isascii() for tile in tiles.values())
 

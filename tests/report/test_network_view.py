@@ -8,6 +8,7 @@ import pytest
 from msgspec.structs import replace
 from network_cases import TEXTS, run_case, run_scenario, write_scenario
 from page_reader import PAPER, PHONE, Reading, opened_browser, read_page, scenario_of, serious_findings, text_of
+from wording import capitalize, wording
 
 from ipchain.report.data.phases import MAX_DIAGRAMS
 from ipchain.report.data.run import RunData
@@ -33,16 +34,18 @@ def list_rows(view):
 def test_the_demo_lists_its_steps_among_the_events_of_the_network():
     listed, folded = list_rows(render("tour"))
     assert ([row.split()[0] for row in listed], folded) == ([*"123✕4◇5↻67", "0:22"], [])
-    assert listed[4] == (
-        "4 0:07 Aurora assigns both to Borealis at EUIPO "
-        "committed after 4.4 s. Binding on third parties in the United Kingdom only with notice"
-    )
-    assert listed[5] == "◇ 0:11 View change: EUIPO becomes the leader in view 1"
+    committed = wording("network-view.committed", latency="4.4 s")
+    effect = capitalize(wording("law.line-with-notice", places="the United Kingdom"))
+    assert listed[4] == f"4 0:07 Aurora assigns both to Borealis at EUIPO {committed}. {effect}"
+    assert listed[5] == "◇ 0:11 " + capitalize(wording("timeline.view-change", office="EUIPO", round=1))
 
 
 def test_a_byzantine_behaviour_has_a_line_of_its_own():
-    assert 'turns Byzantine</span> <small class="done">it sends conflicting proposals' in render("under-load")
-    assert "拜占庭" in re.search(r'data-row="attack".*?<small', render("under-load", "zh"))[0]
+    assert f'Byzantine</span> <small class="done">{wording("behaviours.equivocate")}' in render("under-load")
+    assert (
+        wording("network-view.byzantine", "zh")
+        in re.search(r'data-row="attack".*?<small', render("under-load", "zh"))[0]
+    )
 
 
 def test_the_slowest_step_has_the_same_latency_in_the_measures_the_chart_the_list_and_its_panel():
@@ -168,15 +171,15 @@ def read_open_panel(page):
 def test_without_scripts_the_list_the_chart_and_the_keys_choose_a_diagram(open_page):
     with open_page("tour", java_script_enabled=False) as reading:
         page = reading.page
-        assert read_open_panel(page) == "Messages of step 4"
+        assert read_open_panel(page) == wording("phases.title-of-step", step=4)
         page.locator(".events li").first.click()
-        assert read_open_panel(page) == "Messages of step 1"
+        assert read_open_panel(page) == wording("phases.title-of-step", step=1)
         page.keyboard.press("ArrowDown")
-        assert read_open_panel(page) == "Messages of step 2"
+        assert read_open_panel(page) == wording("phases.title-of-step", step=2)
         page.locator(".network-chart .pin:not(:has(text)) label").click()
-        assert read_open_panel(page) == "Messages of the view change"
+        assert read_open_panel(page) == wording("phases.title-view-change")
         page.emulate_media(media="print")
-        assert read_open_panel(page) == "Messages of the view change"
+        assert read_open_panel(page) == wording("phases.title-view-change")
         assert reading.heard == []
 
 

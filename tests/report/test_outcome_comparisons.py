@@ -5,7 +5,7 @@ from html import unescape
 
 import pytest
 from comparison_story import comparison, html, shown
-from wording import wording
+from wording import pattern, wording
 
 import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -88,8 +88,9 @@ def test_the_plots_in_python_give_the_share():
 
 
 def test_two_more_days_are_a_difference():
-    assert any("62 days (100 % effective), not 60" in plain(text.en) for text in answer(SALE).differences)
-    assert not any("whether there is a difference" in text.en for text in answer(SALE).unknown)
+    difference = pattern("compared.instead", after="62 days (100 % effective)", before="60")
+    assert any(difference.search(plain(text.en)) for text in answer(SALE).differences)
+    assert not any(pattern("compared.open").search(text.en) for text in answer(SALE).unknown)
 
 
 def test_outcomes_that_no_seed_changed_are_not_put_down_to_chance():
@@ -105,8 +106,8 @@ def test_days_restate_processing_times_only_if_there_are_any():
 def test_an_answer_for_counted_options_names_the_variants_that_decide_it():
     shipped = ipchain.load("global-assignment")
     sentence = ipchain.compare(shipped, jobs=1).answer.sentences[1].en
-    assert "including all with resale on day 1)" in sentence
-    assert "including all with resale on day 13)" in sentence
+    for label in ("resale on day 1", "resale on day 13"):
+        assert pattern("compared.including", where=wording("compared.with", variants=label)).search(sentence)
 
 
 @pytest.mark.parametrize("text", [SWITCHES, AS_TRIALS], ids=["axis", "trial"])
@@ -155,10 +156,10 @@ def test_a_limit_on_days_without_a_sample_names_the_unknown_jurisdiction():
 
 def test_the_answer_says_why_a_metric_of_transactions_has_no_value():
     (reason,) = ipchain.run(ipchain.load_text(FILING)).ask("metric", "effective_share").because
-    assert "no such cross-office transaction" in reason.en
+    assert pattern("ask.no-such-transaction").search(reason.en)
 
 
 def test_a_ledger_without_clients_does_not_claim_that_it_had_no_requests():
     ledgers = RunFacts(run(parse(TWO_LEDGERS, "two.ipchain.yaml")[0])).ledgers
     line = next(line for line in describe_measures(ledgers["east"]) if line.topic == "consensus")
-    assert "no requests from its own clients" in line.text.en
+    assert wording("measures.no-client-requests") in line.text.en

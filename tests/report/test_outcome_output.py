@@ -11,6 +11,7 @@ from functools import cache
 from html import unescape
 
 import pytest
+from wording import any_pattern
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -144,7 +145,7 @@ def test_a_second_line_appears_for_what_needs_attention(name, changes, text):
 @pytest.mark.slow
 def test_two_owners_of_one_mark_show_as_a_disagreement():
     lines = list_interoperability_lines(RunFacts(run(ipchain.load("lying-office").value)))
-    assert re.match(r"copies disagreed on an owner or licence for (up to|at least) \d\d s", lines[1])
+    assert any_pattern(("measures.disagreed", "measures.still-disagreed"), time=re.compile(r"\d\d s")).match(lines[1])
 
 
 # ---- limits and answers -------------------------------------------------------------------------

@@ -120,7 +120,7 @@ def test_both_counts_of_the_invariants_agree():
 
 def test_the_end_of_a_fault_does_not_read_as_its_start():
     scenes = re.sub(r"<[^>]+>", "", render_first_screen(run_with()))
-    assert "The fault “UKIPO is cut off from all other offices” is over." in scenes
+    assert wording("picture.over", fault=wording("caption.cut-off", target="UKIPO", number=1)) in scenes
 
 
 def test_protection_from_the_day_of_filing_is_explained_once():
@@ -146,11 +146,10 @@ def test_the_glossary_omits_meanings_that_the_report_cannot_intend():
 
 
 def test_an_english_term_inside_a_longer_one_is_not_listed():
-    assert [row[0] for row in build_glossary("The date of receipt counts.", "en").rows] == ["date of receipt"]
-    assert [row[0] for row in build_glossary("A date of receipt; receipts.", "en").rows] == [
-        "date of receipt",
-        "receipt",
-    ]
+    longer_only = build_glossary("The date of receipt counts.", "en")
+    both = build_glossary("A date of receipt; receipts.", "en")
+    assert [row[0] for row in longer_only.rows] == ["date of receipt"]
+    assert [row[0] for row in both.rows] == ["date of receipt", "receipt"]
 
 
 def test_the_glossary_has_the_terms_that_only_the_grounds_use():

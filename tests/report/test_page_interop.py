@@ -14,6 +14,7 @@ from ipchain.report.data.interop import DeadlineCounts, InteropData, LayerFailur
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page import interop
 from ipchain.report.page.render import render_run_page
+from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import parse
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.reasons import REGISTER_REASONS
@@ -83,8 +84,8 @@ def test_the_layers_stand_from_below_with_their_counts(dossier):
 @pytest.mark.slow
 def test_both_scores_are_told(dossier):
     assert dossier.interop.strict.value == Fraction(2, 4)
-    assert "50.0\N{NO-BREAK SPACE}% by the strict product" in grid(dossier, "layers").before
-    assert "66.7\N{NO-BREAK SPACE}% by the lowest pass rate" in grid(dossier, "layers").before
+    score = pattern("interop.score", strict="50.0\N{NO-BREAK SPACE}%", weakest="66.7\N{NO-BREAK SPACE}%")
+    assert score.search(grid(dossier, "layers").before)
 
 
 @pytest.mark.slow
@@ -147,8 +148,9 @@ def test_every_contradiction_is_there_with_its_source_and_those_of_the_run_are_m
 def test_the_records_of_the_run_lose_what_the_other_cannot_hold(dossier):
     rows = {row[0]: row for row in grid(dossier, "records").rows}
     assert len(rows) == 6
-    assert "end of the opposition period" in rows[wording("interop.route", sender="EM", receiver="RU")][4]
-    assert rows[wording("interop.route", sender="RU", receiver="EM")][4] == "nothing"
+    lost_field = load_standards().model["opposition_until"].meaning["en"]
+    assert lost_field in rows[wording("interop.route", sender="EM", receiver="RU")][4]
+    assert rows[wording("interop.route", sender="RU", receiver="EM")][4] == wording("interop.nothing-lost")
 
 
 @pytest.mark.slow

@@ -6,6 +6,7 @@ from functools import cache
 import pytest
 from msgspec.structs import replace
 from page_reader import dossier, read_body, read_page, text_of, texts
+from wording import as_sentence, pattern, wording
 
 import ipchain
 from ipchain.experiment.runner import run
@@ -47,6 +48,9 @@ PARTITION = "faults: [{at: 6 s, for: 9 s, partition: [[EM, GB], [JP, US]]}]\n"
 OUTAGE = "faults: [{at: 6 s, crash: [EM, GB]}]\n"
 LIMIT = "expect: [{id: fast, limit: {metric: commit_latency, stat: max, below: 5 s}}]\n"
 WRONG_OWNER = "expect: [{id: ann-owns, at_end: {right: nova, owner: Ann}}]\n"
+MAX_LATENCY = wording("required.stat-of", stat=wording("required.stat-max"), figure="the commit latency")
+LIMIT_LINE = wording("overview.check-line", check="fast", line=12)
+BOB_OWNS = as_sentence(wording("ask.full-owner-alike", owners="Bob", owner_count=1, right="NOVA", where=""))
 
 
 @cache
@@ -75,12 +79,16 @@ def list_parts(data, reader=None):
 def test_the_demo_opens_with_its_verdict_its_answer_and_the_sources():
     data = run_shipped("tour")
     page = read_page(data)
+    expectations = wording("verdict.expectations-hold", count=6, total=6)
+    invariants = wording("verdict.invariants-hold-or-idle", count=12, idle=2)
+    setup = wording("overview.setup", protocol="PBFT", count=4)
+    identity = wording("overview.identity", scenario="tour", setup=setup, seed=1)
     assert read_class(page, "verdict-bar")[0].splitlines() == [
-        "Holds",
-        "6 of 6 expectations hold. 12 invariants hold, and 2 had nothing to check.",
-        "tour · PBFT, 4 offices · seed 1 · Simulated. No legal effect. Not a statement by any office.",
+        wording("verdict.holds"),
+        f"{expectations} {invariants}",
+        f"{identity} · {wording('page.simulated')}",
     ]
-    assert "third parties with notice" in text_of(page.find("header"))
+    assert pattern("ask.full-where-with-notice").search(text_of(page.find("header")))
     assert read_class(page, "sources")[0].startswith("Trade Marks Act 1994 s. 25(3); EUTMR Art. 27(1).")
     assert not read_tab(data).startswith("✕")
 
@@ -88,9 +96,9 @@ def test_the_demo_opens_with_its_verdict_its_answer_and_the_sources():
 def test_the_demo_states_the_law_once_and_calls_no_step_a_request():
     page = read_page(run_shipped("tour"))
     picture = text_of(page.find(".//section[@id='picture']"))
-    assert "only those with notice" in read_class(page, "says")
+    assert wording("picture.binds-with-notice") in read_class(page, "says")
     assert "only the parties" not in picture
-    assert "valid between the parties" not in picture
+    assert wording("legal.between-parties") not in picture
     assert "request" not in text_of(page.find(".//section[@id='story']/details/summary"))
 
 
@@ -98,15 +106,17 @@ def test_a_failed_limit_takes_the_headline_the_tab_and_its_tile_and_the_answer_f
     data = run_sale(PARTITION + LIMIT)
     page = read_page(data)
     (headline,) = read_class(page, "headline")
-    assert re.fullmatch(r"The maximum of the commit latency was [\d.]+ s, but must be below 5 s\.", headline)
-    assert read_tab(data).startswith(f"✕ Failed: {headline}")
-    assert read_class(page, "explanation") == [
-        "1 of 2 requests took longer than 5 s: 1 waited during the network partition. fast, line 12"
-    ]
-    assert read_class(page, "other-answer")[0].endswith("Bob owns NOVA, both on the ledger and in law.")
+    failure = pattern("failed-limit.was", metric=MAX_LATENCY, value=re.compile(r"[\d.]+ s"), bound="below 5 s")
+    assert failure.fullmatch(headline)
+    assert read_tab(data).startswith(f"✕ {wording('verdict.does-not-hold')}: {headline}")
+    slow = wording("failed-limit.slow", count=1, total=2, bound="5 s")
+    during = wording("failed-limit.during", count=1, fault=wording("but-for.fault-partition"))
+    explanation = as_sentence(wording("failed-limit.slow-during", slow=slow, faults=during))
+    assert read_class(page, "explanation") == [f"{explanation} {LIMIT_LINE}"]
+    assert read_class(page, "other-answer")[0].endswith(BOB_OWNS)
 
     tile = page.find(".//li[@data-measure='time_to_final']/a")
-    assert "limit failed" in text_of(tile)
+    assert wording("overview.limit-failed") in text_of(tile)
     assert page.find(f".//tr[@id='{tile.get('href')[1:]}']").get("data-tone") == "does-not-hold"
 
 
@@ -121,9 +131,10 @@ def test_any_other_failed_check_gives_its_requirement_and_what_was_observed(lang
 
 def test_a_failed_optional_check_leaves_the_headline_to_the_answer():
     page = read_page(run_sale(WRONG_OWNER.replace("}}]", "}, severity: should}]")))
-    assert read_class(page, "stamp") == ["Holds"]
-    assert read_class(page, "counts")[0].startswith("1 of 1 expectation fails. Of those not met, 1 is optional.")
-    assert read_class(page, "headline") == ["Bob owns NOVA, both on the ledger and in law."]
+    assert read_class(page, "stamp") == [wording("verdict.holds")]
+    failures = wording("verdict.expectations-fail", count=1, total=1)
+    assert read_class(page, "counts")[0].startswith(f"{failures} {wording('verdict.wishes', count=1)}")
+    assert read_class(page, "headline") == [BOB_OWNS]
 
 
 @pytest.mark.parametrize(
@@ -143,7 +154,8 @@ def test_a_failed_ledger_precedes_the_check_that_it_failed():
     data = run_sale(OUTAGE + LIMIT)
     page = read_page(data)
     assert read_class(page, "headline") == [data.answer.sentences[0].en]
-    assert read_class(page, "explanation")[-1].endswith("at least 40 s, but must be below 5 s. fast, line 12")
+    failure = wording("failed-limit.was-at-least", metric=MAX_LATENCY, value="40 s", bound="below 5 s")
+    assert read_class(page, "explanation")[-1].endswith(f"{failure} {LIMIT_LINE}")
 
 
 def test_what_is_switched_off_is_named_under_the_headline():
@@ -172,14 +184,15 @@ def test_every_link_of_the_overview_has_its_target(reader):
 def test_a_run_without_an_answer_or_tiles_has_its_title_under_the_verdict():
     data = replace(run_sale(), answer=None, first_sheet=None, picture=None, tiles=())
     page = read_page(data)
-    assert (read_class(page, "stamp"), texts(page, ".//h1")) == (["Holds"], ["Does the sale commit in time?"])
+    assert read_class(page, "stamp") == [wording("verdict.holds")]
+    assert texts(page, ".//h1") == ["Does the sale commit in time?"]
     assert read_class(page, "headline") == read_class(page, "measures") == []
 
 
 def test_several_ledgers_get_the_verdict_and_the_measures_of_each():
     page = read_body(ipchain.run("stolen-signers").report().html.encode())
-    assert read_class(page, "stamp") == ["Broken"]
-    assert "2 expect a violation, which occurred." in read_class(page, "counts")[0]
+    assert read_class(page, "stamp") == [wording("verdict.ledger-broken")]
+    assert wording("verdict.expect-violation", count=2) in read_class(page, "counts")[0]
     assert [tile.get("data-ledger") for tile in page.iterfind(".//li[@data-measure='requests']")] == ["west", "east"]
 
 
@@ -189,8 +202,8 @@ def test_an_interrupted_run_of_several_ledgers_says_that_its_results_are_partial
     summary = replace(data.summary, ended="interrupted", ended_at_us=20_000_000)
     data = replace(data, summary=summary, must_hold=replace(data.must_hold, strict=True))
     early_end, strict_mode, *_ = read_class(read_body(render_ledgers_page(data, "en")), "warning")
-    assert early_end.startswith("The run was interrupted at 0:20 of ")
-    assert strict_mode.startswith("In strict mode")
+    assert pattern("verdict.interrupted", time="0:20").match(early_end)
+    assert strict_mode.startswith(wording("verdict.strict"))
 
 
 def run_two_marks(extra_yaml):
@@ -214,13 +227,19 @@ def test_the_sources_cover_every_statement():
 def test_an_answer_below_the_headline_lists_its_jurisdictions_too():
     page = read_page(run_two_marks("ask: [{outcome: sale}, {legal_effect: sale}]\n"))
     in_eu, in_uk = texts(page, "header//ul/li")
-    assert in_eu.endswith("against third parties in the EU.")
-    assert in_uk.startswith("In the United Kingdom, it binds only")
+    assert as_sentence(
+        pattern("ask.full-where-in-effect", effective=wording("ask.effective"), offices="in the EU")
+    ).fullmatch(in_eu)
+    assert pattern("ask.full-where-with-notice", offices="in the United Kingdom", subject=wording("ask.it")).match(
+        in_uk
+    )
 
 
 def test_statements_share_the_headline_since_the_first_alone_would_answer_the_title_with_yes():
     data = run_shipped("ru-renewed-twice-at-once")
     accepted, refused = texts(read_page(data), "header/ul/li")
-    assert accepted == "Rospatent accepted the renewal of NOVA."
-    assert refused.startswith("At another attempt, the renewal of NOVA was refused")
+    renewal = wording("answer.act-renew", right="NOVA")
+    assert accepted == as_sentence(wording("ask.holds-did-enter", office="Rospatent", act=renewal))
+    refusal = wording("ask.fails-did-enter", act=renewal)
+    assert pattern("ask.on-occasion", occasion=wording("ask.occasion-again"), clause=refusal).match(refused)
     assert refused in read_tab(data)

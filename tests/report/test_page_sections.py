@@ -73,14 +73,15 @@ def test_an_untested_invariant_is_not_reported_as_violated():
     first, *others = (check for check in data.must_hold.guarantees if not check.idle)
     checks = (replace(first, verdict="not-tested"), *others)
     finding = finding_of(section_of(replace(data, must_hold=replace(data.must_hold, checks=checks)), "must-hold"))
-    assert finding.endswith(f"{len(others)} invariants hold. 1 invariant could not be tested.")
+    holding = wording("verdict.invariants-hold", count=len(others))
+    assert finding.endswith(f"{holding} {wording('verdict.guarantees-untested', count=1)}")
 
 
 @pytest.mark.slow
 def test_the_setup_names_the_protocol_and_what_it_tolerates():
     section = section_of(run_with(), "setting")
     assert "PBFT" in finding_of(section)
-    assert "2 of 4 offices are down, cut off or dishonest" in text_of(section)
+    assert wording("verdict.halts-lying", count=2, members=4) in text_of(section)
     assert run_with().head.cautions[0].en in text_of(section)
 
 

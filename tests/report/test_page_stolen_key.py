@@ -11,9 +11,9 @@ from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import load
+from ipchain.sentences.translation import load_translations
 
 LANGUAGES = ("en", "zh")
-GROUNDS = {"en": "entered with a stolen key", "zh": "系用被盗密钥载入"}
 
 
 def mentions_stolen_key(text, language):
@@ -52,7 +52,10 @@ class TestTheForgedSale:
 
     @pytest.mark.slow
     def test_free_text_of_the_order_is_announced_as_its_grounds(self, language):
-        grounds = f"{wording('rights.grounds', language)} {GROUNDS[language]}"
+        text = re.search(r"grounds: ([^}]+)", load("stolen-key").source.decode())[1]
+        if language != "en":
+            text = load_translations(language)[text]
+        grounds = f"{wording('rights.grounds', language)} {text}"
         assert grounds in re.sub(r"<[^>]+>", "", render_run_page(dossier("stolen-key"), language).decode())
 
 
@@ -66,7 +69,8 @@ def test_an_honest_sale_is_not_marked(language):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("language", "says"), [("en", "only EUIPO, UKIPO may read them."), ("zh", "其条款保密")])
-def test_a_licence_says_that_its_terms_are_confidential_and_who_may_read_them(language, says):
+@pytest.mark.parametrize(("language", "readers"), [("en", {"offices": "EUIPO, UKIPO"}), ("zh", {})])
+def test_a_licence_says_that_its_terms_are_confidential_and_who_may_read_them(language, readers):
     said = actions("confidential-licence", "LUMEN", language)
-    assert [says in one for one in said].count(True) == 1
+    confidential = pattern("rights.with-confidential", language, **readers)
+    assert sum(bool(confidential.search(action)) for action in said) == 1

@@ -11,6 +11,7 @@ from markupsafe import Markup
 from msgspec.structs import replace
 from page_reader import PHONE, Reading, opened_browser, scenario_of, serious_findings
 from phase_oracle import TraceFacts, find_disagreements
+from wording import pattern, wording
 
 import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -89,7 +90,7 @@ def test_the_demo_opens_with_the_step_asked_about_and_its_view_change(transport)
         ("Relay", 3, 1), ("ViewChange", 9, 3), ("NewView", 3, 1),
         ("PrePrepare", 3, 1), ("Prepare", 6, 2), ("CommitVote", 9, 3),
     ]  # fmt: skip
-    assert "; it waited through a view change." in read_caption(step)
+    assert pattern("phases.waited", event=wording("phases.a-view-change")).search(read_caption(step))
     assert step.lanes[0].outage == "down"
     assert (election.subject, election.office, election.round) == ("election", "EM", 1)
 
@@ -135,7 +136,9 @@ def test_a_partition_is_a_line_only_between_adjacent_groups(groups, cuts):
     relay, *_, commit = diagram.phases
     assert (relay.is_partitioned, relay.cuts, relay.lost) == (True, cuts, 2)
     assert not commit.is_partitioned
-    assert "it waited through a partition" in read_caption(diagram)
+    caption = read_caption(diagram)
+    partition_only = pattern("phases.waited", event=wording("phases.a-partition"))
+    assert partition_only.search(caption) or pattern("phases.waited-twice").search(caption)
 
 
 @pytest.mark.slow
@@ -144,7 +147,7 @@ def test_the_altered_messages_of_a_byzantine_leader_are_marked():
     diagram = find_diagram(run_filing("{protocol: pbft, first_leader: QM}", fault, offices=WITH_INVENTED))
     assert [lane.office for lane in diagram.lanes if lane.is_byzantine] == ["QM"]
     assert {arrow.sender for phase in diagram.phases for arrow in phase.arrows if arrow.is_altered} == {0}
-    assert "Red arrows are altered" in read_caption(diagram)
+    assert wording("phases.altered") in read_caption(diagram)
 
 
 @pytest.mark.slow

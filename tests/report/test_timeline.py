@@ -111,7 +111,7 @@ def test_a_run_whose_required_check_fails_says_so_before_its_answer(severity):
         print_run(story, format_run=format_run_in_batch).splitlines()[0],
         markdown.splitlines()[2],
     ]
-    assert ["FAILED: 1 required check does not hold." in line for line in openings] == [severity == "must"] * 3
+    assert [wording("summaries.failed", count=1) in line for line in openings] == [severity == "must"] * 3
 
 
 def test_step_ids_and_reason_codes_appear_only_with_verbose():
@@ -130,9 +130,10 @@ def test_the_law_stands_in_dated_footnotes():
     late_claim = next(row for row in rows if row.subject == "mark-at-jp" and row.kind == "step")
     effect, rule = (note.en for note in late_claim.notes)
 
-    assert late_claim.text.en.endswith(", committed.")
-    assert effect.startswith("As of 16 January 2027, priority lost, because the priority period")
-    assert rule.endswith("(Paris Convention Art. 4); deadline: 15 July 2026.")
+    assert late_claim.text.en.endswith(f", {wording('timeline.confirmed')}.")
+    priority_lost = pattern("law.line-priority-lost", reason=re.compile(r"the priority period.*"))
+    assert pattern("answer.as-of", day="16 January 2027", clause=priority_lost).match(effect)
+    assert rule.endswith(f"(Paris Convention Art. 4); {wording('answer.last-day', day='15 July 2026')}.")
 
 
 def test_summary_md_has_every_row_with_its_states():

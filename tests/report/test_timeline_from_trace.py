@@ -5,6 +5,7 @@ from functools import cache
 
 import pytest
 from timeline_oracle import find_disagreements, timeline_of
+from wording import as_clause, as_sentence, capitalize, pattern, wording
 
 import ipchain
 from ipchain.checkers.consensus.safety import SingleLeaderGuarantee
@@ -92,28 +93,35 @@ def test_the_ballot_of_an_expelled_office_is_not_shown_as_cast():
     ballots = "{id: later, vote: {proposal: second, ballots: {EM: yes, GB: yes, JP: yes, KR: no}}}"
     text = find_step_row(play(*EXPULSION, second_motion, ballots, consensus="raft", offices=FIVE), "later").en
     assert "KIPO no" not in text
-    assert "the ballot of KIPO was refused (the office is not a member" in text
+    reason = as_clause(wording("vote-reasons.not-a-member"))
+    assert wording("answer.ballots-refused", count=1, offices="KIPO", reason=reason) in text
 
 
 @pytest.mark.slow
 def test_a_second_ballot_is_not_shown_as_cast():
     steps = (vote("EM: yes", "at: 10 s,"), vote("EM: no, GB: yes, JP: yes", "at: 12 s,", "again"))
     text = find_step_row(play(SUSPENSION, *steps), "again").en
-    assert ": UKIPO and JPO yes: adopted; the ballot of EUIPO was refused (the office has already voted" in text
+    reason = as_clause(wording("vote-reasons.voted-before"))
+    refusal = wording("answer.ballots-refused", count=1, offices="EUIPO", reason=reason)
+    assert f": UKIPO and JPO yes: adopted; {refusal}" in text
 
 
 @pytest.mark.slow
 def test_late_ballots_are_not_shown_as_cast():
     motion = SUSPENSION.replace("office: US", "office: US, open_for: 5 s")
     text = find_step_row(play(motion, vote("EM: yes, GB: yes, JP: yes", "at: 20 s,")), "ballots").en
-    assert text == "The offices vote on the motion to suspend USPTO: refused (the vote on this motion has ended)."
+    proposal = wording("caption.motion", purpose=wording("caption.suspend", office="USPTO"))
+    caption = wording("caption.vote-without-ballots", proposal=proposal)
+    refusal = wording("timeline.line-refused", outcome="refused", code=as_clause(wording("vote-reasons.too-late")))
+    assert text == f"{caption}: {refusal}."
 
 
 @pytest.mark.slow
 def test_a_ballot_that_never_reaches_the_ledger_is_not_shown_as_cast():
     result = play(SUSPENSION, vote("EM: yes, GB: yes, JP: yes"), faults="{at: 5 s, crash: JP}")
     text = find_step_row(result, "ballots").en
-    assert ": EUIPO and UKIPO yes: still waiting at the end; the ballot of JPO is not on the ledger." in text
+    missing = wording("answer.ballots-missing", count=1, offices="JPO")
+    assert f": EUIPO and UKIPO yes: {wording('timeline.line-open')}; {missing}." in text
 
 
 @pytest.mark.slow
@@ -125,7 +133,7 @@ def test_a_decision_that_cannot_be_enacted_has_a_row():
         vote("EM: yes, GB: yes, JP: yes, US: yes", "at: 15 s,", "again").replace("motion", "twin"),
     )
     (row,) = list_rows(play(*steps, consensus="raft", offices=FIVE, more=WEIGHTED), "motion")
-    assert " is adopted, but has no effect (the constitution " in row
+    assert wording("timeline.motion-void", reason=as_clause(wording("vote-reasons.amendment-impossible"))) in row
 
 
 # ---- stops ----
@@ -149,10 +157,10 @@ def test_a_repair_is_no_crash():
             "{at: 15 s, for: 15 s, disk: {office: GB, what: full}}",
             "pbft",
             "write-failed",
-            "UKIPO stops because a write to disk fails",
+            wording("timeline.stop-for", offices="UKIPO", count=1, why=wording("word-stop-reason.write-failed")),
         ),
-        (("{at: 9 s, new-store: {at_office: GB}}",), "", "pbft", "new-store", "to begin with an empty store"),
-        (("{at: 9 s, new-store: {at_office: GB}}",), "", "raft", "new-key", "to load a new consensus key"),
+        (("{at: 9 s, new-store: {at_office: GB}}",), "", "pbft", "new-store", wording("word-stop-reason.new-store")),
+        (("{at: 9 s, new-store: {at_office: GB}}",), "", "raft", "new-key", wording("word-stop-reason.new-key")),
     ],
 )
 def test_a_stop_is_shown_with_its_reason(steps, faults, consensus, reason, row):
@@ -203,12 +211,12 @@ def test_no_row_or_chart_shows_the_offset_of_an_epoch(consensus):
 def test_a_primary_that_stays_through_a_change_of_members_is_no_leader_change(steps, consensus):
     result = play(*steps, consensus=consensus, offices=FIVE)
     assert count_leader_changes(result) == 0
-    assert list_rows(result, "election", "reelection") == ["EUIPO is the leader in view 0."]
+    first_view = wording("timeline.first-view", office="EUIPO", round=0)
+    assert list_rows(result, "election", "reelection") == [as_sentence(first_view)]
     blocks_with_entries = {entry.height for _, entry in RunFacts(result).entries.values()}
-    assert list_rows(result, "membership")[-1] == (
-        "The new membership is in force for consensus from block 257; PBFT makes such a change only at a checkpoint, "
-        f"and null requests filled {256 - len(blocks_with_entries)} blocks before it."
-    )
+    change = wording("timeline-consensus.new-members", height=257)
+    padding = wording("timeline-consensus.null-requests", count=256 - len(blocks_with_entries))
+    assert list_rows(result, "membership")[-1] == as_sentence(f"{change}; {padding}")
 
 
 @pytest.mark.slow
@@ -216,7 +224,7 @@ def test_a_new_consensus_key_is_no_new_membership():
     result = play("{at: 8 s, rotate-key: {at_office: GB, role: consensus}}")
     assert count_leader_changes(result) == 0
     (row,) = list_rows(result, "membership")
-    assert row.startswith("The change of a consensus key is in force from block 257; ")
+    assert row.startswith(capitalize(wording("timeline-consensus.new-keys", height=257)) + "; ")
 
 
 @pytest.mark.slow
@@ -224,7 +232,7 @@ def test_another_primary_in_a_new_epoch_is_a_leader_change_without_a_view_change
     expulsion = (EXPULSION[0].replace("office: KR", "office: EM"), vote("GB: yes, JP: yes, US: yes, KR: yes"))
     result = play(*expulsion, offices=FIVE)
     assert count_leader_changes(result) == 1
-    assert list_rows(result, "election")[-1].endswith(" takes over as leader.")
+    assert as_sentence(pattern("timeline.takes-over")).fullmatch(list_rows(result, "election")[-1])
 
 
 def test_a_leader_that_is_elected_again_is_no_leader_change():
@@ -240,9 +248,9 @@ def test_a_leader_that_is_elected_again_is_no_leader_change():
 def test_a_fault_that_hit_nothing_or_never_began_says_so():
     faults = "{at: 10 s, for: 5 s, crash: {office: GB, when: before-apply}}, {after: sale, for: 1 s, pause: US}"
     result = play(SALE, faults=faults + ", {at: 18 s, crash: JP}")
-    assert list_rows(result, "fault")[0].endswith("; this fault had no effect.")
-    assert list_rows(result, "fault")[1] == "JPO crashes."
-    assert list_rows(result, "end")[0].endswith("; 1 fault never began.")
+    assert as_sentence(pattern("timeline.fault-missed")).fullmatch(list_rows(result, "fault")[0])
+    assert list_rows(result, "fault")[1] == as_sentence(wording("timeline.crash", offices="JPO", count=1))
+    assert list_rows(result, "end")[0].endswith(f"; {wording('timeline.never-begun', count=1)}.")
 
 
 @pytest.mark.slow
@@ -257,9 +265,10 @@ def test_a_partition_heals_only_when_no_fault_continues_it():
 def test_a_key_is_revoked_and_replaced_only_if_the_ledger_records_it(has_quorum):
     outage = "" if has_quorum else ", {at: 5 s, crash: [JP, US]}"
     rows = list_rows(play(faults="{at: 10 s, for: 5 s, key: {office: GB, event: revoked}}" + outage))
-    assert "The revocation of the event key of UKIPO is submitted." in rows
-    changes = [row.split()[2] for row in rows if row.startswith("The ledger ")]
-    assert changes == (["revokes", "replaces"] if has_quorum else [])
+    assert as_sentence(wording("timeline.revocation-submitted", which="event", office="UKIPO")) in rows
+    keys = ["timeline.key-revoked", "timeline.key-replaced"]
+    changes = [key for row in rows for key in keys if pattern(key).match(row)]
+    assert changes == (keys if has_quorum else [])
 
 
 # ---- diagrams ----

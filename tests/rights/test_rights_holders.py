@@ -10,7 +10,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 from rights_stories import act, decided, filed, named
-from wording import pattern
+from wording import pattern, wording
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -427,7 +427,9 @@ def test_the_answer_on_the_owner_calls_only_the_wrong_owners_pledge_contested(tm
     file.write_text(write_story(steps, offices="[DE, EM, JP]"), encoding="utf-8")
     answer = ipchain.run(file).ask("owner", "m").answer.en
 
-    assert answer.endswith("subject to a pledge to Firm D at DPMA (contested) and a pledge to Firm E at DPMA.")
+    first, second = (wording("ask.burden-pledge", party=party, office="DPMA") for party in ("Firm D", "Firm E"))
+    burdens = f"{wording('ask.contested-burden', burden=first)} and {second}"
+    assert answer.endswith(wording("ask.subject-to", burdens=burdens) + ".")
 
 
 @pytest.mark.slow

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from periods_harness import POST, consortium
 from rights_harness import RightsHarness, filing, licence, profile
 from st96_round_trip import drawn_story, round_trip
+from wording import mentions
 
 import ipchain
 from ipchain.api.export import export, table
@@ -193,7 +194,8 @@ def exported(tmp_path, monkeypatch):
 def test_the_command_writes_what_python_writes(exported, tmp_path, capsys):
     result, (paths, notes) = exported
     assert [path.name for path in paths] == [f"{office}-trade-mark.xml" for office in ("DE", "JP", "QM")]
-    assert notes[0] == "not carried, of 2 rights: the code of an invented office: XX is written"
+    assert mentions(notes[0], "2 rights", st96.NOT_CARRIED["invented-office"])
+    assert "XX" in notes[0]
     assert main(["export", str(result.save()), "--to", "st96", "--out", "again"]) == 0
     assert notes[0] in capsys.readouterr().out
     assert all(path.read_bytes() == (tmp_path / "again" / path.name).read_bytes() for path in paths)

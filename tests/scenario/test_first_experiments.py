@@ -1,7 +1,11 @@
 """Experiments written from the README alone run after one round of corrections, and their verdicts say what to do."""
 
+import re
+from html import unescape
+
 import pytest
 from pasted_corrections import paste_corrections
+from wording import pattern
 
 import ipchain
 from ipchain.api.errors import NoSuchName
@@ -218,27 +222,32 @@ def test_an_experiment_loads_after_one_round(name):
 @pytest.mark.parametrize(
     ("name", "verdict", "holding", "explanation"),
     [
-        ("admission", HOLDS, "2 of 2", "KIPO is now a member"),
+        ("admission", HOLDS, "2 of 2", pattern("timeline.admit-office", office="KIPO")),
         # Three offices commit the same proposal, so the equivocation forces no view change.
         ("byzantine-primary", FAILED, "1 of 2", "detects equivocation"),
-        ("crash-restart", HOLDS, "2 of 2", "UKIPO restarts"),
+        ("crash-restart", HOLDS, "2 of 2", pattern("timeline.restart", offices="UKIPO", count=1)),
         ("double-sale", HOLDS, "2 of 2", "refused"),
-        ("election-timeout", NOT_TESTED, "1 of 2", "give the fault 'for' or 'until'"),
-        ("equivocating-leader", NOT_TESTED, "1 of 2", "it must last at least 1 min 25 s"),
-        ("exclusive-licence", FAILED, "0 of 2", "not effective against the prevailing licensee"),
-        ("licence", NOT_TESTED, "1 of 2", "too few for p99"),
-        ("packet-loss", HOLDS, "1 of 1", "10 % of the messages are lost"),
-        ("patent-sale", FAILED, "0 of 1", "was not in that office's register"),
-        ("quorum-loss", HOLDS, "2 of 2", "0 of 1 committed"),
-        ("renewal", HOLDS, "2 of 2", "in force until 1 January 2046"),
-        ("vote-fails", HOLDS, "1 of 1", "the required majority was 4"),
+        ("election-timeout", NOT_TESTED, "1 of 2", pattern("observed.limit.no-fault-end")),
+        (
+            "equivocating-leader",
+            NOT_TESTED,
+            "1 of 2",
+            pattern("observed.agree.run-longer", observed="", needed="1 min 25 s"),
+        ),
+        ("exclusive-licence", FAILED, "0 of 2", pattern("law.line-outranked")),
+        ("licence", NOT_TESTED, "1 of 2", pattern("observed.limit.too-few-for-p99")),
+        ("packet-loss", HOLDS, "1 of 1", pattern("settings.network-loss", value="10 %")),
+        ("patent-sale", FAILED, "0 of 1", pattern("law-refusals.no-part-here")),
+        ("quorum-loss", HOLDS, "2 of 2", pattern("measures.requests-committed", count=0, offered=1)),
+        ("renewal", HOLDS, "2 of 2", pattern("ask.full-in-force", where="", day="1 January 2046")),
+        ("vote-fails", HOLDS, "1 of 1", pattern("answer.votes-by-head", needed=4)),
     ],
 )
 def test_a_corrected_experiment_has_its_result_and_explains_it(name, verdict, holding, explanation, tmp_path, capsys):
     exit_code, output = run_command(correct(name), tmp_path, capsys)
     assert exit_code == verdict, output
     assert f"{holding} expectations hold" in output
-    assert explanation in output
+    assert re.search(explanation, output)
 
 
 @pytest.mark.slow
@@ -257,11 +266,15 @@ def test_the_advice_of_an_untested_check_gets_it_tested(name, written, advised, 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("name", "advice"), [("election-timeout", "没有故障结束"), ("equivocating-leader", "至少需要持续")]
+    ("name", "advice"),
+    [
+        ("election-timeout", pattern("observed.limit.no-fault-end", "zh")),
+        ("equivocating-leader", pattern("observed.agree.run-longer", "zh", observed="")),
+    ],
 )
 def test_the_advice_is_translated(name, advice, tmp_path, capsys):
     run_command(correct(name), tmp_path, capsys, "--lang", "zh")
-    assert advice in (tmp_path / "runs" / "experiment-1" / "report.html").read_text(encoding="utf-8")
+    assert advice.search(unescape((tmp_path / "runs" / "experiment-1" / "report.html").read_text(encoding="utf-8")))
 
 
 @pytest.mark.slow

@@ -165,7 +165,8 @@ def test_a_file_without_law_is_told_what_has_changed_and_where_it_still_holds(tm
     assert (f'"late": {change}' in capfd.readouterr().out) is is_told
     result = ipchain.run(file)
     assert (result.verdict == "holds") is (more == "law: 2026-12")
-    assert ("too-late holds under 'law: 2026-12'" in result.answer.expected.en) is is_told
+    held_before = pattern("answer.count-held-before", checks="too-late", count=1, law="2026-12")
+    assert bool(held_before.search(result.answer.expected.en)) is is_told
 
 
 def test_a_filing_that_lost_its_priority_can_be_certified(tmp_path):

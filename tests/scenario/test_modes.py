@@ -6,6 +6,7 @@ import re
 from typing import NamedTuple
 
 import pytest
+from wording import pattern
 
 import ipchain
 from ipchain.cli.app import main
@@ -297,5 +298,5 @@ def test_a_comparison_answers_in_the_chosen_language(keys, flags, folder, capsys
     outputs.append(capsys.readouterr().out)
 
     for output in outputs:
-        assert output.count("归谁所有") == 2  # the question, and the heading of its column
+        assert len(pattern("ask.owner", "zh").findall(output)) == 2  # the question, and the heading of its column
         assert "Who owns" not in output

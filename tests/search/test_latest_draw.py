@@ -4,6 +4,7 @@ import json
 from dataclasses import replace
 
 import pytest
+from wording import mentions
 
 from ipchain.cli import fuzz as command
 from ipchain.cli.app import main
@@ -39,7 +40,7 @@ def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypa
     assert main(["fuzz", "hub", "--seeds", "1", "--jobs", "1", "--record", "record.json", *options]) == 1
     assert json.loads((tmp_path / "record.json").read_text())["draw"] == draw
     (find,) = (tmp_path / "found").iterdir()
-    assert find.read_text().startswith(f"# Written by ipchain fuzz hub --generator {draw}, seed 1.")
+    assert mentions(find.read_text().splitlines()[0], "#", f"ipchain fuzz hub --generator {draw},", "seed 1.")
 
 
 @pytest.mark.slow

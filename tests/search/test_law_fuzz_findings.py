@@ -1,6 +1,7 @@
 """Stories in which `ipchain fuzz law` found the registers and the independent oracle to disagree."""
 
 import pytest
+from wording import any_pattern
 
 import ipchain
 
@@ -102,7 +103,8 @@ def test_royalties_run_until_the_challenge_although_its_decision_is_dated_earlie
     )
 
     assert result.ok
-    assert "for the time from 1 February 2036" in " ".join(remark.en for remark in result.answer.remarks)
+    stopped = any_pattern(("law.royalty-stopped", "law.royalty-stopped-with-right"), day="1 February 2036")
+    assert any(stopped.search(remark.en) for remark in result.answer.remarks)
 
 
 @pytest.mark.slow

@@ -17,8 +17,19 @@ def wording(key, language="en", /, **facts):
 
 
 def as_sentence(clause):
-    """The English clause with a capital letter and a full stop."""
-    return wording("answer.sentence", clause=_format_fact(clause, "capital"))
+    """The English clause with a capital letter and a full stop. A pattern gives a pattern."""
+    if isinstance(clause, re.Pattern):
+        return pattern("answer.sentence", clause=clause)
+    return wording("answer.sentence", clause=capitalize(clause))
+
+
+def as_clause(sentence):
+    """The English sentence as a part of another: without its capital letter and full stop."""
+    return sentence[0].lower() + sentence[1:].removesuffix(".")
+
+
+def capitalize(clause):
+    return _format_fact(clause, "capital")
 
 
 def pattern(key, language="en", /, **facts):
@@ -31,6 +42,23 @@ def pattern(key, language="en", /, **facts):
     for name, spec, after in zip(rest[::3], rest[1::3], rest[2::3], strict=True):
         source += _match_fact(facts.get(name, _ANY_TEXT), spec) + re.escape(after)
     return re.compile(re.sub(r"^[a-z]", lambda letter: f"[{letter[0]}{letter[0].upper()}]", source))
+
+
+def any_pattern(keys, language="en", /, **facts):
+    """A regular expression for any of these sentences."""
+    alternatives = "|".join(pattern(key, language, **facts).pattern for key in keys)
+    return re.compile(f"(?:{alternatives})")
+
+
+def mentions(message, *facts):
+    """Whether a message that has no key names these facts, in this order and as whole words, however it is wrapped."""
+    rest = " ".join(message.split())
+    for fact in facts:
+        match = re.search(rf"(?<!\w){re.escape(fact)}(?!\w)", rest)
+        if match is None:
+            return False
+        rest = rest[match.end() :]
+    return True
 
 
 def _match_fact(fact, spec):

@@ -1,6 +1,7 @@
 """A Byzantine fault that caused no lie counts as not tested."""
 
 import pytest
+from wording import wording
 
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
@@ -47,8 +48,8 @@ def test_who_never_leads_tells_no_lie_about_proposals_and_the_run_is_not_tested(
     assert "first_leader: QX" in strikes.observed
     assert "W616" in advice
     dossier = collect_run_data(result)
-    assert b"dishonest actions: 0" in render_run_page(dossier, "en")
-    assert "不诚实行为次数".encode() in render_run_page(dossier, "zh")
+    for language in ("en", "zh"):
+        assert wording("story.lies", language, count=0).encode() in render_run_page(dossier, language)
 
 
 @pytest.mark.slow

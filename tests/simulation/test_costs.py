@@ -6,6 +6,7 @@ from fractions import Fraction
 from pathlib import Path
 
 import pytest
+from wording import mentions, pattern
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -219,9 +220,10 @@ def test_a_file_of_costs_yields_to_the_scenario_and_travels_in_an_archive(tmp_pa
     assert load("a.ipchain.yaml").costs == parse(dump_resolved_yaml(load("a.ipchain.yaml")), "a")[0].costs == stated
 
     main(["run", "a.ipchain.yaml"])
-    assert "Assumed costs: {sign: 5 us, verify: 2 ms, Held:" in capsys.readouterr().out
+    costs = re.compile(r"\{sign: 5 us, verify: 2 ms, Held:.*")
+    assert pattern("terminal.costs", costs=costs).search(capsys.readouterr().out)
     main(["explain", "a.ipchain.yaml"])
-    assert "CPU costs at each office: {sign: 5 us" in capsys.readouterr().out
+    assert mentions(capsys.readouterr().out, "CPU costs", "{sign: 5 us")
     assert main(["archive", "runs/a-1", "--out", "a.zip"]) == 0
     for text, said in (("sing: 1 ms", "unknown key 'sing'"), ("sign: &a 1 ms", "anchor"), ("", "empty")):
         file.write_text(text)

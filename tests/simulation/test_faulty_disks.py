@@ -78,7 +78,8 @@ def test_a_disk_fault_that_hit_nothing_leaves_the_run_untested():
     _, verdicts = judged("raft", sick("lose-last-writes", 130, 1))
 
     assert verdicts["faults-strike"].finding is Finding.NOT_TESTED
-    assert "ill had no effect" in verdicts["faults-strike"].observed
+    observed = verdicts["faults-strike"].observed
+    assert (observed.key, observed.arguments["faults"]) == ("strikes.missed", ("ill",))
 
 
 @pytest.mark.slow

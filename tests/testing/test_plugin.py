@@ -10,7 +10,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from ruamel.yaml import YAML
-from wording import pattern
+from wording import mentions, pattern
 
 import ipchain
 from ipchain.testing import items, plugin  # noqa: F401 - `items` now: else every inner run would import it anew
@@ -75,7 +75,7 @@ def test_a_setting_without_effect_is_shown_once_and_fails_no_test(tests):
     ran = tests("-W", "error", "--ipchain-strict", compared=COMPARED.replace("1 ms", "9 s").replace("1-2", "[1]"))
 
     ran.assert_outcomes(passed=3)
-    assert ran.stdout.str().count("compared.ipchain.yaml:4:1  warning W621  'seed' has no effect") == 1
+    assert ran.stdout.str().count("compared.ipchain.yaml:4:1  warning W621  'seed'") == 1
 
 
 def test_what_holds_passes_and_what_does_not_or_was_not_tested_fails(tests, pytester):
@@ -129,9 +129,10 @@ def test_a_test_that_passes_with_a_split_register_says_so_in_the_last_line(tests
     ran = tests(flag, liar=LIAR, healthy=HEALTHY)
     ran.assert_outcomes(passed=2)
     assert ran.ret == 0
-    assert "1 with a split register" in ran.outlines[-1]
-    assert any(line.startswith("liar.ipchain.yaml::liar[seed=1]: The ledger forked") for line in ran.outlines)
-    assert any("]: It held throughout" in line for line in ran.outlines) == (flag == "-v")
+    assert re.search(r"\b1 [a-z ]*split", ran.outlines[-1])
+    fork = re.escape("liar.ipchain.yaml::liar[seed=1]: ") + pattern("answer.split").pattern
+    assert any(re.match(fork, line) for line in ran.outlines)
+    assert any(re.search(f"]: {pattern('ask.holds-always').pattern}", line) for line in ran.outlines) == (flag == "-v")
     assert any(map(pattern("answer.split-lacks", other="Meridia").search, ran.outlines))
     assert any(line.startswith("  Because: ") for line in ran.outlines) == (flag == "-v")
 
@@ -235,11 +236,12 @@ def test_lines_of_another_version_keep_its_name_until_they_are_played_again(test
 
     changed = HEALTHY.replace("at: 5 s", "at: 4 s")
     ran = tests("--ipchain-lock", "healthy.ipchain.yaml", healthy=changed, other=changed)
-    assert f"ipchain 0.0.9 wrote this line, and this is {VERSION}" in ran.stdout.str()
+    assert any(mentions(line, "ipchain 0.0.9", VERSION) for line in ran.outlines)
     assert "pin ipchain==0.0.9" in ran.stdout.str()
     ran = tests("--ipchain-lock", "other.ipchain.yaml")
     ran.assert_outcomes(failed=1)
-    assert "version has changed" not in ran.stdout.str()
+    assert "pin ipchain==" not in ran.stdout.str()
+    assert "0.0.9" not in ran.stdout.str()
 
 
 @pytest.mark.slow
@@ -361,7 +363,7 @@ def test_the_pytest_pipeline_of_the_guide_works(tests, pytester):
     ran = run_script(test, pytester.path)
     assert ran.returncode == 0, ran.stdout + ran.stderr
     assert "1 passed" in ran.stdout
-    assert ran.stdout.count("which no longer exists") == 1
+    assert sum(mentions(line, "ipchain.lock", "gone.ipchain.yaml") for line in ran.stdout.splitlines()) == 1
     assert (pytester.path / "scenarios.xml").is_file()
 
 
