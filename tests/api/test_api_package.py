@@ -40,7 +40,7 @@ import ipchain
 r = ipchain.run("two-votes")
 rows = [len(list(t)) for t in (r.expectations, r.requests, r.events, r.offices, r.series, r.votes, r.decisions)]
 r.votes.to_csv("votes.csv"); r.scorecard; r.governance.power(); r._repr_html_(); r.metrics.to_frame()
-wanted = ("pandas", "polars", "pyarrow", "numpy", "matplotlib", "IPython", "joblib")
+wanted = ("pandas", "polars", "pyarrow", "numpy", "matplotlib", "IPython", "dask")
 heavy = [name for name in wanted if name in sys.modules]
 r.votes.to_polars()
 print(json.dumps([rows, heavy, "polars" in sys.modules]))

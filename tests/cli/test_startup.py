@@ -187,7 +187,7 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
             "run healthy --seed 2",
             "ipchain.diagram.recording ipchain.checkers.cross_ledger.links ipchain.scenario.describing.explain",
         ),
-        ("fuzz raft --seeds 1", "ipchain.report.page ipchain.report.data ipchain.diagram.recording jinja2 joblib"),
+        ("fuzz raft --seeds 1", "ipchain.report.page ipchain.report.data ipchain.diagram.recording jinja2 dask"),
     ],
 )
 @pytest.mark.usefixtures("unmeasured_subprocesses")
