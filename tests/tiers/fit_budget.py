@@ -1,6 +1,6 @@
 """Move the costliest tests of a tier down until it fits its budget. `make tiers` runs this.
 
-    python tests/tiers/fit_budget.py fast|slow PROFILE.json
+    PYTHONPATH=tests/house:tests/wording python tests/tiers/fit_budget.py fast|slow PROFILE.json
 
 All test functions get the same limit of CPU time, the highest that fits the budget in `budgets.toml`. A function above
 it keeps a sample of its cases, or leaves the tier. The profile must have been made with the present `moved.tsv`.
@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import msgspec
+from quoted_prose import find_quoting_tests
 from tiers import CaseCost, Move, read_moves, strip_parameters, write_moves
 
 BUDGETS_FILE = Path(__file__).with_name("budgets.toml")
@@ -130,6 +131,10 @@ def add_moves(moves, tier, profile, steps):
 def main(tier, profile_file):
     profile = Profile(msgspec.json.decode(Path(profile_file).read_bytes(), type=list[CaseCost]))
     budget = read_budget(tier)
+    if tier == "fast":
+        # A rewording must not fail late.
+        quoting_tests = find_quoting_tests(set(map(get_file, profile.cases_by_test)))
+        budget = budget._replace(keep_all=(*budget.keep_all, *quoting_tests))
     try:
         steps = choose_steps(profile, budget)
     except BudgetTooSmallError as error:

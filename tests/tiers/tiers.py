@@ -2,11 +2,11 @@
 
 import csv
 from collections import Counter
+from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
 TIERS = ("fast", "slow", "broad")
-SAMPLE_MARKERS = {"fast": "sampled", "slow": "sampled_in_ci"}
 MOVES_FILE = Path(__file__).with_name("moved.tsv")
 
 
@@ -62,27 +62,30 @@ class TierMarker:
         self._case_counts = Counter()
 
     def pytest_itemcollected(self, item):
-        markers = {marker.name: marker for marker in reversed(list(item.iter_markers()))}
         test = strip_parameters(item.nodeid)
+        tier = self._read_markers(test, item)
+        for from_tier, to_tier in pairwise(TIERS):
+            move = self._moves.get((test, from_tier))
+            if move and tier == from_tier and not is_in_sample(self._count_case(test, tier), move.sample_step):
+                tier = to_tier
 
-        if not self._leaves_tier(test, "fast", markers):
-            return
-        item.add_marker("slow")
-        if self._leaves_tier(test, "slow", markers):
+        if tier != "fast":
+            item.add_marker("slow")
+        if tier == "broad":
             item.add_marker("broad")
 
-    def _leaves_tier(self, test, tier, markers):
-        """Apply the markers first, so that a row samples exactly the cases that were profiled."""
-        sample = markers.get(SAMPLE_MARKERS[tier])
-        if sample and not is_in_sample(self._count_case(test, tier, "marker"), *sample.args):
-            return True
+    def _read_markers(self, test, item):
+        """Return the tier that the source gives this case."""
+        is_slow = self._is_outside_sample(test, item, "sampled") or item.get_closest_marker("slow")
+        if is_slow and self._is_outside_sample(test, item, "sampled_in_ci"):
+            return "broad"
+        if item.get_closest_marker("broad"):
+            return "broad"
+        return "slow" if is_slow else "fast"
 
-        lower_tiers = TIERS[TIERS.index(tier) + 1 :]
-        if any(lower_tier in markers for lower_tier in lower_tiers):
-            return True
-
-        move = self._moves.get((test, tier))
-        return move is not None and not is_in_sample(self._count_case(test, tier, "row"), move.sample_step)
+    def _is_outside_sample(self, test, item, marker_name):
+        marker = item.get_closest_marker(marker_name)
+        return marker is not None and not is_in_sample(self._count_case(test, marker_name), *marker.args)
 
     def _count_case(self, *key):
         """Return how many cases came before this one."""

@@ -2,7 +2,8 @@
 
 import pytest
 from house import ROOT
-from quoted_prose import SLOW_MARK, find_quotations
+from quoted_prose import SLOW_MARK, find_quotations, find_quoting_tests
+from tiers import read_moves
 from wording import mentions, wording
 
 KEY = "phases.altered"
@@ -21,6 +22,13 @@ def test_no_slow_test_quotes_the_catalogue():
             for quotation in find_quotations(source, only_slow=True)
         ]
     assert not findings, "\n".join(["Assert a value, or name the sentence with tests/sentences/wording.py:", *findings])
+
+
+def test_no_test_that_was_moved_for_its_cost_quotes_the_catalogue():
+    moved_tests = {test for test, tier in read_moves() if tier == "fast"}
+    files = {test.partition("::")[0] for test in moved_tests}
+
+    assert moved_tests.intersection(find_quoting_tests(files)) == set()
 
 
 @pytest.mark.parametrize(
