@@ -623,9 +623,9 @@ def decode_certificate(raw: bytes) -> Certificate:
 
 
 _LONGEST_ADDRESS: Final = 100
+"""The longest socket path that every system accepts, in bytes."""
 _DESCRIPTORS: Final = Path("/proc/self/fd")
 _LINKS_PARENT: Final = "/tmp"  # noqa: S108 - TMPDIR may itself be too long for an address
-"""The longest socket path that every system accepts, in bytes."""
 
 
 class TooLong(IpchainError):
