@@ -87,14 +87,14 @@ class AnswerReporter:
             return None
         return "passed", "!", (f"PASSED {_COUNTED_AS[failed.register]}", {"yellow": True})
 
-    def pytest_terminal_summary(self, terminalreporter: pytest.TerminalReporter) -> None:
+    def pytest_terminal_summary(self, terminalreporter: "pytest.TerminalReporter") -> None:
         """Print the answers. Under `-q` only failed registers are shown; they come last."""
         if self._ignored_settings:
             terminalreporter.section("settings without effect")
         for text in sorted(self._ignored_settings):
             terminalreporter.line(text, yellow=True)
 
-        verbosity = terminalreporter.config.get_verbosity()
+        verbosity = terminalreporter.config.getoption("verbose")
         files = sorted(
             (any(answer.has_failed for answer in answers), name, answers) for name, answers in self._by_file.items()
         )

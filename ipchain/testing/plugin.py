@@ -100,7 +100,7 @@ def _is_foreign_file(file: Path, session: pytest.Session) -> bool:
     """
     if session.isinitpath(file):
         return False
-    folders = takewhile(lambda folder: not session.isinitpath(folder, with_parents=True), file.parents)
+    folders = takewhile(lambda folder: not session.isinitpath(folder), file.parents)
     return is_metadata_file(file.name) or any(map(is_foreign_folder, folders))
 
 
@@ -109,7 +109,9 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=lambda item: not getattr(item, "is_regression", False))
 
 
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int, config: pytest.Config) -> None:
+def pytest_terminal_summary(
+    terminalreporter: "pytest.TerminalReporter", exitstatus: int, config: pytest.Config
+) -> None:
     """Explain `--ipchain-where` if no scenario ran with it, also where other tests make the session pass."""
     if not config.getoption("ipchain_where"):
         return
