@@ -11,10 +11,14 @@ from typing import TYPE_CHECKING, Final
 if TYPE_CHECKING:  # every start imports this module
     from importlib.resources.abc import Traversable
 
-_FOREIGN_FOLDERS: Final = frozenset(
-    {"site-packages", "dist-packages", "node_modules", "__MACOSX", "__pycache__", ".git", ".ipynb_checkpoints"}
-)
-_ENVIRONMENT_MARKERS: Final = ("pyvenv.cfg", "conda-meta")
+_FOREIGN_FOLDERS: Final = frozenset({
+    "site-packages", "dist-packages", "node_modules", "__pypackages__", "__pycache__",
+    ".venv", ".tox", ".nox", ".eggs", ".pixi", ".direnv", ".cache",
+    ".git", ".hg", ".svn", ".ipynb_checkpoints", ".history",
+    "__MACOSX", ".AppleDouble", ".snapshot", ".snapshots", ".zfs",
+})  # fmt: skip
+"""Other hidden folders, such as `.ci`, are the user's. Skipping them would let CI pass without their scenarios."""
+_ENVIRONMENT_AND_CACHE_MARKERS: Final = ("pyvenv.cfg", "conda-meta", "CACHEDIR.TAG")
 
 
 def is_metadata_file(name: str) -> bool:
@@ -26,14 +30,14 @@ def is_foreign_folder(folder: Path) -> bool:
     """Return whether a tool owns all of this folder, so that it has no original file of the user."""
     # `pip install --target` and the caches of installers unpack our wheel outside any environment.
     is_shipped_data = folder.parts[-2:] == ("ipchain", "shipped")
-    return is_shipped_data or folder.name in _FOREIGN_FOLDERS
+    return is_shipped_data or folder.name in _FOREIGN_FOLDERS or folder.name.startswith(".Trash")
 
 
 def is_skipped_folder(folder: Path) -> bool:
-    """Return whether a search leaves out this subfolder: it is foreign, hidden, or a virtual or conda environment."""
-    if folder.name.startswith(".") or is_foreign_folder(folder):
+    """Return whether a search leaves out this subfolder: it is foreign, a cache, or a virtual or conda environment."""
+    if is_foreign_folder(folder):
         return True
-    return any(os.path.lexists(folder / marker) for marker in _ENVIRONMENT_MARKERS)
+    return any(os.path.lexists(folder / marker) for marker in _ENVIRONMENT_AND_CACHE_MARKERS)
 
 
 def walk_folder(

@@ -36,10 +36,16 @@ def test_a_folder_of_a_tool_is_searched_only_if_it_is_named(folder):
     assert list_data_files(Path(folder)) == ("marks.csv",)
 
 
-@pytest.mark.parametrize("name", ["env/a", "venv/a", "build/a", "shipped/a", "_drafts/a", ".draft"])
+@pytest.mark.parametrize("name", ["env/a", "venv/a", "build/a", "shipped/a", "_drafts/a", ".draft", ".ci/a"])
 def test_an_own_scenario_is_found_under_a_name_that_tools_use_too(name):
     create(f"{name}.ipchain.yaml", "pyvenv.cfg")
     assert str(Path(f"{name}.ipchain.yaml")) in find_scenario_files(["."])
+
+
+@pytest.mark.parametrize("folder", [".ipynb_checkpoints", ".Trash-1000/files", ".snapshot/daily", ".hg", ".uv-cache"])
+def test_a_copy_that_a_tool_keeps_is_skipped(folder):
+    create(f"{folder}/own.ipchain.yaml", ".uv-cache/CACHEDIR.TAG")
+    assert list(find_scenario_files(["."])) == ["own.ipchain.yaml"]
 
 
 def test_the_metadata_files_of_macos_are_skipped():
@@ -51,12 +57,12 @@ def test_the_metadata_files_of_macos_are_skipped():
 
 @pytest.mark.parametrize("command", [("check",), ("run", "--dry-run")])
 def test_a_skipped_scenario_of_the_user_is_named_without_failing_strict_mode(command, capsys):
-    create(".ci/nightly.ipchain.yaml", ".venv/lib/site-packages/installed.ipchain.yaml")
+    create("lab/pyvenv.cfg", "lab/nightly.ipchain.yaml", ".venv/lib/site-packages/installed.ipchain.yaml")
 
     assert main([*command, ".", "--strict", "-q"]) == 0
     note = capsys.readouterr().err
     assert "nightly" in note
     assert "installed" not in note
 
-    assert main([*command, ".", ".ci", "--strict", "-q"]) == 0
+    assert main([*command, ".", "lab", "--strict", "-q"]) == 0
     assert "nightly" not in capsys.readouterr().err

@@ -10,7 +10,6 @@ from typing import Final
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.plan import is_stored_run
-from ipchain.folder_search import is_skipped_folder
 from ipchain.report import run_tables, tables
 from ipchain.report.comparison import tables as comparison_tables
 from ipchain.report.comparison.folder import is_comparison, read_comparison
@@ -56,7 +55,7 @@ def load_runs(runs: str | Path = "runs") -> Table:
 def _list_folders(root: Path) -> Iterator[Path]:
     for folder in sorted(root.iterdir()):
         # `latest` links to a run that is listed anyway; hidden folders are still being written.
-        if folder.is_dir() and not folder.is_symlink() and not is_skipped_folder(folder):
+        if folder.is_dir() and not folder.is_symlink() and not folder.name.startswith("."):
             yield folder
 
 

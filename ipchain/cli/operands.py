@@ -271,7 +271,7 @@ def _list_contents(folder: Path) -> tuple[list[Path], list[Path]]:
             break
         run_names = sorted(name for name in subfolders if is_stored_run(Path(parent, name)))
         runs += (Path(parent, name) for name in run_names)
-        subfolders[:] = sorted(set(subfolders) - set(run_names))
+        subfolders[:] = sorted(set(subfolders) - {*run_names, ".finished"})
     return files, runs
 
 

@@ -12,5 +12,5 @@ from ipchain.suggestions import format_short_list
 def print_skipped_scenarios(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> None:
     """Print a note on standard error if any are skipped. It is no warning, which would fail `--strict`."""
     if paths := find_skipped_scenarios(named, suffixes):
-        note = f"note: skipped in a hidden folder or environment: {format_short_list(paths, 3)}"
+        note = f"note: skipped in an environment or cache: {format_short_list(paths, 3)}"
         print(escape_controls(f"{note}; name the folder to include it"), file=sys.stderr)

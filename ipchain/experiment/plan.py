@@ -211,7 +211,7 @@ def find_scenario_files(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,
 
 
 def find_skipped_scenarios(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> list[str]:
-    """Find the user's own scenarios that `find_scenario_files` leaves out, in hidden folders and environments."""
+    """Find the user's own scenarios that `find_scenario_files` leaves out, in environments and caches."""
     selected_paths = set(map(os.path.realpath, find_scenario_files(named, suffixes)))
     folders = filter(names_a_folder, map(Path, named))
     paths = dict.fromkeys(

@@ -15,7 +15,6 @@ from msgspec import json
 
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.experiment.plan import is_stored_run
-from ipchain.folder_search import is_skipped_folder
 from ipchain.report.archive.citation import Citation, format_bibtex, format_cff, format_readme, format_requirements
 from ipchain.report.archive.manifest import FORMAT, MANIFEST, RUNS, Manifest, is_plain_path
 from ipchain.report.folder import PROVENANCE, translate_os_errors
@@ -54,7 +53,7 @@ def find_run_folders(paths: Sequence[Path]) -> dict[str, Path]:
 
 def _is_finished_run(folder: Path) -> bool:
     # Hidden folders are still being written.
-    return is_stored_run(folder) and not is_skipped_folder(folder)
+    return is_stored_run(folder) and not folder.name.startswith(".")
 
 
 def build_citation(folders: Mapping[str, Path], title: str = "", authors: Sequence[str] = ()) -> Citation:
