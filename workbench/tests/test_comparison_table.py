@@ -33,6 +33,7 @@ def test_each_option_has_a_row_whose_bar_is_as_long_as_its_number(reader):
     assert accessibility_findings(reader.page) == []
 
 
+@pytest.mark.broad
 def test_after_an_edit_the_caveat_on_few_runs_is_given_once(reader):
     reader.type("turnout", "100 %")
     reader.answer()

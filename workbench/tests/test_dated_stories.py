@@ -1,5 +1,6 @@
 """Editing a story with dates."""
 
+import pytest
 from checks import text_of
 from tasks import PRIORITY_OUTAGE
 
@@ -32,6 +33,7 @@ def test_a_day_with_its_time_fits_the_column_of_dates_in_both_languages(user):
     assert overlapping == []
 
 
+@pytest.mark.broad
 def test_the_cut_of_the_starter_on_priority_shows_its_days_and_can_end_on_a_day_or_never(user):
     assert "14 January 2026" in start(user, "ranks-from")
     user.press("Switch: fault 1")
@@ -47,6 +49,7 @@ def test_the_cut_of_the_starter_on_priority_shows_its_days_and_can_end_on_a_day_
     assert user.see("#steps-1 .outcome.open")
 
 
+@pytest.mark.broad
 def test_a_step_takes_a_day_a_time_or_a_wait_and_can_be_moved_and_removed(user):
     start(user, "legal-effect")
     for typed, moment in (("3 March 2027", "2027-03-03 12:00"), ("14:30", "2027-03-03 14:30")):
@@ -123,6 +126,7 @@ def test_an_upgrade_on_a_date_six_months_later_answers_with_its_days(user):
     assert user.answer() == "184 days."
 
 
+@pytest.mark.broad
 def test_a_link_is_down_for_two_days_or_between_two_dates(user, tmp_path):
     user.go("two-registers")
     user.see(".question")

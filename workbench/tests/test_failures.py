@@ -64,6 +64,7 @@ def change_a_story(user, address):
     ],
     ids=["wasm", "portal", "zip", "bin", "cut-short", "script", "portal-for-a-script"],
 )
+@pytest.mark.broad
 def test_a_file_that_the_server_does_not_send_is_named_and_the_answer_is_outdated(browser, file, send):
     with visitor(browser, server(file, send)) as (user, address):
         change_a_story(user, address)
@@ -79,6 +80,7 @@ def test_code_that_the_browser_cannot_compile_is_said(browser):
         assert "WebAssembly" in user.see(".status.wrong")
 
 
+@pytest.mark.broad
 def test_the_page_recovers_needs_no_type_for_wasm_and_asks_for_every_file_with_its_build(browser):
     mended, asked = Event(), []
     plain = sending((SITE / "pyodide.asm.wasm").read_bytes)
@@ -212,6 +214,7 @@ def test_an_error_of_the_page_is_said_and_greys_the_answer_until_another_page_is
         assert not user.read(".crash")
 
 
+@pytest.mark.broad
 def test_a_browser_without_a_segmenter_of_words_shows_the_new_answer_and_marks_the_old_one_until_then(browser):
     is_sent = Event()
     handler = server("worker.js", lambda request: (is_sent.wait(), Quiet.do_GET(request)))

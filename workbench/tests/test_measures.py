@@ -163,6 +163,7 @@ def test_without_python_the_network_of_an_edited_story_is_not_the_shipped_one(wi
 
 
 @pytest.mark.parametrize(("screen", "scheme"), [(DESK, "light"), (PHONE, "dark")], ids=["desk", "dark-phone"])
+@pytest.mark.broad
 def test_changed_measures_and_the_network_are_accessible_and_fit_the_screen(without_python, screen, scheme):
     user = without_python
     resize(user.page, screen)

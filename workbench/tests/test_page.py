@@ -66,6 +66,7 @@ def test_every_question_can_be_read_without_webassembly(browser, address, is_ser
         assert "WebAssembly" in user.see(".status.wrong")
 
 
+@pytest.mark.broad
 def test_the_gallery_and_the_dialogs_are_accessible_in_the_dark_too(page, user):
     page.emulate_media(color_scheme="dark")
     findings = accessibility_findings(page)
@@ -145,6 +146,7 @@ def test_an_error_stands_at_its_slot_and_undo_takes_it_back(page, user):
     assert text_of(user) == SHIPPED
 
 
+@pytest.mark.broad
 def test_a_row_offers_the_detail_that_it_lacks_and_an_orphaned_expectation_is_set_aside(user):
     user.press(CABLE_CUT)
     add_step(user, "Motion")
@@ -329,6 +331,7 @@ def test_a_link_does_not_lose_the_story_that_had_its_name(user):
     assert text_of(user).endswith("# mine\n")
 
 
+@pytest.mark.broad
 def test_a_long_run_can_be_stopped_or_stops_by_itself_and_the_story_outlives_the_page(browser, address):
     with browser.new_context() as context:
         user = Mouse(page := context.new_page())
@@ -346,6 +349,7 @@ def test_a_long_run_can_be_stopped_or_stops_by_itself_and_the_story_outlives_the
         assert text_of(user) == ENDLESS
 
 
+@pytest.mark.broad
 def test_a_mapping_file_says_how_its_register_is_read(page, user, tmp_path):
     user.press(CABLE_CUT)
     user.press("All settings")

@@ -137,6 +137,7 @@ def test_steps_that_do_not_matter_are_folded_and_a_number_moves_the_playhead(wit
     assert user.see("#steps-5.here")
 
 
+@pytest.mark.broad
 def test_the_slots_of_the_question_and_its_kind_can_be_changed(user):
     user.press(CABLE_CUT)
     user.choose("Question: office", "EUIPO")
@@ -151,6 +152,7 @@ def test_the_slots_of_the_question_and_its_kind_can_be_changed(user):
     assert "as_of: 2050-05-01" in text_of(user)
 
 
+@pytest.mark.broad
 def test_a_setting_can_be_added_changed_and_switched_off(user):
     user.press(CABLE_CUT)
     user.press("All settings")
@@ -198,6 +200,7 @@ def test_short_forms_and_names_have_their_slots_and_keep_their_spelling(user):
     assert re.search(r"id: clock-skew-1\n.*clock_skew: \{.*offset: ", text, re.DOTALL)
 
 
+@pytest.mark.broad
 def test_the_other_answers_that_an_edit_changed_are_one_click_away(user):
     user.press(PRIORITY_OUTAGE)
     user.press("Had JPO stayed connected")

@@ -2,16 +2,37 @@
 
 import pytest
 from checks import accessibility_findings, is_wider_than_the_screen
-from tasks import TASKS, add_a_partition, change_the_buyer, drop_a_register, give_a_step_its_day
+from tasks import (
+    TASKS,
+    add_a_partition,
+    answer_kenyas_question_and_use_the_file_on_the_command_line,
+    change_the_buyer,
+    check_a_certificate_and_a_forged_one,
+    drop_a_register,
+    get_advice,
+    give_a_step_its_day,
+    open_a_shared_link,
+    switch_off_the_partition_then_the_dating_rule,
+)
 from users import DESK, PHONE, Keyboard, Mouse, resize
 
-BY_KEYBOARD_IN_CI = (add_a_partition, change_the_buyer, drop_a_register, give_a_step_its_day)
-"""A menu, a choice, a file and a date. CI does every task with the mouse; by keyboard, one takes up to a minute."""
+BY_MOUSE_IN_CI = (
+    answer_kenyas_question_and_use_the_file_on_the_command_line,
+    check_a_certificate_and_a_forged_one,
+    drop_a_register,
+    get_advice,
+    give_a_step_its_day,
+    open_a_shared_link,
+    switch_off_the_partition_then_the_dating_rule,
+)
+BY_KEYBOARD_IN_CI = (add_a_partition, change_the_buyer)
+"""CI has one task for each capability; the release check has every task in both ways."""
 
 
 def list_cases():
     for task in TASKS:
-        yield pytest.param(task, Mouse, DESK, id=f"mouse-{task.__name__}")
+        marks = () if task in BY_MOUSE_IN_CI else pytest.mark.broad
+        yield pytest.param(task, Mouse, DESK, id=f"mouse-{task.__name__}", marks=marks)
     for task in TASKS:
         marks = () if task in BY_KEYBOARD_IN_CI else pytest.mark.broad
         yield pytest.param(task, Keyboard, PHONE, id=f"keyboard-phone-{task.__name__}", marks=marks)
