@@ -1,5 +1,6 @@
 """Builds the trace events for executed entries, governance and key changes."""
 
+from collections.abc import Callable
 from typing import assert_never
 
 from ipchain.governance.council import CouncilEvent, Enacted, MotionClosed, Opened, Taken
@@ -91,14 +92,20 @@ def build_governance_event(me: OfficeId, height: Height, outcome: CouncilEvent) 
             assert_never(outcome)
 
 
-def build_key_change_event(me: OfficeId, applied: KeyChangeApplied, keys: KeyRegistry, chain: Chain) -> KeyChanged:
+def build_key_change_event(
+    me: OfficeId,
+    applied: KeyChangeApplied,
+    keys: KeyRegistry,
+    chain: Chain,
+    is_executed_at: Callable[[Height, int], bool],
+) -> KeyChanged:
     """Return the event for a key change. `chain` includes the block with the change."""
     change = applied.change
     last_height = applied.from_height - 1
     if isinstance(change, RevokeKey):
         is_revoked = True
         new_key = b""
-        contested = _list_contested_entries(change, last_height, keys, chain)
+        contested = _list_contested_entries(change, last_height, keys, chain, is_executed_at)
     else:
         is_revoked = False
         new_key = change.new
@@ -109,7 +116,11 @@ def build_key_change_event(me: OfficeId, applied: KeyChangeApplied, keys: KeyReg
 
 
 def _list_contested_entries(
-    revocation: RevokeKey, last_height: Height, keys: KeyRegistry, chain: Chain
+    revocation: RevokeKey,
+    last_height: Height,
+    keys: KeyRegistry,
+    chain: Chain,
+    is_executed_at: Callable[[Height, int], bool],
 ) -> tuple[str, ...]:
     """List the entries, other than key changes, that a revoked event key signed after its `contested_after` height."""
     if revocation.role is not KeyRole.EVENT or revocation.contested_after is None:
@@ -117,11 +128,11 @@ def _list_contested_entries(
 
     names = []
     for height in range(revocation.contested_after + 1, last_height + 1):
-        for entry in chain.get_block(height).batch.entries:
+        for index, entry in enumerate(chain.get_block(height).batch.entries):
             content = try_decode_content(entry)
             if content is None or content.office != revocation.office or content.kind in KEY_VERBS:
                 continue
-            if keys.is_signed_with(revocation.old, content):
+            if keys.is_signed_with(revocation.old, content) and is_executed_at(height, index):
                 names.append(entry.name)
     return tuple(names)
 
