@@ -3,8 +3,8 @@
 A deployed office asks all peers, again at every tick, until the next block would accept the request. If too few sign,
 the request is refused before it is stored, so its reference stays free.
 
-A request gets its number only afterwards. So later requests on the same right wait behind it, whether or not they need
-endorsements themselves. None waits longer than `TIMEOUT_TICKS`, because those before it time out first.
+A request gets its number only afterwards. So some later requests wait behind it (see
+`ipchain.office.request_queues`). None waits longer than `TIMEOUT_TICKS`, because those before it time out first.
 
 Not here: counting the signatures (`ipchain.office.endorsements`), and runs of a scenario, whose clients gather them
 (`ipchain.scenario_driver.endorsing`).
@@ -23,27 +23,16 @@ from ipchain.node.wire.node_messages import EndorsementGiven, EndorsementWanted
 from ipchain.office.endorsements import Endorsed, encode_endorsed_statement
 from ipchain.office.mempool import MAX_BODY_BYTES
 from ipchain.office.office import Office
-from ipchain.office.state import decode_request, find_endorsable_act
-from ipchain.rights.actions import ALL_VERBS, Assign, Import, Register, decode_action
+from ipchain.office.request_queues import FILING, RequestQueues, list_rights
+from ipchain.office.state import find_endorsable_act
 
 TIMEOUT_TICKS: Final = 10
 
+_FILINGS: Final = "/filings"
+"""The subject that all filings share. No name from `list_rights` has a slash."""
+
 OnGathered = Callable[[Endorsed | str], None]
 """Gets the request with its endorsements, or why it has too few."""
-
-
-def list_rights(request: Endorsed) -> frozenset[str]:
-    """List the rights that a valid request changes or relies on. A division counts as the right that it came from."""
-    decode_act = decode_action if request.verb in ALL_VERBS else decode_request
-    act = decode_act(request.verb, request.payload)
-    rights: list[str] = [getattr(act, "right", "")]
-    if isinstance(act, Assign):
-        rights += act.together
-    elif isinstance(act, Register):
-        rights += (act.priority_of, act.transforms)
-    elif isinstance(act, Import):
-        rights += (holding.right for holding in act.holdings)
-    return frozenset(right.partition("/")[0] for right in rights if right)
 
 
 @dataclass(slots=True)
@@ -51,7 +40,6 @@ class _PendingRequest:
     reference: str
     request: Endorsed
     peer_request: EndorsementWanted
-    rights: frozenset[str]
     callbacks: list[OnGathered] = field(default_factory=list)
     tick_count: int = 0
 
@@ -64,14 +52,13 @@ class PeerEndorsementCollector:
         self._office = office
         self._port = port
         self._pending_requests: dict[Digest, _PendingRequest] = {}
-        self._queues: dict[str, deque[Digest]] = {}
-        """The pending requests on each right, the oldest first."""
+        self._queues = RequestQueues[Digest]()
 
     def must_wait(self, reference: str, request: Endorsed) -> bool:
         """Return whether a new request has to go through `gather`. One that is too long is refused at once."""
         if len(reference) + len(request.payload) > MAX_BODY_BYTES:
             return False
-        if self._queues and not self._queues.keys().isdisjoint(list_rights(request)):
+        if self._pending_requests and self._queues.has_any(self._list_subjects(request)):
             return True
         return self._office.state.awaits_endorsements(self._me, reference, request)
 
@@ -81,10 +68,9 @@ class PeerEndorsementCollector:
         statement_digest = digest(wanted.statement)
         gathering = self._pending_requests.get(statement_digest)
         if gathering is None:
-            gathering = _PendingRequest(reference, request, wanted, list_rights(request))
+            gathering = _PendingRequest(reference, request, wanted)
             self._pending_requests[statement_digest] = gathering
-            for right in gathering.rights:
-                self._queues.setdefault(right, deque()).append(statement_digest)
+            self._queues.add(statement_digest, self._list_subjects(request))
 
         gathering.callbacks.append(done)
         if self._lacks_endorsements(gathering):
@@ -95,7 +81,7 @@ class PeerEndorsementCollector:
         for statement_digest, gathering in tuple(self._pending_requests.items()):
             gathering.tick_count += 1
             if not self._lacks_endorsements(gathering):
-                if self._is_first(statement_digest):
+                if self._queues.is_first(statement_digest):
                     self._finish(statement_digest, gathering.request)
             elif gathering.tick_count < TIMEOUT_TICKS:
                 self._port.broadcast(gathering.peer_request)
@@ -115,9 +101,11 @@ class PeerEndorsementCollector:
     def _lacks_endorsements(self, gathering: _PendingRequest) -> bool:
         return self._office.state.awaits_endorsements(self._me, gathering.reference, gathering.request)
 
-    def _is_first(self, statement_digest: Digest) -> bool:
-        rights = self._pending_requests[statement_digest].rights
-        return all(self._queues[right][0] == statement_digest for right in rights)
+    def _list_subjects(self, request: Endorsed) -> tuple[str, ...]:
+        rights = list_rights(request)
+        if request.verb == FILING and self._office.state.settings.signatures_for(FILING) > 1:
+            return (*rights, _FILINGS)
+        return rights
 
     def _release_from(self, first_digest: Digest) -> None:
         """Release this request if it is ready, and then those that waited only for it."""
@@ -125,9 +113,8 @@ class PeerEndorsementCollector:
         while candidates:
             statement_digest = candidates.popleft()
             gathering = self._pending_requests.get(statement_digest)
-            if gathering and self._is_first(statement_digest) and not self._lacks_endorsements(gathering):
-                self._finish(statement_digest, gathering.request)
-                candidates += (self._queues[right][0] for right in gathering.rights if right in self._queues)
+            if gathering and self._queues.is_first(statement_digest) and not self._lacks_endorsements(gathering):
+                candidates += self._finish(statement_digest, gathering.request)
 
     def _sign(self, peer: OfficeId, encoded_statement: bytes) -> None:
         """Endorse a peer's statement. A peer gets signatures only for entries that it makes itself."""
@@ -138,14 +125,13 @@ class PeerEndorsementCollector:
         if find_endorsable_act(verb, payload) and (signature := self._office.endorse(peer, reference, verb, payload)):
             self._port.send(peer, EndorsementGiven(digest(encoded_statement), signature))
 
-    def _finish(self, statement_digest: Digest, result: Endorsed | str) -> None:
+    def _finish(self, statement_digest: Digest, result: Endorsed | str) -> list[Digest]:
+        """Answer a request, and return those whose turn has come."""
         gathering = self._pending_requests.pop(statement_digest)
-        for right in gathering.rights:
-            self._queues[right].remove(statement_digest)
-            if not self._queues[right]:
-                del self._queues[right]
+        successors = self._queues.remove(statement_digest)
         for callback in gathering.callbacks:
             callback(result)
+        return successors
 
     def _describe_shortfall(self, request: Endorsed) -> str:
         act = find_endorsable_act(request.verb, request.payload)

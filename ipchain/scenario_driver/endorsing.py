@@ -6,19 +6,20 @@ begins every second while too few have answered. Later requests of that office f
 endorsed, so that the phase of their rounds does not decide which of two filings is first.
 """
 
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Callable, Collection
 from functools import partial
 from itertools import takewhile
-from typing import Final, NamedTuple
+from typing import Final
+
+from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.endorsements import Endorsed
 from ipchain.office.queries import Answer, EndorsementCheck, EndorsementQuery
+from ipchain.office.request_queues import FILING, RequestQueues, list_rights
 from ipchain.office.state import Request, as_endorsed, find_endorsable_act, with_endorsements
-from ipchain.rights.actions import decode_action
-from ipchain.rights.acts import ACTS
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.queries import RETRY_AFTER_US
 
@@ -59,12 +60,19 @@ class EndorsementCollector:
         self._has_asked = False
         self._is_done = False
         self._has_enough = False
+        self._has_joined = False
         self.is_suspended = False
         """Whether its rounds have stopped until an earlier request is endorsed. Read-only."""
 
+    def join(self) -> None:
+        """Take a place in the queue, unless it has one."""
+        if not self._has_joined:
+            self._has_joined = True
+            self._queue.append(self)
+
     def begin(self, now: Micros) -> None:
         """Join the queue, and begin the first round."""
-        self._queue.append(self)
+        self.join()
         self._begin_round(now)
 
     def resume(self, now: Micros) -> None:
@@ -147,23 +155,15 @@ class EndorsementCollector:
         return not self._is_done and self._world.is_up(office) and not self._world.is_paused(office)
 
 
-def _find_right(request: Request | ConfidentialRequest) -> str:
-    """Return the right that a request is about, whatever its envelope; empty if there is none."""
-    act = as_endorsed(request)
-    action = decode_action(act.verb, act.payload) if act.verb in ACTS else request
-    return getattr(action, "right", "")
-
-
-class _QueuedRequest(NamedTuple):
+class _QueuedRequest(Struct, eq=False):
+    office: OfficeId
     reference: str
     request: Request | ConfidentialRequest
+    collector: EndorsementCollector | None = None
 
 
 class EndorsementStage:
-    """Passes each request to `deliver` once it is endorsed, but never before an earlier one on its right and office.
-
-    Other acts on other rights do not wait, because one absent endorser would otherwise stop the whole office.
-    """
+    """Passes each request to `deliver` once it is endorsed and has its turn (see `ipchain.office.request_queues`)."""
 
     def __init__(
         self,
@@ -178,44 +178,36 @@ class EndorsementStage:
         self._on_query = on_query
         self._collectors: dict[tuple[OfficeId, str], deque[EndorsementCollector]] = {}
         """By office and act."""
-        self._queues: dict[tuple[OfficeId, str], deque[_QueuedRequest]] = {}
-        """By office and right. A request about no right has a queue of its own."""
+        self._queues: defaultdict[OfficeId, RequestQueues[_QueuedRequest]] = defaultdict(RequestQueues)
 
     def submit(self, now: Micros, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
         """Collect the endorsements that a request needs, if any."""
-        queue_key = (office, _find_right(request) or f"/{reference}")
-        queue = self._queues.setdefault(queue_key, deque())
-        queue.append(_QueuedRequest(reference, request))
-        if len(queue) == 1:
-            self._advance(queue_key, now)
+        queued = _QueuedRequest(office, reference, request)
+        act_name = find_act_name(request)
+        if act_name in self._endorsed_acts:
+            collectors = self._collectors.setdefault((office, act_name), deque())
+            on_endorsed = partial(self._release, queued)
+            queued.collector = EndorsementCollector(
+                self._world, office, reference, request, on_endorsed, collectors, self._on_query
+            )
+            if act_name == FILING:  # it keeps its place even while it waits for an earlier right
+                queued.collector.join()
 
-    def _advance(self, queue_key: tuple[OfficeId, str], now: Micros) -> None:
-        """Deliver requests up to the first that needs endorsements. Collected earlier, those could become invalid."""
-        office, _ = queue_key
-        queue = self._queues[queue_key]
-        while queue:
-            reference, request = queue[0]
-            act_name = find_act_name(request)
-            if act_name in self._endorsed_acts:
-                collectors = self._collectors.setdefault((office, act_name), deque())
-                on_endorsed = partial(self._deliver_endorsed, queue_key)
-                collector = EndorsementCollector(
-                    self._world, office, reference, request, on_endorsed, collectors, self._on_query
-                )
-                collector.begin(now)
-                return
-            self._deliver(now, office, reference, request)
-            queue.popleft()
-        del self._queues[queue_key]
+        queues = self._queues[office]
+        queues.add(queued, list_rights(as_endorsed(request)))
+        if queues.is_first(queued):
+            self._begin(queued, now)
 
-    def _deliver_endorsed(
-        self, queue_key: tuple[OfficeId, str], now: Micros, request: Request | ConfidentialRequest
-    ) -> None:
-        office, _ = queue_key
-        queue = self._queues[queue_key]
-        self._deliver(now, office, queue[0].reference, request)
-        queue.popleft()
-        if queue:  # not at once: a long queue would exceed the recursion limit
-            self._world.at(now, partial(self._advance, queue_key))
+    def _begin(self, queued: _QueuedRequest, now: Micros) -> None:
+        """Handle a request whose turn has come. Collected earlier, its endorsements could become invalid."""
+        if queued.collector is None:
+            self._release(queued, now, queued.request)
         else:
-            del self._queues[queue_key]
+            queued.collector.begin(now)
+
+    def _release(self, queued: _QueuedRequest, now: Micros, request: Request | ConfidentialRequest) -> None:
+        queued.collector = None  # breaks a reference cycle
+        self._deliver(now, queued.office, queued.reference, request)
+        for successor in self._queues[queued.office].remove(queued):
+            # Not at once: a long queue would exceed the recursion limit.
+            self._world.at(now, partial(self._begin, successor))
