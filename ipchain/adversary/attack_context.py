@@ -14,7 +14,6 @@ from ipchain.consensus.message_table import MembersRef, MessageKind, MessageTabl
 from ipchain.encoding import digest, encode
 from ipchain.identity.keys import Signer
 from ipchain.ledger.block import Batch
-from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream
 
@@ -122,9 +121,7 @@ class AttackContext:
         kind = self.get_message_kind(message)
         batch = kind.batch(message)
         if batch is not None:
-            conflicting_batch = make_conflicting_batch(batch)
-            self._hide_gap(batch.entries[len(conflicting_batch.entries) :])
-            return self.sign(kind.with_batch(message, conflicting_batch))
+            return self.sign(kind.with_batch(message, self._change_batch(batch)))
         if not kind.choice:
             return None
 
@@ -132,11 +129,21 @@ class AttackContext:
         other_choice = not choice if isinstance(choice, bool) else digest(choice)
         return self.sign(with_field(message, kind.choice, other_choice))
 
-    def _hide_gap(self, omitted_entries: Sequence[SignedTransaction]) -> None:
-        """Begin a new sequence after omitting an own entry, or the deceived offices would skip all later ones."""
-        omits_own_entry = any(entry.sequence and entry.content.office == self.me for entry in omitted_entries)
-        if omits_own_entry and self.honest_office.state.order.is_enforced:
+    def _change_batch(self, batch: Batch) -> Batch:
+        """Make a conflicting batch without a needless gap, behind which the deceived offices would skip entries."""
+        conflicting_batch = make_conflicting_batch(batch)
+        omits_ordered_entry = len(conflicting_batch.entries) < len(batch.entries) and batch.entries[-1].sequence
+        if not omits_ordered_entry or not self.honest_office.state.order.is_enforced:
+            return conflicting_batch
+
+        omitted = batch.entries[-1].content
+        is_trusted = model_of(self.settings).trust != "may lie"
+        if omitted.office == self.me:
             self.honest_office.end_sequence()
+        elif is_trusted and omitted.kind == "register" and self.receives_conflicting(omitted.office):
+            # That office would never finish another request. An assignment is still omitted, to allow a double sale.
+            return Batch(batch.proposer, batch.proposed_at + 1, batch.entries)
+        return conflicting_batch
 
 
 def make_conflicting_batch(batch: Batch) -> Batch:

@@ -55,7 +55,6 @@ HOLDING = COMPARED.replace("below: 3500 ms", "below: 30 s").replace("below: 1}",
 LIED_TO = """\
 ipchain: 1
 title: Who bears a lie
-law: 2027-04  # later, a deceived office skips the successors of an omitted entry, so `quick` stays undecided
 duration: 30 s
 offices:
   QM: {name: Meridia,  near: EM}
