@@ -99,7 +99,20 @@ class RequestDelivery:
         if self._world.is_up(self._office):
             calendar = self._find_calendar(self._office, reference)
             on_answer = partial(self._handle_answer, reference, request)
-            self._world.submit(now, self._office, reference, request, calendar, on_answer)
+            # An office may get its key or fill its store between two requests in its inbox.
+            is_in_turn = partial(self._is_in_turn, reference) if self._may_lack_key and _is_ordered(request) else None
+            self._world.submit(now, self._office, reference, request, calendar, on_answer, is_in_turn)
+
+    def _is_in_turn(self, reference: str) -> bool:
+        return self._find_next_in_turn(reference) == reference
+
+    def _find_next_in_turn(self, reference: str) -> str:
+        """Find the oldest request that the office must accept before this one; otherwise return this one."""
+        if reference in self._unaccepted:
+            for earlier_reference, request in self._unaccepted.items():
+                if earlier_reference == reference or _may_block(request):
+                    return earlier_reference
+        return reference
 
     def _handle_answer(
         self,
@@ -116,7 +129,12 @@ class RequestDelivery:
             return
 
         if self._blocker is None and _may_block(request):
-            self._blocker = reference
+            # This refusal may be from before a resubmission of earlier requests.
+            self._blocker = self._find_next_in_turn(reference)
+            self._schedule_retry(now, self._blocker)
+        self._schedule_retry(now, reference)
+
+    def _schedule_retry(self, now: Micros, reference: str) -> None:
         if reference not in self._scheduled_retries:
             self._scheduled_retries.add(reference)
             self._world.at(now + RETRY_AFTER_US, partial(self._retry, reference))

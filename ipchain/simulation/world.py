@@ -352,6 +352,7 @@ class SimulatedWorld:
         request: Request | ConfidentialRequest,
         legal_date: Calendar,
         on_accepted: OnAccepted,
+        is_in_turn: Callable[[], bool] | None = None,
     ) -> None:
         """Queue a client's request at the office's host, and tell `on_accepted` whether the office accepted it."""
         host, cipher = self.hosts[office], self.ciphers[office]
@@ -360,6 +361,10 @@ class SimulatedWorld:
             assert host.input_handler is not None
             assert host.office is not None
             is_new = not host.office.knows_reference(reference)
+            if is_in_turn is not None and not is_in_turn():
+                on_accepted(then, not is_new)
+                return ()
+
             filed = (
                 seal_confidential_request(request, reference, cipher, is_new=is_new)
                 if isinstance(request, ConfidentialRequest)

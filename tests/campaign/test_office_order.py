@@ -271,6 +271,19 @@ def test_filings_wait_in_order_for_a_new_key(pause):
     assert_in_order(run("raft", "{at: 4 s, for: 8 s, key: {office: JP, event: lost}}" + pause))
 
 
+def test_filings_wait_in_order_while_a_new_store_is_filled():
+    load = "{rate: 20/s, at_offices: [JP], from: 6 s, until: 9 s}"
+    faults = "{at: 4 s, for: 4 s, crash: JP}"
+    assert_in_order(run("raft", faults, "{at: 5 s, new-store: {at_office: JP}}", load=load))
+
+
+@pytest.mark.broad
+def test_a_busy_office_that_gets_its_key_between_two_filings_keeps_their_order():
+    faults = "{at: 4 s, for: 2 s, key: {office: JP, event: lost}}, {at: 5 s, for: 6 s, disk: {office: JP, what: slow}}"
+    for start_ms in range(6000, 7500, 100):
+        assert_in_order(run("raft", faults, load=f"{{rate: 20/s, at_offices: [JP], from: {start_ms} ms, until: 8 s}}"))
+
+
 def test_filings_wait_in_order_for_an_endorser():
     assert_in_order(run("raft", "{at: 4 s, for: 8.3 s, crash: US}", more="governance: {endorse: {register: 4}}"))
 

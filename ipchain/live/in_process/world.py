@@ -230,6 +230,7 @@ class InProcessWorld:
         request: Request | ConfidentialRequest,
         legal_date: Calendar,
         on_accepted: OnAccepted,
+        is_in_turn: Callable[[], bool] | None = None,
     ) -> None:
         """Submit a request, and call `on_accepted` when it is durable."""
         cipher = self.ciphers[office]

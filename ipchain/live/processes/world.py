@@ -274,6 +274,7 @@ class ProcessWorld:
         request: Request | ConfidentialRequest,
         legal_date: Calendar,
         on_accepted: OnAccepted,
+        is_in_turn: Callable[[], bool] | None = None,
     ) -> None:
         """Submit a request, and call `on_accepted` when it is durable. A paused office dates it when it resumes."""
         remote = self.remote_offices[office]
