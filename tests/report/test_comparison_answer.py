@@ -150,7 +150,12 @@ def test_a_split_is_the_answer_whether_or_not_the_file_expected_it(text):
     assert (summary.verdict, summary.answer.register, summary.answer.text()) == ("holds", "split", SPLIT_WITH_CAVEAT)
     assert "分叉" in summary.answer.text("zh")
     # The metrics of a forked ledger are left out of the table.
-    # Only the account of requests precedes the state of the ledger.
+    assert [[field.ok for field in row.fields] for row in summary.answer.table.rows] == [[False], [True]]
+
+
+@pytest.mark.slow
+def test_only_the_account_of_pending_requests_precedes_the_state_of_a_forked_ledger():
+    summary = shown(LIED_TO + "law: 2027-04\n").summary  # here the leader also omits the deceived office's filings
     assert [[field.ok for field in row.fields] for row in summary.answer.table.rows] == [[None, False], [None, True]]
     assert all("committed" in row.fields[0].text.en for row in summary.answer.table.rows)
 
