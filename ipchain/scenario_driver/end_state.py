@@ -26,7 +26,7 @@ from ipchain.scenario_driver.register_events import (
     build_own_register_events,
     build_right_events,
 )
-from ipchain.trace import ContentsTried, Event, LedgerShown
+from ipchain.trace import ContentsTried, DeferredShown, Event, LedgerShown
 
 
 class OfficeAtEnd(Struct, frozen=True):
@@ -55,6 +55,11 @@ def record_end_state(
     """
     for host in hosts:
         record(now, _build_ledger_event(host))
+        if host.office is None:
+            continue
+        deferred = host.office.count_deferred_entries()
+        if deferred.held or deferred.parked:
+            record(now, DeferredShown(host.office_id, deferred.held, deferred.parked))
 
     registered_rights = {step.act.right for step in steps if isinstance(step.act, Register)}
     rights = sorted(registered_rights.union(other_rights))

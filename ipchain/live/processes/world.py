@@ -48,6 +48,7 @@ from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.scenario_driver.topology import build_topology
 from ipchain.trace import (
     ContentsTried,
+    DeferredShown,
     DepositShown,
     DutyShown,
     EffectShown,
@@ -439,7 +440,7 @@ class ProcessWorld:
 
 def _sort_key_at_end(event: Event) -> tuple[int, str]:
     """Order final events as `record_end_state` does: ledgers, then rights, then each office's legal effects."""
-    if isinstance(event, LedgerShown):
+    if isinstance(event, LedgerShown | DeferredShown):
         return 0, event.office
     if isinstance(event, RegisterShown | NamesShown | ItemsShown):
         return 1, event.right

@@ -20,7 +20,7 @@ from ipchain.scenario.sections.costs import format_client_link, format_costs_inl
 from ipchain.scenario.sections.metric_words import ALL_METRICS, YEARLY_METRIC_NAMES, translate_definition
 from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.localized import LocalizedText
-from ipchain.trace import EntrySkipped
+from ipchain.trace import DeferredShown, EntrySkipped
 
 
 class MetricData(Struct, frozen=True, kw_only=True):
@@ -88,6 +88,9 @@ class MeasurementData(Struct, frozen=True, kw_only=True):
     paid: tuple[OfficeResourceUse, ...] = ()
     request_counts: RequestCounts | None = None
     skipped_entries: Annotated[int, Meta(description="entries that were decided before their predecessor")] = 0
+    deferred_entries: Annotated[
+        tuple[tuple[str, int, int], ...], Meta(description="office, held entries and parked entries at the end")
+    ] = ()
 
 
 def gather_measurements(result: Result, summary: Summary, requests: int) -> MeasurementData:
@@ -117,7 +120,15 @@ def gather_measurements(result: Result, summary: Summary, requests: int) -> Meas
         paid=() if is_dated else tuple(_list_resource_use(result)),
         request_counts=summary.requests,
         skipped_entries=sum(map(_count_skipped_entries, result.parts.values() or (result,))),
+        deferred_entries=tuple(_list_deferred_entries(result)),
     )
+
+
+def _list_deferred_entries(result: Result) -> Iterator[tuple[str, int, int]]:
+    for ledger in result.parts.values() or (result,):
+        for _, event in ledger.trace.only(DeferredShown):
+            assert isinstance(event, DeferredShown), event
+            yield event.office, event.held, event.parked
 
 
 def _count_skipped_entries(ledger: Result) -> int:

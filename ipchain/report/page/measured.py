@@ -66,6 +66,8 @@ def _list_assumptions(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str
         yield say("fact-requests"), describe_request_counts(measured.request_counts).text(say.language) + say("stop")
     if measured.skipped_entries:
         yield say("fact-skipped"), say.number(measured.skipped_entries)
+    for office, held, parked in measured.deferred_entries:
+        yield say("fact-deferred", office=say.get_office_name(office)), say("deferred", held=held, parked=parked)
     yield say("fact-samples"), say("samples", requests=measured.requests, messages=measured.messages)
 
     fault_model = say("trust-lie" if assumed.tolerates_byzantine_faults else "trust-stop")
