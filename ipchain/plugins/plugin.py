@@ -203,6 +203,11 @@ def is_registered(kind: Kind, name: str) -> bool:
     return (kind, name) in _REGISTERED_PLUGINS
 
 
+def is_current_plugin(kind: Kind, name: str) -> bool:
+    """Return whether the scenario that was last loaded or run has such a plugin, which hides a built-in namesake."""
+    return (kind, name) in _CURRENT_PLUGIN_KEYS
+
+
 def build_catalogue(
     kind: Kind, built_in: Mapping[str, Entry], entry_of: Callable[[Plugin], Entry]
 ) -> Mapping[str, Entry]:
@@ -213,7 +218,7 @@ def build_catalogue(
 
     class Catalogue(dict[str, Any]):
         def __getitem__(self, name: str) -> Entry:
-            if name in built_in and (kind, name) not in _CURRENT_PLUGIN_KEYS:
+            if name in built_in and not is_current_plugin(kind, name):
                 return built_in[name]
             return entry_of(_REGISTERED_PLUGINS[kind, name])
 
