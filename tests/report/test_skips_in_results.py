@@ -1,17 +1,23 @@
 """No reader of a run takes an entry that a block skipped for one that it executed."""
 
+from pathlib import Path
+
 import pytest
 from msgspec.structs import replace
 
 from ipchain.api.ledger import Ledger
 from ipchain.checkers.ledger.signatures import CertificateValidityGuarantee
 from ipchain.checkers.verdict import Finding
+from ipchain.experiment.certificates import export_certificates
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.interop.certificate import NOT_PROVEN, issue_certificate
+from ipchain.interop.consortium_keys import check_certificate_file
 from ipchain.ledger.block import Batch
 from ipchain.metrics.forks import find_ledger_fork
 from ipchain.names import SECOND
 from ipchain.office.mempool import Mempool
+from ipchain.office.office import Office
 from ipchain.report.data.measured import gather_measurements
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import parse
@@ -119,3 +125,21 @@ def test_a_short_trace_gives_the_same_metrics():
     texts = (f"{SCENARIO}load: {{rate: 4/s, until: 7 s}}\ntrace: {trace}" for trace in ("full", "short"))
     full, short = (run_with_reordering(text, REORDERINGS["executed-in-a-later-block"]) for text in texts)
     assert build_summary(short).metrics == build_summary(full).metrics
+
+
+def test_the_offline_verifier_rejects_a_certificate_of_the_skipped_position(monkeypatch):
+    path = Path(__file__).parents[1] / "campaign/office_order_inputs/pbft-dropped-proposal.ipchain.yaml"
+    scenario, _ = parse(path.read_text().replace("from: Ann, to: Cy", "from: Bob, to: Cy"), "skip")
+    (honest,) = export_certificates(scenario, "nova")
+    assert check_certificate_file(honest.file, honest.keys) == ""
+
+    def certify_first_position(office, *_):
+        entry = honest.file.certificate.entry
+        blocks = map(office.decisions.chain.get_block, range(1, honest.file.certificate.header.height))
+        block = next(block for block in blocks if entry in block.batch.entries)
+        _, proof = office.decisions.decision(block.header.height)
+        return issue_certificate(block, proof, block.batch.entries.index(entry), office._own_entries.signer)
+
+    monkeypatch.setattr(Office, "certify", certify_first_position)
+    (early,) = export_certificates(scenario, "nova")
+    assert check_certificate_file(early.file, early.keys) == NOT_PROVEN
