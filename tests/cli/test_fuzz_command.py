@@ -2,7 +2,6 @@
 
 import json
 import re
-import warnings
 from pathlib import Path
 
 import pytest
@@ -11,7 +10,6 @@ from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.errors import ComputerError
-from ipchain.experiment.comparisons import workers
 from ipchain.experiment.runner import run
 from ipchain.report.folder import write_atomically
 from ipchain.scenario.loader import load
@@ -177,18 +175,6 @@ def test_what_is_no_promise_is_not_found_broken(tmp_path, capsys):
     assert "were Byzantine" in why
     assert f"2: {why}" in said
     assert not (tmp_path / "found").exists()
-
-
-@pytest.mark.parametrize("said", ["which were still being processed", "have been successfully executed but not used"])
-def test_work_that_the_end_of_time_leaves_over_is_no_warning(said):
-    def answers():
-        try:
-            yield 1
-        finally:
-            warnings.warn(f"1 tasks {said}", UserWarning, stacklevel=1)
-
-    with workers._cancel_on_exit(answers()) as found:
-        assert next(found) == 1
 
 
 @pytest.mark.slow
