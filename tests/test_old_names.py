@@ -135,3 +135,8 @@ def test_a_module_that_never_was_is_not_found():
         __import__("ipchain.runtime.nonsense")
     assert not hasattr(import_module("ipchain.study"), "nonsense")
     assert not hasattr(import_module("ipchain.scenario"), "nonsense")
+
+
+def test_under_pytest_a_module_of_a_moved_package_is_not_loaded_twice():
+    """The plugin's finder comes first, and the old package leads it to today's file."""
+    assert import_module("ipchain.experiment.fuzz.campaign") is import_module("ipchain.search.fuzz.campaign")
