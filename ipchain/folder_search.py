@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-if TYPE_CHECKING:  # every start imports this module
+if TYPE_CHECKING:  # every start of pytest imports this module
     from importlib.resources.abc import Traversable
 
 _FOREIGN_FOLDERS: Final = frozenset({

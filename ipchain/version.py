@@ -8,8 +8,6 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
-from ipchain.folder_search import is_metadata_file
-
 VERSION: Final = "0.6.0"
 PACKAGE: Final = Path(__file__).parent
 RECORDED_DIGEST: Final = "code.sha256"
@@ -40,9 +38,9 @@ def code_sha256() -> str:
 
 
 def _walk_files(folder: Path | str, suffix: str | tuple[str, ...], prefix: str = "") -> Iterator[tuple[str, str]]:
-    """The relative name and the path of each file below the folder, in the order of names."""
+    """The relative name and the path of each visible file below the folder, in the order of names."""
     for entry in sorted(os.scandir(folder), key=lambda entry: entry.name):
-        if entry.name.endswith(suffix) and not is_metadata_file(entry.name):
+        if entry.name.endswith(suffix) and not entry.name.startswith("."):
             yield prefix + entry.name, entry.path
         elif entry.is_dir(follow_symlinks=False) and entry.name != "__pycache__":
             yield from _walk_files(entry.path, suffix, f"{prefix}{entry.name}/")

@@ -10,6 +10,7 @@ CLOCK = (
     "ipchain.live",
     "ipchain.gateway",
     "ipchain.experiment.runner",
+    "ipchain.experiment.comparisons.cluster",
     "ipchain.experiment.comparisons.comparison",
     "ipchain.experiment.comparisons.workers",
     "ipchain.plugins.child",
@@ -22,7 +23,7 @@ WORDS = ("ipchain.cli", "ipchain.report")
 """May print."""
 
 YAML_PARSER = "ipchain.scenario.yaml.parser"
-YAML_EVENTS = {"parse", "CBaseLoader", "YAMLError", "__with_libyaml__"}
+YAML_EVENTS = {"parse", "BaseLoader", "CBaseLoader", "YAMLError", "__with_libyaml__"}
 """One module may use PyYAML, and only its event parser, which constructs no objects."""
 
 PLUGIN_MODULES = "ipchain.plugins.modules"

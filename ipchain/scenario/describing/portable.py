@@ -7,7 +7,8 @@ from ipchain.scenario.reading.binding import KeyGroup, ListOf, OneOf, Scalar, Sh
 from ipchain.scenario.reading.scalars import ScalarName
 from ipchain.scenario.reading.translation import translate_path
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
-from ipchain.scenario.yaml.portable import KeyPath, ValueType, quote_ambiguous_scalars
+from ipchain.scenario.yaml.parser import KeyPath
+from ipchain.scenario.yaml.portable import ValueType, quote_ambiguous_scalars
 
 _TEXT_KINDS: Final[frozenset[ScalarName]] = frozenset({
     "text", "name", "party", "party-or-office", "right", "new-right", "step", "fault", "ledger", "link", "axis-cell",

@@ -8,6 +8,7 @@ decides what is a syntax error. It is several times slower, and is imported only
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from itertools import takewhile
 from typing import Any, Final, Literal
 
 import yaml
@@ -16,6 +17,7 @@ from msgspec import Struct
 from ipchain.problems import Position, Source
 
 ParserEventKind = Literal["document", "directive", "scalar", "alias", "list", "map", "end"]
+KeyPath = tuple[str, ...]
 
 # Both libraries use these class names.
 _KINDS: Final[Mapping[str, ParserEventKind]] = {
@@ -104,6 +106,38 @@ def locate_scalars(text: str) -> Iterator[ScalarSpan]:
         start = event.start_mark
         if isinstance(event, ScalarEvent) and (event.value or event.style):
             yield ScalarSpan(start.line + 1, start.column + 1, start.index, event.end_mark.index)
+
+
+def locate_plain_scalars(text: str) -> list[tuple[slice, KeyPath | None]]:
+    """List the unquoted scalars as PyYAML reads them, each with its path. A key has none. Empty for invalid YAML."""
+    loader = yaml.CBaseLoader if yaml.__with_libyaml__ else yaml.BaseLoader
+    events = (event for event in yaml.parse(text, loader) if _get_kind(event) not in {None, "document"})
+    try:
+        return [scalar for root in events for scalar in _walk_plain_scalars(root, events, ())]
+    except (yaml.YAMLError, ValueError, RecursionError):
+        return []
+
+
+def _walk_plain_scalars(
+    first_event: Any, events: Iterator[Any], path: KeyPath | None
+) -> Iterator[tuple[slice, KeyPath | None]]:
+    """Consume the events of one node. Aliases are not followed."""
+    children = takewhile(lambda event: _get_kind(event) != "end", events)
+    parent = path or ()
+    match _get_kind(first_event):
+        case "scalar" if not first_event.style:
+            yield slice(first_event.start_mark.index, first_event.end_mark.index), path
+        case "list":
+            for index, child in enumerate(children):
+                yield from _walk_plain_scalars(child, events, (*parent, str(index)))
+        case "map":
+            for key in children:
+                yield from _walk_plain_scalars(key, events, None)
+                yield from _walk_plain_scalars(next(events), events, (*parent, getattr(key, "value", "")))
+
+
+def _get_kind(event: object) -> ParserEventKind | None:
+    return _KINDS.get(type(event).__name__)
 
 
 def _convert_events(source: Source, events: Iterable[Any]) -> Iterator[ParserEvent]:

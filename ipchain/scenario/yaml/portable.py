@@ -4,13 +4,12 @@ In YAML 1.1, which PyYAML implements, Norway's code `NO` is false, the mark `012
 """
 
 import re
-from collections.abc import Callable, Iterator
-from typing import Any, Final, Literal
+from collections.abc import Callable
+from typing import Final, Literal
 
-import yaml
+from ipchain.scenario.yaml.parser import KeyPath, locate_plain_scalars
 
 ValueType = Literal["text", "boolean", "number-or-date", "any"]
-KeyPath = tuple[str, ...]
 
 _BOOLEAN: Final = re.compile(r"yes|no|true|false|on|off")
 _NUMBER_OR_DATE: Final = re.compile(r"-?(0|[1-9]\d{0,19})(\.\d+)?|\d{4}-\d\d-\d\d([T ].+)?", re.ASCII)
@@ -29,21 +28,17 @@ def quote_ambiguous_scalars(text: str, find_type: Callable[[KeyPath], ValueType]
     `find_type` gives the type of the value at a path. Invalid YAML is returned unchanged, for its reader to report.
     """
     body = text.removeprefix("\ufeff")  # libyaml does not count a byte order mark
-    try:
-        root = yaml.compose(body, yaml.CBaseLoader if yaml.__with_libyaml__ else yaml.BaseLoader)
-    except (yaml.YAMLError, ValueError):
-        return text
 
     parts = [text.removesuffix(body)]
     offset = 0
-    for scalar, path in _walk_scalars(root, ()):
-        if scalar.style or not _NOT_TEXT.fullmatch(scalar.value):
+    for span, path in locate_plain_scalars(body):
+        scalar = body[span]
+        if not _NOT_TEXT.fullmatch(scalar):
             continue
-        if path is not None and _is_read_correctly(scalar.value, find_type(path)):
+        if path is not None and _is_read_correctly(scalar, find_type(path)):
             continue
-        start = scalar.start_mark.index
-        parts += [body[offset:start], f'"{scalar.value}"']
-        offset = scalar.end_mark.index
+        parts += [body[offset : span.start], f'"{scalar}"']
+        offset = span.stop
     return "".join((*parts, body[offset:]))
 
 
@@ -51,17 +46,3 @@ def _is_read_correctly(value: str, value_type: ValueType) -> bool:
     if _BOOLEAN.fullmatch(value):
         return value_type in {"boolean", "any"}
     return value_type in {"number-or-date", "any"} and bool(_NUMBER_OR_DATE.fullmatch(value))
-
-
-def _walk_scalars(node: Any, path: KeyPath) -> Iterator[tuple[Any, KeyPath | None]]:
-    """Yield the scalars in order, each with its path. A key has none."""
-    if isinstance(node, yaml.ScalarNode):
-        yield node, path
-    elif isinstance(node, yaml.SequenceNode):
-        for index, item in enumerate(node.value):
-            yield from _walk_scalars(item, (*path, str(index)))
-    elif isinstance(node, yaml.MappingNode):
-        for key, value in node.value:
-            if isinstance(key, yaml.ScalarNode):
-                yield key, None
-                yield from _walk_scalars(value, (*path, key.value))
