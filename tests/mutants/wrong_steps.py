@@ -1,7 +1,7 @@
 """Wrong versions of what a core did, and copies of an auditor to show them to."""
 
 import copy
-from collections import defaultdict
+from collections import defaultdict, deque
 
 from msgspec import Struct, structs
 
@@ -9,11 +9,12 @@ from ipchain.audit.auditor import Auditor
 from ipchain.audit.raft import TermState
 from ipchain.audit.tendermint import HeightMessages
 from ipchain.consensus.core import Broadcast, Commit, Persist, Send, SetTimer
+from ipchain.consensus.tendermint.proposer_rotation import ProposerRotation
 
 
 def copied(value):
     """A copy of the auditor's own containers; messages and the core's context are shared."""
-    if isinstance(value, Auditor | TermState | HeightMessages):
+    if isinstance(value, Auditor | TermState | HeightMessages | ProposerRotation):
         other = copy.copy(value)
         slots = [name for kind in type(value).__mro__ for name in vars(kind).get("__slots__", ())]
         for name in (*slots, *getattr(value, "__dict__", ())):
@@ -21,7 +22,7 @@ def copied(value):
         return other
     if isinstance(value, defaultdict):
         return defaultdict(value.default_factory, {key: copied(one) for key, one in value.items()})
-    return value.copy() if isinstance(value, dict | set | list) else value
+    return value.copy() if isinstance(value, dict | set | list | deque) else value
 
 
 def changed(value, depth=4):
