@@ -182,6 +182,11 @@ class Pacemaker:
             tuple(vote.high.view for vote in votes),
             tuple(vote.signature for vote in votes),
         )
+        own_timeout = replica.safety.timeout
+        is_next_leader = committee.leader_of(timeout.view + 1) == replica.me
+        if own_timeout is not None and own_timeout in votes and not self._repeats and not is_next_leader:
+            # Only the next leader has it, and may be down. Resending ends with this view, but the peers still need it.
+            out.append(Broadcast(own_timeout))
         replica.enter(now, timeout.view + 1, certificate, out)
         self.unannounced = replica.leads
         if replica.leads:

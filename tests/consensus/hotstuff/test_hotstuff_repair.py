@@ -98,6 +98,18 @@ def test_an_office_that_missed_that_leader_after_leader_was_given_up_waits_as_lo
     assert saw_all.failures - 1 <= saw_one.failures <= saw_all.failures
 
 
+def test_a_replica_that_completes_a_timeout_certificate_broadcasts_its_own_timeout():
+    """Its peers need that TIMEOUT for their certificates if the next leader is down."""
+    net = Net(4, QUICK, check_safety=False, fate=lambda *_: ()).start()
+    high = beginning_of(0, 0, BEFORE_ALL)
+    for seat in (0, 2):
+        net.give(net.offices[3], net.offices[seat], net.timeout(seat, 4, high))
+
+    assert net.replica(3).view == 5
+    receivers = {receiver for *_, receiver, message in net.sent if message == net.timeout(3, 4, high)}
+    assert receivers == set(net.offices[:3])
+
+
 def test_an_office_that_was_away_for_long_fetches_page_after_page_of_decisions():
     net = Net(4, QUICK).start()
     last = net.offices[3]
