@@ -452,7 +452,7 @@ findings:
         seeds: 1
         vary: {leader: all, faults.leader-stops.at: [30 s, 1 min, 80 s]}
         values:
-          pbft_data: {is: 15.6 kB, ask: {metric: wire_bytes_per_entry}, between: [12.0 kB, 18.0 kB]}
+          pbft_data: {is: 15.7 kB, ask: {metric: wire_bytes_per_entry}, between: [12.0 kB, 18.0 kB]}
       - run: larger-signatures
         where: {consensus: pbft, costs: ed25519}
         seeds: 1
