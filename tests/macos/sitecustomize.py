@@ -51,6 +51,10 @@ class Platform(str):
         return find_platform_for(sys._getframe(1)).startswith(prefix)
 
 
+# The workers of pytest-xdist send their platform, and find its serialiser by the name of its type.
+Platform.__name__ = "str"
+
+
 def find_platform_for(frame):
     package = frame.f_globals.get("__package__") or ""
     is_ours = package.startswith("ipchain") or frame.f_code.co_filename.startswith(TESTS_PREFIX)

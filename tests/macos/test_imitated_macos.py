@@ -80,6 +80,6 @@ def test_an_office_crashes_and_restarts_over_mqtt_and_no_file_is_left(run_python
 
 def test_fast_tests_of_sockets_and_processes_pass(run_python):
     files = [ROOT / "tests/node" / name for name in FAST_FILES]
-    output = run_python("-m", "pytest", "-q", "-p", "no:cacheprovider", "-m", "not slow", *files)
+    output = run_python("-m", "pytest", "-n", "1", "-q", "-p", "no:cacheprovider", "-m", "not slow", *files)
     assert " passed" in output
     assert " skipped" not in output
