@@ -15,7 +15,10 @@ offices:
   QN: {name: Norland, near: US}
   QP: {name: Pacifica, near: JP}
   QX: {name: Examplia, near: EM}
-parties: [Lumen, Daintree, Umbra]
+parties:
+  Lumen: {}
+  Daintree: {}
+  Umbra: {}
 network: {profile: geographic, jitter: 10 %}
 
 variants:
