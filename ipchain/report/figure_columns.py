@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Final
 
+from ipchain.report.tables import Table
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 _RELEASED: Final = (
@@ -15,9 +16,14 @@ _RELEASED: Final = (
 _RELEASED_LATER: Final = (
     "losing_share wire_bytes_per_final wire_bytes_per_decision office_storage office_traffic "
     "office_processor_time storage_per_year traffic_per_year processor_time_per_year lapsed_by_delay "
-    "charged_after_end time_to_witnessed crossed news_time"
+    "charged_after_end time_to_witnessed crossed news_time "
+    "evidence_time motions_adopted round_trip_loss certain_round_trip_loss technical_pass_rate semantic_pass_rate "
+    "organisational_pass_rate legal_pass_rate strict_score weakest_link divergence staleness deadlines_met "
+    "mapping_coverage sourced_mapping_coverage status_agreement sourced_status_agreement status_contradictions "
+    "downtime offered_load committed_load effective_share unknown_effect_share days_to_effect holder_requests "
+    "disagreement_time"
 )
-"""Metrics of later releases, in the order of their columns. A new metric must not be inserted among them."""
+"""Metrics of later releases up to 0.5.0, in the order of their columns. A new metric must not be inserted among them."""
 
 
 def sort_metric_columns(columns: Iterable[str]) -> list[str]:
@@ -26,3 +32,14 @@ def sort_metric_columns(columns: Iterable[str]) -> list[str]:
     ordered_metrics = dict.fromkeys((*_RELEASED_LATER.split(), *ALL_METRICS))
     positions = {metric: index for index, metric in enumerate(ordered_metrics, 1) if metric not in released_metrics}
     return sorted(columns, key=lambda column: positions.get(column.partition(".")[0], 0))
+
+
+def move_new_metrics_last(table: Table) -> Table:
+    """Move the metrics added since 0.5.0 behind the other columns that followed the metrics in that release."""
+    new_metrics = set(ALL_METRICS).difference(_RELEASED.split(), _RELEASED_LATER.split())
+    is_new = [column.name.partition(".")[0] in new_metrics for column in table.columns]
+    indexes = sorted(range(len(is_new)), key=is_new.__getitem__)
+
+    columns = tuple(table.columns[index] for index in indexes)
+    rows = tuple(tuple(row[index] for index in indexes) for row in table.rows)
+    return Table(table.name, table.grain, columns, rows)

@@ -13,7 +13,7 @@ from ipchain.experiment.facts.records import Ballot, FaultSpan, Motion
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.stored import restore_facts
-from ipchain.report.figure_columns import sort_metric_columns
+from ipchain.report.figure_columns import move_new_metrics_last, sort_metric_columns
 from ipchain.report.office_tables import build_offices_table, build_series_table
 from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS
 from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS, list_request_values
@@ -245,7 +245,7 @@ def build_runs_table(summary: Summary) -> Table:
         *list_request_values(summary.requests),
         " ".join(f"{metric.name}.{stat}" for metric in summary.metrics for stat in metric.lower_bounds),
     )
-    return Table("runs", "run", columns, (row,))
+    return move_new_metrics_last(Table("runs", "run", columns, (row,)))
 
 
 def build_requests_table(run: RunFacts) -> Table:

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.comparisons.swept import find_numeric_settings
-from ipchain.report.figure_columns import sort_metric_columns
+from ipchain.report.figure_columns import move_new_metrics_last, sort_metric_columns
 from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS, list_request_values
 from ipchain.report.summary import to_json_number
 from ipchain.report.tables import Column, Table, Value, mark_assumed_law
@@ -56,7 +56,7 @@ def build_runs_table(comparison: Comparison) -> Table:
     rows = tuple(_build_run_row(comparison, run, metric_names) for run in comparison.runs)
     table = add_swept_columns(Table("runs", "run", columns, rows), comparison)
     last_values = [(*list_request_values(run.requests), " ".join(run.lower_bounds)) for run in comparison.runs]
-    return append_columns(table, (*REQUEST_COLUMNS, LOWER_BOUNDS_COLUMN), last_values)
+    return move_new_metrics_last(append_columns(table, (*REQUEST_COLUMNS, LOWER_BOUNDS_COLUMN), last_values))
 
 
 def _build_run_row(comparison: Comparison, run: FinishedRun, metric_names: Sequence[str]) -> tuple[Value, ...]:
