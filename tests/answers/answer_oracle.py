@@ -10,7 +10,7 @@ from wording import pattern
 from ipchain.checkers.verdict import Finding
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.sentences.catalogue import load_section
-from ipchain.trace import EffectShown, RegisterShown, StepDecided, StoreOpened, VoteCast
+from ipchain.trace import EffectShown, EntrySkipped, RegisterShown, StepDecided, StoreOpened, VoteCast
 
 IN_EFFECT = re.compile(r"^(?!.*not known whether).* is effective")
 LATIN_SENTENCE = re.compile(r"[a-z]+ [a-z]+ [a-z]+")
@@ -23,15 +23,25 @@ def falsehoods(result, answer):
 
 
 def ledgers(result):
-    """The honest offices' copies by name: block digests, and entries by digest."""
+    """The honest offices' copies by name: block digests, and executed entries by digest."""
     liars, names = find_byzantine_offices(result.scenario), {one.code: one.name for one in result.scenario.offices}
     return {
         names[office]: (
             [record.header.digest for record in copy],
-            {entry.digest for record in copy for entry in record.batch.entries},
+            _find_executed_entries(result, office),
         )
         for office, copy in result.ledgers.items()
         if office not in liars
+    }
+
+
+def _find_executed_entries(result, office):
+    skipped = {(event.height, event.index) for _, event in _events(result, EntrySkipped) if event.office == office}
+    return {
+        entry.digest
+        for record in result.ledgers[office]
+        for index, entry in enumerate(record.batch.entries)
+        if (record.header.height, index) not in skipped
     }
 
 

@@ -37,5 +37,6 @@ def test_a_request_that_an_office_drops_stays_pending_and_lets_no_limit_pass(mon
 
     monkeypatch.setattr(Office, "submit", drop_one_request)
     result = ipchain.run(scenario)
-    assert (result.request_counts.committed, result.request_counts.pending) == (15, 1)
+    # The office's two later requests must not overtake the dropped one.
+    assert (result.request_counts.committed, result.request_counts.pending) == (13, 3)
     assert result.verdict == "not-tested"

@@ -41,7 +41,7 @@ def test_a_mistake_is_found_in_a_history_that_holds_without_it(mutant):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("name", "first"), [("F05", 119), ("F08", 25), ("F17", 47), ("F20", 15)])
+@pytest.mark.parametrize(("name", "first"), [("F08", 25), ("F17", 47), ("F20", 15)])
 def test_the_third_draw_has_false_certificates_royalties_abroad_and_followed_decisions(name, first):
     played = first_finding(BY_ID[name], range(first, MOST_SEEDS), draw=3)
 
@@ -49,8 +49,11 @@ def test_the_third_draw_has_false_certificates_royalties_abroad_and_followed_dec
 
 
 @pytest.mark.slow
-def test_the_fourth_draw_also_has_false_timeout_certificates():
-    assert first_finding(BY_ID["F05"], range(1306, 2000), draw=4) is not None
+@pytest.mark.parametrize(("draw", "first"), [(3, 1044), (4, 1306)])
+def test_the_third_and_fourth_draws_have_false_timeout_certificates(draw, first):
+    finding = first_finding(BY_ID["F05"], range(first, 2000), draw=draw)
+
+    assert play(schedule_of("hotstuff", finding.seed, draw=draw)).broken == ()
 
 
 @pytest.mark.slow
