@@ -23,7 +23,7 @@ _RELEASED_LATER: Final = (
     "downtime offered_load committed_load effective_share unknown_effect_share days_to_effect holder_requests "
     "disagreement_time"
 )
-"""Metrics of later releases up to 0.5.0, in the order of their columns. A new metric must not be inserted among them."""
+"""Later metrics up to 0.5.0, in the order of their columns. A new metric must not be inserted among them."""
 
 
 def sort_metric_columns(columns: Iterable[str]) -> list[str]:
