@@ -12,7 +12,7 @@ import pytest
 from commands import HEALTHY, ipchain, write
 from tools import require
 
-from ipchain.cli import filing, law, running_office
+from ipchain.cli import filing, law, node_export, running_office, showing, vouching
 from ipchain.node.local_network.state import read_state
 from ipchain.node.presence import mark_present
 
@@ -78,7 +78,8 @@ def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch
 @pytest.mark.parametrize("has_data", [False, True])
 @pytest.mark.parametrize("command", ["show EM mark-1", "file EM renew right=mark-1", "backup EM copy.db"])
 def test_an_office_that_is_starting_is_not_called_down(tmp_path, monkeypatch, command, has_data):
-    for module in (running_office, filing, law):  # one that is first imported under the patch would keep the 0
+    # A module that is first imported under the patch would keep the 0.
+    for module in (running_office, filing, law, node_export, showing, vouching):
         monkeypatch.setattr(module, "TIMEOUT_S", 0)
     monkeypatch.setattr("ipchain.cli.running_office._GRACE_S", 0)
     if has_data:
