@@ -46,8 +46,9 @@ def pre_prepare_refusal(
         return refusals.OTHER_DIGEST
     if batch.proposer != primary:
         return refusals.WRONG_PROPOSER
-    # A batch that a NEW-VIEW requires may be old: a quorum checked its time earlier.
-    if not has_begun(batch.proposed_at, now) or (accepted is None and not is_recent(batch.proposed_at, now)):
+    # A batch that a NEW-VIEW requires may be old: a quorum checked its time earlier. A null request has no time.
+    must_be_recent = accepted is None and bool(batch.entries)
+    if not has_begun(batch.proposed_at, now) or (must_be_recent and not is_recent(batch.proposed_at, now)):
         return refusals.WRONG_TIME
     if message.digest != batch.digest:
         return refusals.WRONG_DIGEST

@@ -11,6 +11,7 @@ from ipchain.consensus.pbft.epochs import EPOCH_STRIDE, interval_for, next_epoch
 from ipchain.consensus.pbft.learner import PbftLearner
 from ipchain.consensus.pbft.messages import Checkpoint, CommitVote, Prepare, PrePrepare
 from ipchain.consensus.pbft.request_bodies import null_request
+from ipchain.names import HOUR
 
 K = QUICK.checkpoint_interval
 LAST = next_epoch(QUICK, 3) - 1
@@ -60,6 +61,16 @@ def test_an_admitted_office_votes_from_the_next_epoch_on_and_a_quiet_ledger_gets
     net.submit(4, 5)
     assert net.run(2_000 * MS, until=lambda: net.all_done(4, 5))
     assert voters_since(net, moment) == set(net.offices[:5])
+
+
+def test_an_epoch_is_filled_although_the_clock_is_far_from_the_time_of_a_null_request():
+    """Deployed offices count their time from 1970."""
+    net = Net(4, observers=2)
+    net.now = 9 * HOUR
+    net.start()
+    net.change_members(*net.offices[:5])
+
+    assert net.run(5_000 * MS, until=lambda: net.heights() == [next_epoch(QUICK, 1) - 1] * 6)
 
 
 def test_an_expelled_office_reads_on_and_its_votes_never_count_again():
