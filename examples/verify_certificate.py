@@ -732,6 +732,23 @@ def check_proof(model, certificate, keys):
         need(office in seats.weights and is_signed, NOT_FINAL)
 
 
+def may_need_newer_keys(reason, certificate, keys, issuer_signatures):
+    """True if a key that is missing from outdated keys could explain this reason."""
+    entry, wrong = certificate.entry, "entry-signature-wrong"
+    if reason not in {"issuer-signature-wrong", wrong, NOT_FINAL, "voucher-wrong"}:
+        return False
+    if len({keys.signed(*signature) for signature in issuer_signatures}) > 1:
+        return False
+    body = decode(entry.body, BODIES, reason)
+    signed = ("transaction", entry.body, entry.signature)
+    if hasattr(body, "key"):
+        if body.network != keys.network or not is_signature(body.key, body.network, *signed):
+            return False
+        if all(key.key != body.key.hex() for key in keys.keys):
+            return any((key.office, key.role) == (body.office, "event") for key in keys.keys)
+    return reason != wrong and keys.signed(body.office, *signed)
+
+
 def verify(raw_certificate, raw_keys):
     """Return the verdict, the body of the entry and the extract. Raises Refused."""
     (file, certificate), keys = read_certificate(raw_certificate), read_keys(raw_keys)
@@ -746,11 +763,19 @@ def verify(raw_certificate, raw_keys):
     ever = {office for seats in keys.members for office in seats.weights}
     need(file.network == keys.network, "other-network")
     need(issuer in {*ever, *keys.other_members, *keys.former_other_members}, "issuer-not-a-member")
-    need(keys.signed(*on_block), "issuer-signature-wrong")
-    body = check_entry(certificate, keys)
-    check_proof(file.model, certificate, keys)
     offices = [office for office, _ in certificate.vouchers]
-    need(is_ascending(offices) and ever >= set(offices) and all(keys.signed(*one) for one in vouchers), "voucher-wrong")
+    try:
+        need(keys.signed(*on_block), "issuer-signature-wrong")
+        body = check_entry(certificate, keys)
+        check_proof(file.model, certificate, keys)
+        need(is_ascending(offices) and ever >= set(offices), "voucher-wrong")
+        need(all(keys.signed(*voucher) for voucher in vouchers), "voucher-wrong")
+    except Refused as refusal:
+        are_keys_older = not of_a_run and (keys.height is None or keys.height < file.extract.height)
+        issuer_signatures = [on_block, on_extract, *(voucher for voucher in vouchers if voucher[0] == issuer)]
+        if are_keys_older and may_need_newer_keys(refusal.reason, certificate, keys, issuer_signatures):
+            raise Refused("needs-newer-keys", "not-proven") from None
+        raise
     need(keys.signed(*on_extract), "extract-signature-wrong")
     check_extract(file.extract, certificate, body, of_a_run=of_a_run)
     check_extract_itself(file.extract, of_a_run=of_a_run)

@@ -17,7 +17,7 @@ from ipchain.encoding import digest_of
 from ipchain.errors import EncodingError
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
-from ipchain.ledger.transaction import is_signed_by_its_office
+from ipchain.ledger.transaction import is_signed_as_claimed
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import Event, Rejected
 
@@ -205,6 +205,6 @@ class Auditor:
         if not self.byzantine_offices:
             return True
         try:
-            return all(is_signed_by_its_office(entry, self.context.verifier) for entry in batch.entries)
+            return all(is_signed_as_claimed(entry, self.context.verifier) for entry in batch.entries)
         except EncodingError:
             return False

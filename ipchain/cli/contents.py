@@ -12,6 +12,7 @@ from datetime import date
 from pathlib import Path
 from typing import Annotated, Final, TypeVar
 
+import msgspec
 from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
@@ -29,11 +30,14 @@ from ipchain.cli.running_office import (
 )
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.confidential import MAX_TEXT_BYTES, DepositFingerprint
+from ipchain.identity.key_history import KeyHistory
+from ipchain.interop.consortium_keys import is_keys_file, parse_keys_file
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeOutdated
 from ipchain.node.deposit_checks import format_repair_advice
 from ipchain.node.disclosure_file import Judgement, encode_disclosure_file, parse_disclosure_file, verify_disclosure
-from ipchain.node.keys import read_consortium
+from ipchain.node.keys.consortium import parse_consortium
+from ipchain.node.keys.key_text import read_bounded
 from ipchain.node.presence import format_data_option
 from ipchain.node.storage.database import DatabaseFault
 from ipchain.node.storage.sqlite import SqliteDatabase
@@ -81,14 +85,28 @@ _UNREADABLE_REASONS: Final = {
     "behind": "{office} is catching up, cut off or in quarantine, and may have missed an erasure",
 }
 
+_NEWER_KEYS_ADVICE: Final = (
+    "give --consortium the renewed consortium file or a member's current keys file ('ipchain consortium keys'), "
+    "or let an office look: --office CODE"
+)
+
 _VERIFICATION_RESULTS: Final[dict[Judgement, tuple[Exit, str]]] = {
     "as-entered": (Exit.SUCCESS, "This is the text that {office} entered."),
     "another-text": (Exit.FAILURE, "This is NOT the text that {office} entered."),
-    "not-signed": (Exit.FAILURE, "{office} did not sign this entry with any key that the consortium file has."),
+    "not-signed": (
+        Exit.FAILURE,
+        "{office} did not sign this entry with any key that this file has. If the file may be out of date, "
+        + _NEWER_KEYS_ADVICE,
+    ),
+    "unknown-key": (
+        Exit.NOT_TESTED,
+        "Not proven: this file does not have the key that signed the entry. It may be a newer key of {office}, or that "
+        "of a stranger. To decide, " + _NEWER_KEYS_ADVICE,
+    ),
     "no-contents": (Exit.FAILURE, "This entry has no confidential text, or is not on the ledger."),
     "former-key": (
         Exit.NOT_TESTED,
-        "The text matches, but {office} has replaced the key that signed it. Let an office look: --office CODE",
+        "The text matches, but the signing key of {office} was replaced or revoked. Let an office look: --office CODE",
     ),
 }
 
@@ -123,7 +141,7 @@ def verify(
     /,
     *,
     consortium: Annotated[
-        Path | None, flag("--consortium", help="Check it by the offices' keys in this file; no ledger is needed.")
+        Path | None, flag("--consortium", help="Check it by this consortium file or keys file; no ledger is needed.")
     ] = None,
     office: Annotated[
         str | None, flag("--office", help="Let this office, which runs on this computer, check it by its own ledger.")
@@ -148,7 +166,7 @@ def verify(
     content = disclosure.entry.content
     judgement: Judgement
     if consortium is not None:
-        judgement = verify_disclosure(disclosure, read_consortium(consortium))
+        judgement = verify_disclosure(disclosure, _read_key_history(consortium))
     else:
         assert office is not None
         data_folder = resolve_data_folder(office, folder, data)
@@ -171,6 +189,20 @@ def verify(
     if exit_code is Exit.SUCCESS:
         print(escape_controls(f"{_describe_origin(disclosure)}."))
     return exit_code
+
+
+def _read_key_history(path: Path) -> KeyHistory:
+    """Read the keys in a consortium file or a keys file."""
+    raw = read_bounded(path)
+    if not is_keys_file(raw):
+        return parse_consortium(raw, str(path)).key_history
+    try:
+        keys = parse_keys_file(raw)
+    except msgspec.DecodeError as error:
+        raise UsageError(f"{path} is neither a consortium file nor a valid keys file ({error})") from None
+    if keys.is_simulated:
+        raise UsageError(f"{path} has the keys of a simulated run, with which anybody can sign")
+    return keys.build_history()
 
 
 def _judge_by_reason(reason: str) -> Judgement:

@@ -25,11 +25,12 @@ from ipchain.encoding import encode, size_bytes
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.roster import Membership
+from ipchain.ledger import transaction
 from ipchain.ledger.block import Block, Header, compute_batch_digest
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.merkle import compute_audit_path, verify_audit_path
-from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
+from ipchain.ledger.transaction import SignedTransaction, is_signed_as_claimed
 from ipchain.names import Digest, Height, Micros, OfficeId
 
 PURPOSE = "certificate"
@@ -134,12 +135,7 @@ def check_certificate(
 
     # The entry and the proof are verified with the keys that were valid at the block's height.
     block_verifier = verifier.about(header.height)
-    try:
-        if not is_signed_by_its_office(certificate.entry, block_verifier):
-            return ENTRY_NOT_SIGNED
-        if keys is not None and keys.find_key_fault(certificate.entry.content, header.height):
-            return ENTRY_NOT_SIGNED
-    except EncodingError:
+    if not _is_signed_with_valid_key(certificate.entry, header.height, block_verifier, keys):
         return ENTRY_NOT_SIGNED
 
     if not verify_audit_path(
@@ -172,6 +168,21 @@ def check_certificate(
     if not vouching_offices or _sum_weights(current_members, vouching_offices) < required_weight:
         return NOT_PROVEN
     return ""
+
+
+def _is_signed_with_valid_key(
+    entry: SignedTransaction, height: Height, verifier: Verifier, keys: KeyRegistry | None
+) -> bool:
+    """Return whether the entry's office signed it. A key that it names must be known to `keys`, or else `verifier`."""
+    try:
+        content = entry.content
+    except EncodingError:
+        return False
+    if not is_signed_as_claimed(entry, verifier):
+        return False
+    if keys is not None:
+        return not keys.find_key_fault(content, height)
+    return verifier.verify(content.office, transaction.PURPOSE, entry.body, entry.signature)
 
 
 def _sum_weights(members: Membership, offices: Iterable[OfficeId]) -> int:

@@ -20,6 +20,7 @@ from msgspec import Meta, Struct
 from ipchain.consensus.catalogue import MODELS, certified_by
 from ipchain.consensus.quorum import weak_certificate
 from ipchain.encoding import encode
+from ipchain.errors import EncodingError
 from ipchain.identity.key_history import KeyHistory, KeyTenure
 from ipchain.identity.keys import forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole, get_key_role
@@ -27,8 +28,8 @@ from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.interop import certificate, certificate_file
 from ipchain.interop.certificate_file import CertificateFile
 from ipchain.interop.extract_check import find_contradiction
-from ipchain.ledger import transaction
 from ipchain.ledger.chain import Chain
+from ipchain.ledger.transaction import find_signing_key, is_signed_with_unknown_key
 from ipchain.names import Height, OfficeId
 from ipchain.text_files import decode_text
 
@@ -39,6 +40,12 @@ SIMULATED: Final = "simulated/"
 OTHER_NETWORK: Final = "other-network"
 EXTRACT_NOT_SIGNED: Final = "extract-signature-wrong"
 SIGNER_CHANGED: Final = "signer-changed"
+NEEDS_NEWER_KEYS: Final = "needs-newer-keys"
+
+_SIGNATURE_FAULTS: Final = frozenset(
+    {certificate.ISSUER_NOT_SIGNED, certificate.ENTRY_NOT_SIGNED, certificate.NOT_DECIDED, certificate.VOUCHER_WRONG}
+)
+"""The reasons that a genuine certificate gets if the verifier lacks a key."""
 
 _Block = Annotated[int, Meta(ge=0, lt=1 << 62)]
 _Code = Annotated[OfficeId, Meta(pattern=r"^[A-Z]{2}\Z")]
@@ -167,6 +174,11 @@ def format_keys_file(keys: ConsortiumKeys) -> bytes:
     return msgspec.json.format(msgspec.json.encode(keys), indent=2) + b"\n"
 
 
+def is_keys_file(raw: bytes) -> bool:
+    """Return whether these bytes are meant as a keys file, rather than as a consortium file."""
+    return decode_text(raw).lstrip().startswith("{")
+
+
 def parse_keys_file(raw: bytes) -> ConsortiumKeys:
     """Parse a keys file. Raises msgspec.DecodeError."""
     return msgspec.json.decode(decode_text(raw), type=ConsortiumKeys)
@@ -177,7 +189,7 @@ def check_certificate_file(file: CertificateFile, keys: ConsortiumKeys) -> str:
     if file.network != keys.network:
         return OTHER_NETWORK
     if reason := _check_with_any_key(file, keys):
-        return reason
+        return NEEDS_NEWER_KEYS if _may_be_due_to_newer_key(reason, file, keys) else reason
     if reason := find_contradiction(file, of_a_run=keys.is_simulated):
         return reason
 
@@ -248,11 +260,7 @@ def _check_with_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
     if reason not in {"", certificate.NOT_PROVEN}:
         return reason
 
-    # That check relies on an office's own ledger for the key that an entry names, the model, and who the hub is.
-    # An outsider has no ledger, so these are checked here.
-    entry = cert.entry
-    if not any_key.about(height).verify(entry.content.office, transaction.PURPOSE, entry.body, entry.signature):
-        return certificate.ENTRY_NOT_SIGNED
+    # That check relies on an office's own ledger for the model and for who the hub is. An outsider has no ledger.
     expected_proof_type = model.certificate.struct if model.certificate else type(None)
     if type(cert.proof) is not expected_proof_type:
         return certificate.NOT_DECIDED
@@ -261,6 +269,34 @@ def _check_with_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
     if not any_key.verify(cert.issuer, certificate_file.PURPOSE, file.statement, file.signature):
         return EXTRACT_NOT_SIGNED
     return ""
+
+
+def _may_be_due_to_newer_key(reason: str, file: CertificateFile, keys: ConsortiumKeys) -> bool:
+    """Return whether a key change that these keys do not cover could explain this fault of the certificate."""
+    covers_certificate = keys.height is not None and keys.height >= file.extract.height
+    if reason not in _SIGNATURE_FAULTS or covers_certificate or keys.is_simulated:
+        return False
+
+    # The issuer makes all its signatures with one key, so a mix of valid and invalid ones shows an alteration.
+    cert = file.certificate
+    history = keys.build_history()
+    any_key = _FilteredVerifier(history, lambda _: True)
+    issuer_signatures = [
+        (certificate.PURPOSE, cert.header.digest, cert.signature),
+        (certificate_file.PURPOSE, file.statement, file.signature),
+    ]
+    for office, voucher in cert.vouchers:
+        if office == cert.issuer:
+            issuer_signatures.append((certificate.VOUCHER_PURPOSE, encode((cert.header.digest, cert.index)), voucher))
+    if len({any_key.verify(cert.issuer, *signature) for signature in issuer_signatures}) > 1:
+        return False
+
+    try:
+        if is_signed_with_unknown_key(cert.entry, history):
+            return True
+        return reason != certificate.ENTRY_NOT_SIGNED and find_signing_key(cert.entry, history) is not None
+    except EncodingError:
+        return False
 
 
 def _build_membership(weights: dict[OfficeId, int]) -> Membership:

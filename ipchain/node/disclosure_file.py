@@ -7,7 +7,7 @@
       "salt": "...", "entry": "...", "signature": "..."
     }
 
-The consortium file suffices to check that the office signed a commitment to this text. Only an office can confirm that
+A history of keys suffices to check that the office signed a commitment to this text. Only an office can confirm that
 the entry is also on the ledger (`ipchain.office.disclosure`).
 """
 
@@ -17,15 +17,16 @@ import msgspec
 
 from ipchain.errors import EncodingError, UsageError
 from ipchain.identity.confidential import Opening, compute_commitment
-from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
-from ipchain.node.keys.consortium import ConsortiumFile
+from ipchain.identity.key_history import KeyHistory
+from ipchain.ledger.transaction import SignedTransaction, find_signing_key, is_signed_with_unknown_key
 from ipchain.office.disclosure import Disclosure
 from ipchain.rights.confidential_action import find_confidential_contents
 from ipchain.text_files import decode_text
 
-Judgement = Literal["as-entered", "another-text", "former-key", "not-signed", "no-contents"]
-"""`former-key`: signed with a key that the office has replaced since, which a thief may have; an office has to say
-whether the entry is on the ledger. `not-signed`: by no key that this consortium file has for the office."""
+Judgement = Literal["as-entered", "another-text", "former-key", "unknown-key", "not-signed", "no-contents"]
+"""`former-key`: signed with a key that was replaced or revoked since, which a thief may have; an office has to say
+whether the entry is on the ledger. `unknown-key`: signed with a key that the entry names and the history lacks; it may
+be the office's newer key, or anybody's. `not-signed`: by no key that the history has for the office."""
 
 _NOTE: Final = (
     "Whoever has this file can read the text. Check it: ipchain contents verify FILE --consortium consortium.yaml"
@@ -67,17 +68,18 @@ def parse_disclosure_file(raw: bytes, name: str) -> Disclosure:
     return Disclosure(entry, Opening(file.text, file.salt))
 
 
-def verify_disclosure(disclosure: Disclosure, consortium: ConsortiumFile) -> Judgement:
-    """Verify a disclosure with the consortium file alone."""
+def verify_disclosure(disclosure: Disclosure, history: KeyHistory) -> Judgement:
+    """Verify a disclosure with the offices' public keys alone."""
     confidential = find_confidential_contents(disclosure.entry)
     if confidential is None:
         return "no-contents"
-    verifier = consortium.build_verifier()
-    if not is_signed_by_its_office(disclosure.entry, verifier.about(0)):
+
+    signing_key = find_signing_key(disclosure.entry, history)
+    if signing_key is None and not is_signed_with_unknown_key(disclosure.entry, history):
         return "not-signed"
-    if (
-        compute_commitment(consortium.network, confidential.binding, disclosure.opening)
-        != confidential.contents.commitment
-    ):
+    commitment = compute_commitment(history.network, confidential.binding, disclosure.opening)
+    if commitment != confidential.contents.commitment:
         return "another-text"
-    return "as-entered" if is_signed_by_its_office(disclosure.entry, verifier) else "former-key"
+    if signing_key is None:
+        return "unknown-key"
+    return "as-entered" if signing_key.until_height is None else "former-key"

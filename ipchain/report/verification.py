@@ -30,11 +30,13 @@ from ipchain.interop.certificate_file import (
     read_certificate,
 )
 from ipchain.interop.consortium_keys import (
+    NEEDS_NEWER_KEYS,
     OTHER_NETWORK,
     SIGNER_CHANGED,
     ConsortiumKeys,
     check_certificate_file,
     find_missing_vouchers,
+    is_keys_file,
     list_valid_vouchers,
     parse_keys_file,
 )
@@ -161,7 +163,7 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
     if reason == NOT_PROVEN:
         return structs.replace(_reject_as_incomplete(file, trusted_keys), sections=(keys_section,))
     if reason:
-        verdict = "not-proven" if reason == SIGNER_CHANGED else "not-genuine"
+        verdict = "not-proven" if reason in {SIGNER_CHANGED, NEEDS_NEWER_KEYS} else "not-genuine"
         rejection = _reject(verdict, reason, network=_sanitize(file.network), known=_sanitize(trusted_keys.network))
         return structs.replace(rejection, sections=(keys_section,))
 
@@ -215,8 +217,7 @@ def _reject_as_incomplete(file: CertificateFile, keys: ConsortiumKeys) -> Verifi
 
 def _parse_keys(raw: bytes) -> tuple[ConsortiumKeys, str]:
     """Parse a keys file or a consortium file. Return the keys, and the fingerprint to confirm with their source."""
-    text = decode_text(raw)
-    if text.lstrip().startswith("{"):
+    if is_keys_file(raw):
         keys = parse_keys_file(raw)
         return keys, compute_keys_fingerprint(keys)
     consortium = parse_consortium(raw, "the consortium file")

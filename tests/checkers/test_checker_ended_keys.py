@@ -47,8 +47,9 @@ def test_the_block_of_the_change_is_the_last_of_the_old_key(act):
         [change(REPLACED), entered(OTHER, 3)],
         [change(REPLACED), change(KeyRotation("EM", "event", NEW, OTHER, b"", b"", b""), 3), entered(NEW, 4)],
         [change(REVOKED), entered(OTHER, 3)],
+        [entered(OTHER, 3)],
     ],
-    ids=["too early", "unknown", "replaced twice", "after a revocation"],
+    ids=["too early", "unknown", "replaced twice", "after a revocation", "without any change"],
 )
 def test_an_entry_under_any_other_key_that_takes_effect_is_flagged(events):
     assert tally_of(KeyValidityGuarantee(), *events).first_violation.observed.key == "keys.took-effect"

@@ -6,7 +6,7 @@ from sample_blocks import IDEAL, entry
 from ipchain.encoding import digest, encode
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import IdealSignatures
-from ipchain.ledger.transaction import PURPOSE, SignedTransaction, Transaction, is_signed_by_its_office
+from ipchain.ledger.transaction import PURPOSE, SignedTransaction, Transaction, is_signed_as_claimed
 
 
 def test_an_entry_is_named_by_its_body_not_by_its_signature():
@@ -23,17 +23,17 @@ def test_an_entry_gives_back_what_was_signed():
 def test_only_the_office_named_inside_can_have_signed():
     forged = entry(1, office="EM", signer=IDEAL.create_signer("RU"))
 
-    assert is_signed_by_its_office(entry(1), IDEAL)
-    assert not is_signed_by_its_office(forged, IDEAL)
+    assert is_signed_as_claimed(entry(1), IDEAL)
+    assert not is_signed_as_claimed(forged, IDEAL)
 
 
 def test_a_signature_for_another_purpose_network_or_body_does_not_count():
     body = entry(3).body
     signer = IDEAL.create_signer("EM")
 
-    assert not is_signed_by_its_office(SignedTransaction(body, signer.sign("pbft", body)), IDEAL)
-    assert not is_signed_by_its_office(SignedTransaction(body, signer.sign(PURPOSE, entry(4).body)), IDEAL)
-    assert not is_signed_by_its_office(entry(3, ideal=IdealSignatures("elsewhere")), IDEAL)
+    assert not is_signed_as_claimed(SignedTransaction(body, signer.sign("pbft", body)), IDEAL)
+    assert not is_signed_as_claimed(SignedTransaction(body, signer.sign(PURPOSE, entry(4).body)), IDEAL)
+    assert not is_signed_as_claimed(entry(3, ideal=IdealSignatures("elsewhere")), IDEAL)
 
 
 @pytest.mark.parametrize("body", [b"", b"\xc1", encode(("EM", 1)), entry(1).body + b"\x00"])

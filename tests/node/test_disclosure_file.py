@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
@@ -31,7 +30,7 @@ DAY = datetime.now(UTC).date()
 
 @pytest.fixture(scope="module")
 def made(tmp_path_factory):
-    """A consortium, and what a reader of EM's entry can show."""
+    """A consortium's keys, and what a reader of EM's entry can show."""
     folder = tmp_path_factory.mktemp("keys")
     consortium = consortium_in(folder)
     cipher, hand = (
@@ -43,28 +42,27 @@ def made(tmp_path_factory):
     entry = sign(Transaction("EM", 1, DAY.toordinal(), "step", kind, payload), hand)
     reader = open_cipher(folder / "RU", consortium, "RU", None, test_keys=True)
     letter = find_confidential_contents(entry)
-    return consortium, Disclosure(entry, reader.open(letter.binding, letter.contents))
+    return consortium.key_history, Disclosure(entry, reader.open(letter.binding, letter.contents))
 
 
 def test_a_text_proves_itself_by_the_file_and_the_public_keys_alone(made):
-    consortium, shown = made
+    history, shown = made
 
     assert shown.opening.text == TEXT
     assert parse_disclosure_file(encode_disclosure_file(shown), "x") == shown
-    assert verify_disclosure(parse_disclosure_file(encode_disclosure_file(shown), "x"), consortium) == "as-entered"
+    assert verify_disclosure(parse_disclosure_file(encode_disclosure_file(shown), "x"), history) == "as-entered"
 
 
 def test_whatever_is_changed_is_found(made, tmp_path):
-    consortium, shown = made
+    history, shown = made
     other = changed(shown, opening=Opening("Royalty: 2 % of net sales", shown.opening.salt))
     forged = changed(shown, entry=changed(shown.entry, signature=bytes(64)))
 
-    assert verify_disclosure(other, consortium) == "another-text"
-    assert verify_disclosure(forged, consortium) == "not-signed"
-    assert verify_disclosure(shown, replace(consortium, members=consortium_in(tmp_path).members)) == "not-signed"
+    assert verify_disclosure(other, history) == "another-text"
+    assert verify_disclosure(forged, history) == "not-signed"
+    assert verify_disclosure(shown, consortium_in(tmp_path).key_history) == "not-signed"
     assert (
-        verify_disclosure(changed(shown, entry=changed(shown.entry, body=made_plain(shown))), consortium)
-        == "no-contents"
+        verify_disclosure(changed(shown, entry=changed(shown.entry, body=made_plain(shown))), history) == "no-contents"
     )
 
 

@@ -55,7 +55,7 @@ class _KeyHistory(Struct):
 
 
 class KeyValidityGuarantee:
-    """Checks the entries and votes of offices whose key has changed."""
+    """Checks the entries and votes of offices whose key has changed, and every entry that names a key."""
 
     __slots__ = ("_histories", "tally")
     name: Final = "keys-end-in-time"
@@ -88,11 +88,11 @@ class KeyValidityGuarantee:
             return
         if event.verb == "take" and event.outcome == "final" and not event.right:
             _apply_registry_notice(key_history, transaction, event.height)
-        if event.signer not in key_history.signing_keys:
+        used_key = transaction.key if isinstance(transaction, KeyedTransaction) else None
+        if used_key is None and event.signer not in key_history.signing_keys:
             return
 
         self.tally.evaluation_count += 1
-        used_key = transaction.key if isinstance(transaction, KeyedTransaction) else None
         is_key_valid = used_key == key_history.find_signing_key(event.signer, event.height)
         takes_effect = event.outcome in _TOOK_EFFECT
         is_refused_for_key = event.reason in KEY_FAULTS

@@ -23,7 +23,7 @@ from ipchain.interop.certificate import (
     OTHER_LEDGER,
     VOUCHER_WRONG,
 )
-from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
+from ipchain.ledger.transaction import SignedTransaction, is_signed_as_claimed
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.actions import Import, Register
 from ipchain.trace import (
@@ -133,7 +133,7 @@ class EntrySignatureGuarantee:
             return "signed.other-office"
         if (transaction.kind, transaction.reference) != (event.verb, event.reference):
             return "signed.other-request"
-        if not is_signed_by_its_office(entry, self._verifier):
+        if not is_signed_as_claimed(entry, self._verifier):
             return "signed.forged"
         return ""
 
