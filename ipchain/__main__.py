@@ -30,5 +30,17 @@ def _decode_arguments_as_utf8() -> None:
         os.execve(sys.executable, [sys.executable, "-X", "utf8", *sys.orig_argv[1:]], environment)  # noqa: S606 - ourselves
 
 
+def _drop_working_folder_from_path() -> None:
+    """Undo what `python -m` adds to the import path, unless ipchain is there. The command imports no user's file."""
+    source_folder = os.path.dirname(os.path.dirname(__file__))  # noqa: PTH120 - pathlib could come from that folder
+    try:
+        working_folder = os.getcwd()  # noqa: PTH109 - likewise
+    except OSError:
+        return
+    if not sys.flags.safe_path and sys.path[0] == working_folder != source_folder:
+        del sys.path[0]
+
+
 if __name__ == "__main__":
+    _drop_working_folder_from_path()
     sys.exit(main())

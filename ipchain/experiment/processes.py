@@ -21,6 +21,7 @@ from itertools import islice
 from multiprocessing.connection import Connection, wait
 from typing import Any, Final, Generic, Self, TypeVar, cast
 
+from ipchain.child_processes import build_worker_command
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.plugins.mistakes import CodeNotAllowed, PluginError
 from ipchain.problems import ScenarioError
@@ -30,8 +31,6 @@ Result = TypeVar("Result")
 
 MAX_WORKERS_ON_WINDOWS: Final = 61
 """On Windows, Python can wait for at most 63 handles, and needs two of them itself."""
-
-_NEW_INTERPRETER: Final = f"import sys; sys.path[:] = sys.argv[2:]; import {__name__} as it; it.main(int(sys.argv[1]))"
 
 
 class BugInWorker(IpchainError):
@@ -157,9 +156,8 @@ class ProcessPool(Generic[Item, Result]):
         self._cleanup.callback(process.kill)
 
     def _spawn(self, worker_end: Connection) -> None:
-        python = (sys.executable, "-X", f"utf8={sys.flags.utf8_mode}", "-c", _NEW_INTERPRETER)
         process = subprocess.Popen(  # noqa: S603 - our own interpreter and program
-            (*python, str(worker_end.fileno()), *map(str, sys.path)),
+            build_worker_command(f"import {__name__} as module; module.main({worker_end.fileno()})"),
             stdin=subprocess.DEVNULL,
             stdout=2 if sys.stdout is sys.stderr else None,  # as `--json` redirects it
             **_build_inheritance_options(worker_end.fileno()),

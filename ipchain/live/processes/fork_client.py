@@ -10,7 +10,6 @@ import asyncio
 import os
 import resource
 import signal
-import sys
 from collections import deque
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
@@ -19,6 +18,7 @@ from typing import Final
 
 from msgspec import json
 
+from ipchain.child_processes import build_module_command
 from ipchain.errors import ComputerError
 from ipchain.live.processes.run_layout import PLUGIN_FAILED, RelayerRequest, RunLayout, SpawnRequest
 from ipchain.plugins.mistakes import PluginError
@@ -135,10 +135,7 @@ class ForkClient:
 async def run_fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
     """Run the fork server. On exit it kills all its processes and removes the folder of the run."""
     process = await asyncio.create_subprocess_exec(
-        sys.executable,
-        "-P",  # do not import from the working directory
-        "-m",
-        "ipchain.live.processes.fork_server",
+        *build_module_command("ipchain.live.processes.fork_server"),
         stdin=asyncio.subprocess.PIPE,
         stdout=asyncio.subprocess.PIPE,
         start_new_session=True,

@@ -88,7 +88,8 @@ def stop_unlisted_processes(folder: Path) -> int:
     """Stop offices, then brokers, of a folder whose state file is damaged. Returns how many."""
     offices, brokers = [], []
     for candidate, arguments in process.find_processes_for_folder(folder):
-        if arguments[1:4] in {("-m", "ipchain", "node"), ("-m", "ipchain", "gateway")}:
+        module_start = arguments.index("-m") if "-m" in arguments else 0  # after the interpreter's options
+        if arguments[module_start:][:3] in {("-m", "ipchain", "node"), ("-m", "ipchain", "gateway")}:
             offices.append(candidate)
         elif Path(arguments[0]).name in tuple(Make):
             brokers.append(candidate)

@@ -6,12 +6,12 @@ Not here: stopping them (`brokers.stop_network`), why a key never gets a second 
 """
 
 import asyncio
-import sys
 from pathlib import Path
 from typing import Final
 
 import msgspec
 
+from ipchain.child_processes import build_module_command
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
 from ipchain.node import first_store
@@ -126,7 +126,7 @@ def start_tracked_process(
     folder: Path, state: NetworkState, name: str, arguments: tuple[str, ...], log: Path
 ) -> NetworkState:
     """Start `ipchain` with these arguments, and record the process in the network's state under this name."""
-    started = process.start((sys.executable, "-m", "ipchain", *arguments), log)
+    started = process.start(build_module_command("ipchain", *arguments), log)
     with guarded(started):
         state = msgspec.structs.replace(state, processes={**state.processes, name: started})
         write_state(folder, state)

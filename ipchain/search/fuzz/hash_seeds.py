@@ -14,6 +14,7 @@ from contextlib import contextmanager, suppress
 from importlib import import_module
 from typing import Final
 
+from ipchain.child_processes import build_worker_command
 from ipchain.errors import ComputerError
 from ipchain.scenario.describing.writer import self_contained
 from ipchain.scenario.files import CodeAccess, ScenarioText
@@ -33,10 +34,9 @@ Process = subprocess.Popen[str]
 @contextmanager
 def start_hash_seed_worker(hash_seed: str = "1") -> Iterator[Process]:
     """Start a worker process that imports ipchain and waits for schedules. Kill it when the context ends."""
-    # -P: a folder named ipchain in the user's working directory is not the program.
     with subprocess.Popen(  # noqa: S603 - our own interpreter and module
-        (sys.executable, "-P", "-c", _WORKER_PROGRAM),
-        env={**os.environ, "PYTHONHASHSEED": hash_seed, "PYTHONPATH": os.pathsep.join(filter(None, sys.path))},
+        build_worker_command(_WORKER_PROGRAM),
+        env={**os.environ, "PYTHONHASHSEED": hash_seed},
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
