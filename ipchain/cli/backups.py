@@ -8,8 +8,9 @@ A backup restores an office's records but not its right to vote in consensus, be
 import asyncio
 import os
 import shutil
+import sys
 import tempfile
-from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -17,12 +18,14 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
-from ipchain.cli.running_office import connect_when_ready
+from ipchain.cli.running_office import connect_when_ready, warn_unless_current
 from ipchain.errors import ComputerError, UsageError
+from ipchain.ledger.block import Header
 from ipchain.names import OfficeId
-from ipchain.node.control_client import OfficeGone, RequestRefused
-from ipchain.node.first_store import format_new_key_command
+from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
+from ipchain.node.first_store import find_store_owner, format_new_key_command
 from ipchain.node.keys import read_consortium
+from ipchain.node.storage.backup_file import BackupDamaged, inspect_backup
 from ipchain.node.storage.disk import FolderOnDisk, find_other_owner
 from ipchain.node.storage.opening import copy_store, restore_store
 from ipchain.node.storage.vault import count_damaged_deposits
@@ -38,9 +41,9 @@ _NO_VOTE_NOTICE: Final = "It will follow the others and answer, but not vote: it
 
 
 def backup(office: Office, to: BackupFile, /, *, folder: Folder = None, data: Data = None) -> Exit:
-    """Copy everything that an office has recorded into a new file, also while it runs.
+    """Copy everything that an office has recorded into a new file, also while it runs, and check the copy.
 
-    Exit code 1: the backup is made, but a deposit is missing or damaged in it.
+    Exit code 1: the store is damaged and no backup is made, or the backup lacks deposits or records.
     """
     data_folder = data or _find_office_folder(office, folder) / "data"
     if to.exists():
@@ -48,47 +51,101 @@ def backup(office: Office, to: BackupFile, /, *, folder: Folder = None, data: Da
     if not to.absolute().parent.is_dir():
         raise UsageError(f"there is no folder {to.absolute().parent}; make it first, or name another one")
 
-    async def back_up_running_office() -> str:
-        """Ask the office to copy its store. Return its problem with deposits, or an empty string."""
-        async with connect_when_ready(data_folder) as client:
-            running_office = (await client.standing()).office
-            if running_office != office:
-                raise UsageError(f"in {data_folder} runs {running_office}, not {office}")
-            with suppress(RequestRefused):
-                await client.copy(to)
-            if not to.exists():
-                if owner := find_other_owner(data_folder):
-                    # The office could not write into this user's staging folder, and root must not trust the office's.
-                    raise ComputerError(
-                        f"{office} runs as user {owner} and cannot write {to}; "
-                        f"repeat this after 'sudo -u {owner}', with a file that {owner} may create"
-                    )
-                # Under systemd, the office can write only inside its folder and has its own /tmp.
-                with tempfile.TemporaryDirectory(prefix="backup-", dir=data_folder) as staging_folder:
-                    await client.copy(Path(staging_folder, to.name))
-                    _copy_durably(Path(staging_folder, to.name), to)
-            return (await client.standing()).deposits
-
     try:
-        problem = asyncio.run(back_up_running_office())
-    except OfficeGone:
-        copy_store(data_folder, to)
-        damaged_count = count_damaged_deposits(FolderOnDisk(data_folder))
-        problem = ""
-        if damaged_count:
-            problem = (
-                f"deposits that are missing or damaged: {damaged_count:,}; start {office}, whose health names them"
-            )
-    except RequestRefused as error:
-        raise ComputerError(str(error)) from error
+        try:
+            problem = asyncio.run(_back_up_running_office(office, data_folder, to))
+        except OfficeGone:
+            problem = _back_up_stopped_office(office, folder, data_folder, to)
+        last_block = _check_or_remove(to)
+    except BackupDamaged as error:
+        print(escape_controls(f"NO backup of {office} was made, because a restore would refuse it: {error}"))
+        print(f"Keep older backups. Start or restart {office}: it checks its store, and repairs it or says what to do.")
+        return Exit.FAILURE
 
     summary = f"made {to}, {to.stat().st_size:,} bytes"
     if problem:
         print(escape_controls(f"{summary}, with the ledger of {office}, but NOT complete: {problem}"))
+    else:
+        print(escape_controls(f"{summary}, with all that {office} had recorded"))
+    print("height: 0" if last_block is None else f"height: {last_block.height}\nblock hash: {last_block.digest.hex()}")
+    if problem:
         print("Keep older backups until that is repaired, and then make a new one.")
         return Exit.FAILURE
-    print(escape_controls(f"{summary}, with all that {office} had recorded"))
     return Exit.SUCCESS
+
+
+async def _back_up_running_office(office: str, data_folder: Path, to: Path) -> str:
+    """Ask the office to copy its store. Return its problem with deposits, or an empty string."""
+    async with connect_when_ready(data_folder) as client:
+        status = await client.standing()
+        if status.office != office:
+            raise UsageError(f"in {data_folder} runs {status.office}, not {office}")
+        warn_unless_current(status)
+
+        await _request_copy(client, to)
+        if not to.exists():  # noqa: ASYNC240 - nothing else runs meanwhile
+            if owner := find_other_owner(data_folder):
+                # The office could not write into this user's staging folder, and root must not trust the office's.
+                raise ComputerError(
+                    f"{office} runs as user {owner} and cannot write {to}; "
+                    f"repeat this after 'sudo -u {owner}', with a file that {owner} may create"
+                )
+            # Under systemd, the office can write only inside its folder and has its own /tmp.
+            with tempfile.TemporaryDirectory(prefix="backup-", dir=data_folder) as staging_folder:
+                if refusal := await _request_copy(client, Path(staging_folder, to.name)):
+                    raise ComputerError(refusal)
+                _copy_durably(Path(staging_folder, to.name), to)
+        return (await client.standing()).deposits
+
+
+async def _request_copy(client: ControlClient, to: Path) -> str:
+    """Return why the office could not write the file; empty if it did. Raises BackupDamaged."""
+    try:
+        await client.copy(to)
+    except RequestRefused as error:
+        if error.reason == BackupDamaged.REASON:
+            raise BackupDamaged(str(error)) from error
+        return str(error)
+    return ""
+
+
+def _back_up_stopped_office(office: str, folder: Path | None, data_folder: Path, to: Path) -> str:
+    """Copy the store. Return what the copy lacks, or an empty string."""
+    lost_count = copy_store(data_folder, to, partial(_check_owner, office, folder, data_folder))
+    _warn(f"{office} is not running; the other offices may have later blocks")
+    if lost_count:
+        return f"records that its store has lost: {lost_count:,}; start {office}, which says what to do"
+    if damaged_count := count_damaged_deposits(FolderOnDisk(data_folder)):
+        return f"deposits that are missing or damaged: {damaged_count:,}; start {office}, whose health names them"
+    return ""
+
+
+def _check_owner(office: str, folder: Path | None, data_folder: Path, named_owner: str, genesis: bytes) -> None:
+    """Raise UsageError if the store is not this office's. One that names no owner is looked up beside the keys."""
+    office_folders = (folder or data_folder.absolute().parent, data_folder.resolve().parent)
+    findings = [named_owner or find_store_owner(candidate / "keys", genesis) for candidate in office_folders]
+    owner = next(filter(None, findings), None)
+    if owner == office:
+        return
+
+    if owner is not None:
+        raise UsageError(f"the store in {data_folder} is that of {owner}, not {office}")
+    if "" in findings:
+        raise UsageError(f"the store in {data_folder} does not belong to the keys beside it; name the data of {office}")
+    _warn(f"this store does not name its office; to confirm that it is {office}, give --folder with its keys")
+
+
+def _check_or_remove(backup_file: Path) -> Header | None:
+    """Check the file where it finally lies, and return its last block. An office of an older version checks nothing."""
+    try:
+        return inspect_backup(backup_file)
+    except ComputerError:
+        backup_file.unlink(missing_ok=True)
+        raise
+
+
+def _warn(message: str) -> None:
+    print(escape_controls(f"warning: {message}"), file=sys.stderr)
 
 
 def _copy_durably(source: Path, destination: Path) -> None:

@@ -84,6 +84,7 @@ from ipchain.node.endorsing import PeerEndorsementCollector
 from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.node.listening import ACCEPTS_PER_TURN, extend_backlog, stop_listening
 from ipchain.node.reported_transfers import ReportedTransfers
+from ipchain.node.storage.backup_file import BackupDamaged
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, seal_confidential_request
 from ipchain.office.disclosure import BEHIND, Disclosure
@@ -548,6 +549,8 @@ class ControlServer:
         error = copied.exception()
         if isinstance(error, StorageStopped):
             self._node.fail(error)
+        elif isinstance(error, BackupDamaged):
+            client.reply(Refused(call, BackupDamaged.REASON, str(error)))
         else:
             client.reply(Done(call) if error is None else Refused(call, "copy", str(error)))
 

@@ -10,8 +10,9 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.errors import ComputerError, UsageError
+from ipchain.identity.did import parse_did
 from ipchain.identity.purposes import KeyRole
-from ipchain.node.keys.key_file import format_replacement_command
+from ipchain.node.keys.key_file import format_replacement_command, parse_key_file
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import create_store
@@ -30,6 +31,25 @@ def format_new_key_command(office: str, keys: Path, consortium: str) -> str:
 def had_store(keys: Path, identity: StoreIdentity) -> bool:
     """True if the folder `keys` has the marker of this store."""
     return (keys / _format_marker_name(identity)).exists()
+
+
+def find_store_owner(keys: Path, genesis: bytes) -> str | None:
+    """Find the office whose folder `keys` has the marker of this store, whatever keys it has had since.
+
+    Returns an empty string if the folder marks only other stores, and None if it cannot tell.
+    """
+    try:
+        markers = {marker.name for marker in keys.glob(f"{_MARKER_PREFIX}*")}
+        if f"{_MARKER_PREFIX}{genesis.hex()}" not in markers:
+            return "" if markers else None
+        for path in sorted(keys.glob("*.key.json")):
+            key_file = parse_key_file(path.read_bytes())
+            if key_file is not None and (did_parts := parse_did(key_file.did)):
+                _, office = did_parts
+                return office
+    except OSError:
+        pass
+    return None
 
 
 def create_first_store(keys: Path, data: Path, identity: StoreIdentity) -> None:

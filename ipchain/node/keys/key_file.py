@@ -179,15 +179,16 @@ def open_key_file(raw: bytes, path: Path, label: KeyLabel, passphrase: Secret | 
 
 def names_public_key(raw: bytes, public_key: bytes) -> bool:
     """Whether this key file names this public key. Nothing is decrypted."""
+    key_file = parse_key_file(raw)
+    return key_file is not None and key_file.public_key == public_key.hex()
+
+
+def parse_key_file(raw: bytes) -> EncryptedKeyFile | UnencryptedKeyFile | None:
+    """Parse a key file for its fields in clear text; None if it is unreadable. Nothing is decrypted."""
     try:
-        return (
-            msgspec.json.decode(
-                decode_text(raw[:MAX_KEY_FILE_BYTES]), type=EncryptedKeyFile | UnencryptedKeyFile
-            ).public_key
-            == public_key.hex()
-        )
+        return msgspec.json.decode(decode_text(raw[:MAX_KEY_FILE_BYTES]), type=EncryptedKeyFile | UnencryptedKeyFile)
     except (msgspec.DecodeError, UnicodeDecodeError):
-        return False
+        return None
 
 
 def derive_public_key(secret: Secret) -> bytes:

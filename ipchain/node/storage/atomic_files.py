@@ -1,16 +1,9 @@
-"""Atomic creation of files and databases, and backups.
-
-A new file is written under a temporary name, synced and renamed. Backups use SQLite's backup interface and carry a
-flag. A backup is therefore recognised even if it is restored by hand; its node may have voted since, and must not vote
-again under its old key.
-"""
+"""Atomic creation of files and databases: each is written under a temporary name, synced and renamed."""
 
 from collections.abc import Callable
 from contextlib import ExitStack, closing, suppress
 
-from ipchain.errors import ComputerError, UsageError
-from ipchain.node.storage import tables, vault
-from ipchain.node.storage.database import Database, DatabaseFault
+from ipchain.node.storage.database import Database
 from ipchain.node.storage.folder import NodeFolder
 
 
@@ -42,27 +35,6 @@ def put_database(folder: NodeFolder, name: str, fill: Callable[[Database], None]
         file.close()
     folder.rename(temporary_name, name)
     folder.sync()
-
-
-def copy_database(source: Database, folder: NodeFolder, name: str, beside: NodeFolder | None = None) -> None:
-    """Write a backup as one file, with the deposits of the folder `beside`.
-
-    Raises UsageError when the name is taken, ComputerError when the copy failed.
-    """
-    try:
-        if name in folder.list_files():
-            raise UsageError(f"{name} is there already; name a new file for the backup")
-        put_database(folder, name, lambda target: _fill_backup(source, target, beside))
-    except (DatabaseFault, OSError) as error:
-        raise ComputerError(f"the backup {name} could not be made: {error}") from error
-
-
-def _fill_backup(source: Database, target: Database, beside: NodeFolder | None) -> None:
-    source.copy_into(target)
-    tables.disable_wal(target)
-    tables.mark_as_copy(target)
-    if beside is not None:
-        vault.pack_deposits(beside, target)
 
 
 def _discard(folder: NodeFolder, temporary_name: str) -> None:

@@ -50,6 +50,13 @@ class StoreExamination:
 
 def check_database(database: Database, genesis: bytes) -> None:
     """Check the file's format, tables and owner. Raises Obstacle and DatabaseFault."""
+    check_format(database)
+    if tables.read_genesis(database) != genesis:
+        raise Obstacle(StoreState.FOREIGN, "it belongs to another office, network or consensus key")
+
+
+def check_format(database: Database) -> None:
+    """Check the file's format and tables. Raises Obstacle and DatabaseFault."""
     application, version = tables.read_file_identity(database)
     if application != tables.APPLICATION_ID:
         raise Obstacle(StoreState.FOREIGN, f"application id {application!r}")
@@ -58,8 +65,6 @@ def check_database(database: Database, genesis: bytes) -> None:
         raise Obstacle(case, f"format {version!r}, known is {tables.FORMAT}")
     if not tables.has_expected_tables(database):
         raise Obstacle(StoreState.FOREIGN, "its tables are not ours")
-    if tables.read_genesis(database) != genesis:
-        raise Obstacle(StoreState.FOREIGN, "it belongs to another office, network or consensus key")
 
 
 def check_settings(database: Database) -> None:

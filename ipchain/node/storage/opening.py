@@ -22,17 +22,26 @@ from ipchain.errors import UsageError
 from ipchain.node.storage import quarantine_marks as evidence
 from ipchain.node.storage import reserve as room
 from ipchain.node.storage import tables, vault, witness
-from ipchain.node.storage.atomic_files import copy_database, put_database, put_file
+from ipchain.node.storage.atomic_files import put_database, put_file
+from ipchain.node.storage.backup_file import check_backup, report_damage, write_backup
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.disk import LOCK_FILE, FolderOnDisk
-from ipchain.node.storage.examination import Audit, Obstacle, StoreExamination, check_database, check_settings, examine
+from ipchain.node.storage.examination import (
+    Audit,
+    Obstacle,
+    StoreExamination,
+    check_database,
+    check_format,
+    check_settings,
+    examine,
+)
 from ipchain.node.storage.folder import FolderFactory, FolderLocked, NodeFolder
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE, WAL_FILE
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.store import Store, StoreComponents
 from ipchain.node.storage.witness import WitnessFile, WitnessSlot
 from ipchain.recovery.diagnosis import Diagnosis, RecoveryAction, StoreFindings, StoreRefused, StoreState, diagnose
-from ipchain.recovery.record_chain import StoreIdentity, check_chain
+from ipchain.recovery.record_chain import StoreIdentity
 
 PRIVATE_FILES = (DATABASE_FILE, WAL_FILE, witness.WITNESS_FILE, room.RESERVE_FILE, LOCK_FILE)
 """The files whose owner and mode are checked."""
@@ -72,7 +81,7 @@ def create_store(
         room.ensure_reserve(node_folder, limits or ReserveLimits())
         if witness.WITNESS_FILE not in node_folder.list_files():
             put_file(node_folder, witness.WITNESS_FILE, witness.encode_witness(genesis, WitnessSlot(0, genesis)))
-        put_database(node_folder, DATABASE_FILE, lambda database: tables.create_schema(database, genesis))
+        put_database(node_folder, DATABASE_FILE, lambda database: tables.create_schema(database, identity))
 
 
 def open_store(
@@ -119,19 +128,34 @@ def open_store(
         return opened
 
 
-def copy_store(folder: Path, to: Path, *, home: FolderFactory = FolderOnDisk) -> None:
-    """Back up a closed store into a new file; `Store.backup` does it for an open one.
+def copy_store(
+    folder: Path, to: Path, check_owner: Callable[[str, bytes], None], *, home: FolderFactory = FolderOnDisk
+) -> int:
+    """Back up a closed store into a new file, and return how many records it has lost, according to its witness.
 
-    Raises UsageError if the file exists, StoreRefused or ComputerError if there is nothing to copy.
+    `check_owner` gets the store's `tables.read_office` and its genesis, and raises to refuse it. Raises UsageError if
+    the file exists, BackupDamaged, and StoreRefused or ComputerError if there is nothing to copy.
+    `Store.backup` copies an open store.
     """
     node_folder = home(folder)
     with _convert_to_refusals(), ExitStack() as cleanup:
         if DATABASE_FILE not in node_folder.list_files():
             raise Obstacle(StoreState.ABSENT, str(folder))
         _lock_folder(node_folder, cleanup)
-        source = node_folder.connect(DATABASE_FILE, read_only=True)
-        cleanup.callback(source.close)
-        copy_database(source, home(to.absolute().parent), to.name, node_folder)
+        with report_damage():
+            _check_is_database(node_folder)
+            source = node_folder.connect(DATABASE_FILE, read_only=True)
+            cleanup.callback(source.close)
+            check_format(source)
+            genesis = tables.read_genesis(source)
+            try:
+                check_owner(tables.read_office(source), genesis)
+            except UsageError:
+                check_backup(source, genesis)  # a damaged genesis looks like that of another store
+                raise
+            lost_count = _count_lost_records(node_folder, source, genesis)
+        write_backup(source, genesis, node_folder, home(to.absolute().parent), to.name)
+        return lost_count
 
 
 def restore_store(
@@ -231,16 +255,19 @@ def _restore(source: Database, target: Database, genesis: bytes) -> None:
     source.copy_into(target)
     tables.enable_wal(target)
     tables.mark_as_copy(target)
-    structure = tables.check_pages(target)
-    chain_check = check_chain(
-        tables.read_entries(target, 1, tables.find_extent(target).last_position), genesis, with_bodies=False
-    )
-    if structure != "ok" or chain_check.faults:
-        faulty_positions = ", ".join(str(fault.position) for fault in chain_check.faults[:10])
-        raise Obstacle(
-            StoreState.MALFORMED, f"the backup is damaged: {structure}; faulty: {faulty_positions or 'none'}"
-        )
+    check_backup(target, genesis)
     tables.checkpoint(target, "TRUNCATE")
+
+
+def _count_lost_records(node_folder: NodeFolder, database: Database, genesis: bytes) -> int:
+    """Count the records that the witness knows and the store lacks. In quarantine, the witness is not kept current."""
+    is_in_quarantine = tables.is_copy(database) or bool(evidence.list_marks(node_folder))
+    if is_in_quarantine or witness.WITNESS_FILE not in node_folder.list_files():
+        return 0
+    newest_slot = witness.parse_witness(genesis, node_folder.read(witness.WITNESS_FILE)).newest
+    if newest_slot is None:
+        return 0
+    return max(0, newest_slot.position - tables.find_extent(database).last_position)
 
 
 def _in_one_transaction(database: Database, change: Callable[[], None]) -> None:

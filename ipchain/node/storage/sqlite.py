@@ -48,6 +48,8 @@ class SqliteDatabase:
             return cast("list[tuple[SqlValue, ...]]", self._connection.execute(sql, values).fetchall())
         except sqlite3.Error as error:
             raise _convert_error(error) from error
+        except UnicodeDecodeError as error:  # SQLite's message quotes the damaged schema
+            raise DatabaseFault(DatabaseFaultKind.MALFORMED, "malformed database schema") from error
 
     @property
     def in_transaction(self) -> bool:

@@ -17,7 +17,7 @@ from ipchain.errors import invariant
 from ipchain.node.storage import quarantine_marks as evidence
 from ipchain.node.storage import reserve as room
 from ipchain.node.storage import tables
-from ipchain.node.storage.atomic_files import copy_database
+from ipchain.node.storage.backup_file import write_backup
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.errors import RecordDamaged, StorageFull, StorageStopped
 from ipchain.node.storage.folder import FolderFactory, NodeFolder
@@ -305,12 +305,12 @@ class Store:
     def backup(self, to: Path) -> None:
         """Copy all records into the new file `to`, by SQLite's backup interface.
 
-        The copy opens as restored: it can follow, but not vote. Raises ComputerError; the store stays usable.
+        The copy opens as restored: it can follow, but not vote. Raises ComputerError, such as BackupDamaged; the
+        store stays usable.
         """
         self._check_alive()
-        copy_database(
-            self._components.database, self._components.folder_factory(to.parent), to.name, self._components.folder
-        )
+        parts = self._components
+        write_backup(parts.database, parts.genesis, parts.folder, parts.folder_factory(to.parent), to.name)
 
     def close(self) -> None:
         """Checkpoint and close. Raises StorageStopped if the checkpoint fails; nothing is lost then.

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind, SqlValue
 from ipchain.office import footprint
-from ipchain.recovery.record_chain import HashCopyRow, RecordLink, RecordRow, RowPair
+from ipchain.recovery.record_chain import HashCopyRow, RecordLink, RecordRow, RowPair, StoreIdentity
 
 APPLICATION_ID: Final = 0x69704348
 """'ipCH' in the header of the file."""
@@ -36,6 +36,7 @@ TABLES: Final = {
 }
 
 _GENESIS: Final = "genesis"
+_OFFICE: Final = "office"
 _COPY: Final = "copy"
 _CHUNK: Final = 1024
 
@@ -65,7 +66,7 @@ class TableExtent(NamedTuple):
     has_stray_rows: bool
 
 
-def create_schema(database: Database, genesis: bytes) -> None:
+def create_schema(database: Database, identity: StoreIdentity) -> None:
     """Turn an empty file into an empty store."""
     database.run(f"PRAGMA page_size={PAGE_BYTES}")
     enable_wal(database)
@@ -75,7 +76,8 @@ def create_schema(database: Database, genesis: bytes) -> None:
     database.run(f"PRAGMA user_version={FORMAT}")
     for sql in TABLES.values():
         database.run(sql)
-    database.run("INSERT INTO facts (name, value) VALUES (?, ?)", (_GENESIS, genesis))
+    database.run(_PUT_FACT, (_GENESIS, identity.genesis))
+    database.run(_PUT_FACT, (_OFFICE, identity.office.encode()))
     database.run("COMMIT")
     checkpoint(database, "TRUNCATE")
 
@@ -159,9 +161,14 @@ def has_expected_tables(database: Database) -> bool:
     return {row[0]: row[1] for row in rows} == {name.encode(): sql.encode() for name, sql in TABLES.items()}
 
 
-def read_genesis(database: Database) -> SqlValue:
-    """Return the chain value before the first record, which identifies the owner."""
-    return _read_fact(database, _GENESIS)
+def read_genesis(database: Database) -> bytes:
+    """Return the chain value before the first record, which identifies the owner; empty if it is missing."""
+    return _coerce_bytes(_read_fact(database, _GENESIS))
+
+
+def read_office(database: Database) -> str:
+    """Return the code of the owner; empty for a store that was created by version 0.5.0 or earlier."""
+    return _coerce_bytes(_read_fact(database, _OFFICE)).decode(errors="replace")
 
 
 def is_copy(database: Database) -> bool:
