@@ -20,6 +20,7 @@ from ipchain.identity.did import resolve as resolve_did
 from ipchain.identity.key_changes import RotateKey
 from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.purposes import KeyRole
+from ipchain.names import OfficeId
 from ipchain.node.keys import (
     ConsortiumFile,
     build_consortium,
@@ -28,7 +29,7 @@ from ipchain.node.keys import (
     renew_consortium,
     write_consortium,
 )
-from ipchain.node.keys.changes import read_change
+from ipchain.node.keys.changes import read_change, state_members
 from ipchain.scenario.loader import load, load_in_continuous_time
 from ipchain.sentences.visible_text import escape_controls
 
@@ -77,6 +78,10 @@ def renew(
     *,
     after: Annotated[int, flag("--after", help="The last block under the old keys; all offices have it.", whole=True)],
     out: Annotated[Path | None, flag("--out", "-o", help="The new file; without it the old one is replaced.")] = None,
+    members: Annotated[
+        str,
+        flag("--members", help="For a revocation by other offices: the members, if a vote has changed them: EM,GB."),
+    ] = "",
 ) -> Exit:
     """Put changes of keys in force: stop the offices at one block, renew the file, copy it, start them again."""
     old_file = read_consortium(file)
@@ -85,7 +90,12 @@ def renew(
         if network != old_file.network:
             raise UsageError(f"this change is of the network '{network}', and {file} of '{old_file.network}'")
 
-    new_file = renew_consortium(old_file, [signed_change for _, signed_change in key_changes], after)
+    signed_changes = [signed_change for _, signed_change in key_changes]
+    if members:
+        member_codes = _parse_members(members, old_file)
+        signed_changes = [state_members(signed_change, member_codes) for signed_change in signed_changes]
+
+    new_file = renew_consortium(old_file, signed_changes, after)
     _write_file(out or file, new_file)
     print(escape_controls(f"renewed {out or file}"))
     _print_summary(new_file)
@@ -148,6 +158,14 @@ def resolve(
 
 
 consortium.command(keys)
+
+
+def _parse_members(text: str, file: ConsortiumFile) -> list[OfficeId]:
+    codes = [OfficeId(code.strip()) for code in text.split(",")]
+    for code in codes:
+        if code not in file.members:
+            raise UsageError(f"'{code}' is no office of '{file.network}'; there are {', '.join(file.members)}")
+    return codes
 
 
 def _write_file(path: Path, file: ConsortiumFile) -> None:

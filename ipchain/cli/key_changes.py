@@ -9,11 +9,13 @@ An interruption loses nothing: the new key is on disk before it is announced, an
 import asyncio
 import shlex
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Annotated, Final, Literal, TypeVar
 
 from cyclopts import Parameter
+from msgspec.structs import replace
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
@@ -23,28 +25,46 @@ from ipchain.cli.scenarios import check_absent, write_files
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import digest_of
 from ipchain.errors import ComputerError, UsageError
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
+from ipchain.identity.key_changes import KeyAct, RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.key_history import REASONS
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
+from ipchain.ledger.key_registry import KEY_CHANGES_BY_FILE_ONLY, KEY_FAULTS
 from ipchain.names import OfficeId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
-from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
+from ipchain.node.control_messages import Happened, Heard, RequestAccepted, Spoke, unpacked
 from ipchain.node.first_store import remember_store
 from ipchain.node.keys import ConsortiumFile, read_consortium
-from ipchain.node.keys.changes import format_change_file, read_change
+from ipchain.node.keys.changes import format_change_file, read_change, state_members
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.keys.event_keys import create_event_key, open_event_key, record_recovered_key
 from ipchain.node.keys.key_file import MODERATE_COST, Argon2Cost, derive_public_key
 from ipchain.node.keys.key_store import create_next_key, list_later_key_files, open_key
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.node.storage.disk import FolderOnDisk
+from ipchain.office.mempool import DROPPED, NO_KEY
+from ipchain.office.used_references import NUMBER_USED
 from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.rights.clauses import MEMBERS_REVOKE
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
 TIMEOUT_S: Final = 60
 """How long the command waits for the entry to become final."""
+
+_RECHECK_S: Final = 1
+"""How often it asks meanwhile whether the office has dropped the entry."""
+
+_REFUSALS: Final[dict[str, str]] = {
+    **{str(code): sentence for code, sentence in REASONS.items()},
+    "not-authorised": (
+        f"{REASONS['not-authorised']}. That takes the recovery key; or else the unrevoked old key for a rotation, "
+        "and two thirds of the other members for a revocation"
+    ),
+    NO_KEY: "it holds no valid event key; enter the change at another office",
+    KEY_CHANGES_BY_FILE_ONLY: "under this protocol, a consensus key changes only with 'ipchain consortium renew'",
+    DROPPED: "it was invalid for a time; enter it again",
+}
 
 Reply = TypeVar("Reply")
 
@@ -149,6 +169,8 @@ class KeyChangeWatcher:
             return
         event = unpacked(notification.event)
         if isinstance(event, EntryExecuted) and event.reference == self.reference:
+            if event.reason in {NUMBER_USED, *KEY_FAULTS}:
+                return  # the office signs it again
             self.height = event.height
             self.refusal_reason = event.reason
             if event.reason:
@@ -171,20 +193,21 @@ async def _submit_and_wait(
 ) -> Exit:
     """Submit the change, wait for its outcome, and save it as a file. Raises UsageError if it is refused."""
     act = to_key_act(signed)
-    watcher.reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
     current_key = await client.key_of(act.office, KeyRole(act.role))
+    if signed.by_others:
+        law = await client.law()
+        signed = state_members(signed, law.members if MEMBERS_REVOKE.is_in_version(law.law) else ())
     await client.follow()
 
-    receipt = await client.hand_in(datetime.now(UTC).date(), watcher.reference, act)
+    receipt = await _submit(client, watcher, act)
     if not receipt.is_in:
-        raise UsageError(f"the office refused this change: {_describe_reason(watcher.refusal_reason)}")
-    if receipt.was_in and receipt.refusal:
-        raise UsageError(f"the ledger has refused this change before: {_describe_reason(receipt.refusal)}")
+        reason = receipt.refusal or watcher.refusal_reason
+        raise UsageError(f"the office refused this change: {_describe_reason(reason)}")
     if receipt.was_in and not receipt.is_pending:
         print("the ledger has this change already")
         return Exit.SUCCESS
 
-    await wait_until_set_or_gone(client, watcher.finished_event, TIMEOUT_S)
+    await _wait_for_outcome(client, watcher, act)
     if not watcher.finished_event.is_set():
         path = Path(f"{act.office}-{act.role}-pending.yaml")
         write_files({path: format_change_file(network, signed).encode()}, force=True)
@@ -199,7 +222,12 @@ async def _submit_and_wait(
         raise UsageError(f"block {watcher.height} refused the change: {_describe_reason(watcher.refusal_reason)}")
 
     subject = f"the key {act.old.hex()[:12]}… of {act.office}"
-    if current_key.counts:
+    if isinstance(signed.change, RevokeKey) and act.old != current_key.key:
+        print(escape_controls(f"{subject} had been replaced before, and is now revoked"))
+        if current_key.counts:
+            advice = "unless the recovery key set it, a thief may hold it: revoke it too"
+            print(escape_controls(f"the newer key {current_key.key.hex()[:12]}… still counts; {advice}"))
+    elif current_key.counts:
         print(escape_controls(f"{subject} counts up to block {watcher.height}, and no later"))
     else:
         print(escape_controls(f"{subject} had ended before; the new one counts after block {watcher.height}"))
@@ -209,9 +237,34 @@ async def _submit_and_wait(
     return Exit.SUCCESS
 
 
+async def _submit(client: ControlClient, watcher: KeyChangeWatcher, act: KeyAct) -> RequestAccepted:
+    """Submit the change. One that was refused before gets a new reference, because it may be valid by now."""
+    first_reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
+    watcher.reference = first_reference
+    attempt = 1
+    while True:
+        receipt = await client.hand_in(datetime.now(UTC).date(), watcher.reference, act)
+        if not (receipt.was_in and receipt.refusal):
+            return receipt
+        attempt += 1
+        watcher.reference = f"{first_reference}/{attempt}"
+
+
+async def _wait_for_outcome(client: ControlClient, watcher: KeyChangeWatcher, act: KeyAct) -> None:
+    """Wait for a block with the change, the timeout or the office's stop. Raises UsageError if the office drops it."""
+    with suppress(TimeoutError, OfficeGone):
+        async with asyncio.timeout(TIMEOUT_S):
+            while not watcher.finished_event.is_set():
+                with suppress(RequestRefused):  # the office is busy, and still has the change
+                    receipt = await client.hand_in(datetime.now(UTC).date(), watcher.reference, act)
+                    if receipt.refusal and not watcher.finished_event.is_set():
+                        raise UsageError(f"the office refused this change: {_describe_reason(receipt.refusal)}")
+                await wait_until_set_or_gone(client, watcher.finished_event, _RECHECK_S)
+
+
 def _describe_reason(reason: str) -> str:
     """Return the sentence for a refusal code, or the code itself if it has none."""
-    return next((sentence for code, sentence in REASONS.items() if code == reason), reason)
+    return _REFUSALS.get(reason, reason)
 
 
 def _call_office(data: Path, exchange: Callable[[ControlClient, KeyChangeWatcher], Awaitable[Reply]]) -> Reply:
@@ -304,7 +357,11 @@ def revoke(
     recovery: Recovery = None,
     contested_after: Annotated[
         int | None,
-        flag("--contested-after", help="The last block before the theft.", whole=True),
+        flag(
+            "--contested-after",
+            help="The last block before the theft; later entries are contested, under any key.",
+            whole=True,
+        ),
     ] = None,
     at_window: LiveOfficeFolder = None,
     test_keys: TestKeys = False,
@@ -312,7 +369,7 @@ def revoke(
     force: Force = False,
     passphrase: PassphraseSource = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
-    """Revoke a stolen key. Without the recovery key, two thirds of the other offices must agree."""
+    """Revoke a stolen key. Without the recovery key, two thirds of the other members must agree."""
     consortium_file = read_consortium(consortium)
     network = consortium_file.network
     member, key_role, old_key = _find_member_key(consortium_file, office, role)
@@ -375,7 +432,7 @@ def agree(
         signing_key = open_event_key(folder, network, member, public_key, secret, test_keys=test_keys)
 
     signatures = {**signed.by_others, member: sign_key_change(signed.change, network, member, signing_key)}
-    countersigned = SignedKeyChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, signatures)
+    countersigned = replace(signed, by_others=signatures)
     write_files({change: format_change_file(network, countersigned).encode()}, force=True)
     print(escape_controls(f"{office} agrees; {change} is signed by {', '.join(sorted(signatures))}"))
     return Exit.SUCCESS
@@ -467,7 +524,7 @@ def _write_change(
         agree_command += " --at-window ITS-DATA" if at_window else " --consortium CONSORTIUM"
         if test_keys:
             agree_command += " --test-keys"
-        print(escape_controls(f"Two thirds of the other offices have to sign it: {agree_command}"))
+        print(escape_controls(f"Two thirds of the other members have to sign it: {agree_command}"))
 
     if at_window:
         print(escape_controls(f"Then: {_format_enter_command(path, at_window)}"))

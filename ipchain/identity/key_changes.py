@@ -58,13 +58,18 @@ KeyChange = RotateKey | RevokeKey
 
 @replaceable
 class SignedKeyChange(Struct, frozen=True):
-    """A change with signatures by the office's own keys, and by other offices with their event keys."""
+    """A change with signatures by the office's own keys, and by other offices with their event keys.
+
+    A file knows no ledger, so it states the `members` among whom `by_others` are counted; empty means all offices.
+    Nobody signs that list, and a ledger uses its own.
+    """
 
     change: KeyChange
     by_old: bytes = b""
     by_new: bytes = b""
     by_recovery: bytes = b""
     by_others: Mapping[OfficeId, bytes] = {}
+    members: tuple[OfficeId, ...] = ()
 
 
 def sign_key_change(change: KeyChange, network: str, signer: OfficeId, secret: Secret) -> bytes:

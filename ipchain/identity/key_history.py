@@ -9,7 +9,7 @@ not change while it forms. Earlier signatures stay valid.
 Not here: how a change reaches the ledger or a file, and admitting or expelling offices (`governance`).
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from types import MappingProxyType
 from typing import Final, Literal, assert_never
@@ -94,7 +94,7 @@ class KeyTenure(Struct, frozen=True):
     """A key's validity in one role, from `from_height` up to but excluding `until_height` (None: no end yet).
 
     `is_signed_by_predecessor` means that the previous key signed the rotation to this one, so the office keeps its
-    store. Signatures of a revoked key after the block `contested_after` can be contested.
+    store. `contested_after` is the last block before a theft of this key, or of one from which it descends.
     """
 
     key: bytes
@@ -115,6 +115,11 @@ class KeyHistory(Struct, frozen=True):
 
     network: str
     tenures: Mapping[tuple[OfficeId, KeyRole], tuple[KeyTenure, ...]]
+
+    @property
+    def offices(self) -> frozenset[OfficeId]:
+        """All offices that have keys, whether members or not."""
+        return frozenset(office for office, _ in self.tenures)
 
     def key_at(self, office: OfficeId, role: KeyRole, height: Height) -> bytes | None:
         """Return the office's key at this height; None for an unknown office or a revoked key."""
@@ -143,10 +148,14 @@ class KeyHistory(Struct, frozen=True):
         )
 
     def is_contestable_at(self, office: OfficeId, height: Height) -> bool:
-        """Return whether the office's entry at this height may be a thief's. It stays, but can be contested."""
+        """Return whether the office's entry at this height may be a thief's. It stays, but can be contested.
+
+        That holds from a theft until the affected key ends, also under earlier keys: a thief can rotate a stolen key.
+        """
         return any(
-            tenure.is_valid_at(height) and tenure.contested_after is not None and height > tenure.contested_after
+            tenure.contested_after < height and (tenure.until_height is None or height < tenure.until_height)
             for tenure in self.tenures.get((office, KeyRole.EVENT), ())
+            if tenure.contested_after is not None
         )
 
 
@@ -171,15 +180,20 @@ def build_initial_key_history(network: str, members: Mapping[OfficeId, PublicKey
 
 
 def apply_key_change(
-    history: KeyHistory, signed: SignedKeyChange, height: Height, next_epoch: Height
+    history: KeyHistory,
+    signed: SignedKeyChange,
+    height: Height,
+    next_epoch: Height,
+    members: Collection[OfficeId] = (),
 ) -> tuple[KeyHistory, Reason]:
     """Apply a change entered in the block at `height`. Return the new history, or the old one and the reason.
 
-    `next_epoch` is the first height of the next epoch, and must be greater than `height`.
+    `next_epoch` is the first height of the next epoch, and must be greater than `height`. A ledger passes the
+    `members` who may revoke another office's key; otherwise the change's own list counts.
     """
     invariant(next_epoch > height, "keys.epochs-begin-later", height=height, next_epoch=next_epoch)
     change = signed.change
-    reason = _check_change(history, signed, height)
+    reason = _check_change(history, signed, height, members or signed.members or history.offices)
     if reason:
         return history, reason
 
@@ -194,7 +208,23 @@ def apply_key_change(
             *tenures,
             KeyTenure(change.new, since, is_signed_by_predecessor=_is_signed_by_old_key(history, signed)),
         )
-    return replace(history, tenures={**history.tenures, office_and_role: tenures}), ""
+    return replace(history, tenures={**history.tenures, office_and_role: _pass_on_thefts(tenures)}), ""
+
+
+def _pass_on_thefts(tenures: Sequence[KeyTenure]) -> tuple[KeyTenure, ...]:
+    """Extend each theft to the keys that the stolen key authorised, directly or not. The recovery key ends that."""
+    updated = [tenures[0]]
+    for tenure in tenures[1:]:
+        inherited_theft = updated[-1].contested_after if tenure.is_signed_by_predecessor else None
+        updated.append(_contest(tenure, inherited_theft))
+    return tuple(updated)
+
+
+def _contest(tenure: KeyTenure, after: Height | None) -> KeyTenure:
+    """Record a theft after this block, if any. The earliest theft counts."""
+    if after is None or (tenure.contested_after is not None and tenure.contested_after <= after):
+        return tenure
+    return replace(tenure, contested_after=after)
 
 
 def apply_key_notice(
@@ -232,11 +262,13 @@ def _end_tenure(tenure: KeyTenure, change: KeyChange, since: Height) -> KeyTenur
     # A key that is replaced before it becomes valid gets an empty tenure.
     ended = replace(tenure, until_height=max(until, tenure.from_height))
     if isinstance(change, RevokeKey):
-        return replace(ended, is_revoked=True, contested_after=change.contested_after)
+        return _contest(replace(ended, is_revoked=True), change.contested_after)
     return ended
 
 
-def _check_change(history: KeyHistory, signed: SignedKeyChange, height: Height) -> Reason:
+def _check_change(
+    history: KeyHistory, signed: SignedKeyChange, height: Height, members: Collection[OfficeId]
+) -> Reason:
     """Return the reason for refusing the change, or an empty string if it is valid."""
     change = signed.change
     tenures = history.tenures.get((change.office, change.role), ())
@@ -263,7 +295,7 @@ def _check_change(history: KeyHistory, signed: SignedKeyChange, height: Height) 
                 return "contested-in-future"
             if _is_signed_by_recovery_key(history, signed, height):
                 return ""
-            return "" if _is_signed_by_other_offices(history, signed, height) else "not-authorised"
+            return "" if _is_signed_by_other_members(history, signed, height, members) else "not-authorised"
         case _:
             assert_never(change)
 
@@ -282,9 +314,11 @@ def _is_signed_by_recovery_key(history: KeyHistory, signed: SignedKeyChange, hei
     return key is not None and _is_signed_with(history, signed, signed.change.office, key, signed.by_recovery)
 
 
-def _is_signed_by_other_offices(history: KeyHistory, signed: SignedKeyChange, height: Height) -> bool:
-    """Return whether two thirds of all other offices signed. An office without a key counts as not signing."""
-    other_offices = {office for office, _ in history.tenures} - {signed.change.office}
+def _is_signed_by_other_members(
+    history: KeyHistory, signed: SignedKeyChange, height: Height, members: Collection[OfficeId]
+) -> bool:
+    """Return whether two thirds of the other members signed. A member without a key counts as not signing."""
+    other_offices = set(members) - {signed.change.office}
     keys = history.keys_at(KeyRole.EVENT, height)
     signer_count = sum(
         office in other_offices and office in keys and _is_signed_with(history, signed, office, keys[office], signature)

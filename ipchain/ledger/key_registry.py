@@ -63,6 +63,7 @@ class KeyRegistry:
         "event_keys_unchanged",
         "height",
         "history",
+        "revoking_members",
     )
 
     def __init__(
@@ -70,6 +71,8 @@ class KeyRegistry:
     ) -> None:
         self.history = first
         """All keys and their periods of validity."""
+        self.revoking_members = first.offices
+        """The offices of which two thirds can revoke another office's key."""
         self._renewals = list(renewals)
         self._next_epoch = next_epoch
         self._event_key_changed_at: dict[OfficeId, Height] = {}
@@ -126,7 +129,13 @@ class KeyRegistry:
         from_height = self.find_effective_height(signed.change.role, height)
         if from_height is None:
             return self.history, KEY_CHANGES_BY_FILE_ONLY
-        return apply_key_change(self.history, signed, height, from_height)
+        return apply_key_change(self.history, signed, height, from_height, self.revoking_members)
+
+    def set_revoking_members(self, members: frozenset[OfficeId]) -> None:
+        """Set `revoking_members`. The consortium file's changes before the current block keep the old ones."""
+        if members != self.revoking_members:
+            self._apply_renewals(self.height)
+            self.revoking_members = members
 
     def find_effective_height(self, role: KeyRole, height: Height) -> Height | None:
         """Return the first height at which a change entered at `height` applies; None if it cannot be entered."""
@@ -180,12 +189,6 @@ class KeyRegistry:
         count_verification(verifier)
         return is_signed_with_key(key, self.history.network, office, purpose, statement, signature)
 
-    def is_signed_with(self, key: bytes, content: Transaction) -> bool:
-        """Return whether the entry is signed with this event key. Only for offices whose key has changed."""
-        since = self._event_key_changed_at.get(content.office)
-        tenure = None if since is None else self._find_signing_tenure(content, since)
-        return tenure is not None and tenure.key == key
-
     def get_reading_keys(self, initial_keys: Mapping[OfficeId, bytes]) -> Mapping[OfficeId, bytes]:
         """Return the current reading key of each office that has one."""
         if not self._reading_key_changed:
@@ -229,7 +232,11 @@ class KeyRegistry:
             renewal = self._renewals.pop(0)
             # A file may repeat a change that the ledger already has; it is then refused, which is harmless.
             self.history, _ = apply_key_change(
-                self.history, renewal.signed_change, renewal.after_height, renewal.after_height + 1
+                self.history,
+                renewal.signed_change,
+                renewal.after_height,
+                renewal.after_height + 1,
+                self.revoking_members,
             )
 
 

@@ -28,6 +28,7 @@ CORRECT_HEIGHT_ADVICE: Final = (
 def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
     """Raise ComputerError if a change has no effect on the ledger, or lies before a block that the old key signed."""
     reached = [renewal for renewal in keys.renewals if renewal.after_height <= office.height]
+    _check_revocations(office, reached)
     in_file, on_ledger = _apply_renewals(keys.initial_keys, reached), _apply_renewals(office.keys, reached)
     for renewal in reached:
         member, role = renewal.signed_change.change.office, renewal.signed_change.change.role
@@ -52,6 +53,23 @@ def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
                     f"block {height:,} is signed with a key that the consortium file ends "
                     f"after block {end_heights[-1]:,}; " + CORRECT_HEIGHT_ADVICE.format(office.height)
                 )
+
+
+def _check_revocations(office: Office, renewals: Sequence[KeyRenewal]) -> None:
+    """Raise ComputerError if the ledger refuses a recent revocation by other offices. Only it knows the members."""
+    keys = office.state.keys
+    for renewal in renewals:
+        change = renewal.signed_change.change
+        if not renewal.signed_change.by_others or renewal.after_height + RECENT_BLOCKS < office.height:
+            continue
+        tenures = keys.get_current_history().tenures[change.office, change.role]
+        if any(tenure.key == change.old and not tenure.is_revoked for tenure in tenures):
+            signers = ", ".join(sorted(keys.revoking_members - {change.office}))
+            raise ComputerError(
+                f"the consortium file revokes the {change.role.value} key of {change.office}, but the ledger needs two "
+                f"thirds of {signers} to sign that with their current keys. Take the file from before that renewal, "
+                f"collect the signatures, and renew it with '--members {','.join(sorted(keys.revoking_members))}'"
+            )
 
 
 def _apply_renewals(history: KeyHistory, renewals: Sequence[KeyRenewal]) -> KeyHistory:

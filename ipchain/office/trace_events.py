@@ -122,7 +122,7 @@ def _list_contested_entries(
     chain: Chain,
     is_executed_at: Callable[[Height, int], bool],
 ) -> tuple[str, ...]:
-    """List the entries, other than key changes, that a revoked event key signed after its `contested_after` height."""
+    """List the entries, other than key changes, that the office's valid keys signed since this theft."""
     if revocation.role is not KeyRole.EVENT or revocation.contested_after is None:
         return ()
 
@@ -132,7 +132,8 @@ def _list_contested_entries(
             content = try_decode_content(entry)
             if content is None or content.office != revocation.office or content.kind in KEY_VERBS:
                 continue
-            if keys.is_signed_with(revocation.old, content) and is_executed_at(height, index):
+            is_contestable = keys.history.is_contestable_at(content.office, height)
+            if is_contestable and is_executed_at(height, index) and not keys.find_key_fault(content, height):
                 names.append(entry.name)
     return tuple(names)
 

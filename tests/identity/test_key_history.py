@@ -224,6 +224,36 @@ def test_a_key_that_was_replaced_can_still_be_revoked_for_what_it_signed():
     assert signs(history, 1, 12)
 
 
+def list_contested_heights(history):
+    return [height for height in range(1, 18) if history.is_contestable_at("EM", height)]
+
+
+def recovery(old):
+    return rotation(old, old + 1, by=("new", "recovery"))
+
+
+def test_a_theft_contests_the_entries_under_every_key_until_the_revocation():
+    history = after(rotation(), rotation(1, 2), revocation(2, contested_after=7), recovery(2))
+    assert list_contested_heights(history) == [8, 9, 10, 11, 12]
+
+
+def test_a_second_theft_has_its_own_window():
+    first_theft = (revocation(contested_after=8), recovery(0))
+    history = after(*first_theft, rotation(1, 2), rotation(2, 3), revocation(3, contested_after=12), recovery(3))
+    assert list_contested_heights(history) == [9, 10, 13, 14]
+
+
+def test_keys_that_a_stolen_key_authorised_are_contested_until_the_recovery_key_replaces_them():
+    changes = (rotation(), revocation(0, contested_after=8), rotation(1, 2))
+    assert list_contested_heights(after(*changes)) == list(range(9, 18))
+    assert list_contested_heights(after(*changes, recovery(2))) == [9, 10, 11, 12, 13]
+    assert list_contested_heights(after(*changes, revocation(2, contested_after=12))) == [9, 10, 11, 12, 13]
+
+
+def test_the_theft_of_an_older_key_spares_the_one_that_the_recovery_key_set():
+    assert list_contested_heights(after(recovery(0), revocation(0, contested_after=8))) == [9, 10]
+
+
 def test_a_change_of_a_stranger_or_an_unknown_key_is_refused():
     change = revocation().change
 

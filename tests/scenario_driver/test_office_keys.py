@@ -119,6 +119,15 @@ def test_a_thief_enters_something_until_the_revocation_and_nothing_later(model):
 
 
 @pytest.mark.slow
+def test_a_rotation_after_the_theft_leaves_the_entry_of_the_thief_contested():
+    result = run(scenario(steps=STEPS.rstrip() + "\n  - {id: change, at: 50 s, rotate-key: {at_office: QM}}"))
+
+    revocation = next(event for _, event in events(result, KeyChanged, revoked=True))
+    (stolen_entry,) = {event.entry for _, event in events(result, EntryExecuted, reference="stolen", outcome="final")}
+    assert stolen_entry in revocation.contested
+
+
+@pytest.mark.slow
 def test_a_planned_change_keeps_nobody_waiting():
     steps = "  - {id: change, at: 20 s, rotate-key: {at_office: QN}}"
     result = run(scenario("hotstuff", "slow: {office: QP, delay: +1 ms}", steps, rate=10))

@@ -13,9 +13,11 @@ Not here: which signatures a change needs (`ipchain.identity.key_history`).
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
+
+from msgspec.structs import replace
 
 from ipchain.identity.did import format_did
 from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedKeyChange
@@ -30,13 +32,15 @@ from ipchain.node.keys.key_text import (
     read_bounded,
 )
 from ipchain.problems import InvalidValue, Problem, ScenarioError
+from ipchain.rights.clauses import MEMBERS_REVOKE
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.data.st3 import load_st3_offices
+from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.forms import Form, make_choice_parser, make_enum_parser, open_form
 from ipchain.scenario.yaml.portable import quote_ambiguous_scalars
 from ipchain.scenario.yaml.values import parse_non_negative_integer
 
-CHANGE_KEYS: Final = ("did", "change", "role", "old", "new", "contested_after", "signed")
+CHANGE_KEYS: Final = ("did", "change", "role", "old", "new", "contested_after", "members", "signed")
 
 _FORMAT: Final = "ipchain-key-change"
 _OWN_SIGNERS: Final = ("old", "new", "recovery")
@@ -67,6 +71,8 @@ def format_change_lines(network: str, signed: SignedKeyChange) -> Iterator[str]:
         yield f"new: {change.new.hex()}"
     elif change.contested_after is not None:
         yield f"contested_after: {change.contested_after}"
+    if signed.members:
+        yield f"members: [{', '.join(signed.members)}]"
     own_signatures = zip(_OWN_SIGNERS, (signed.by_old, signed.by_new, signed.by_recovery), strict=True)
     all_signatures = (*own_signatures, *sorted(signed.by_others.items()))
     signatures = [f"  {name}: {signature.hex()}" for name, signature in all_signatures if signature]
@@ -96,7 +102,9 @@ def parse_key_change(file: Form) -> tuple[str, SignedKeyChange] | None:
     old = file.value("old", parse_public_key)
     new = file.value("new", parse_public_key, needed=kind == "rotate")
     contested_after = file.value("contested_after", parse_non_negative_integer, needed=False)
-    signers = (*_OWN_SIGNERS, *list_offices_with_file(), *load_st3_offices(), *ALL_INVENTED_CODES)
+    offices = (*list_offices_with_file(), *load_st3_offices(), *ALL_INVENTED_CODES)
+    members = file.parse_list("members", make_choice_parser(offices)) if file.node.get("members") else ()
+    signers = (*_OWN_SIGNERS, *offices)
     signed = file.open_subform("signed", signers)
     if identity is None or kind is None or role is None or old is None or signed is None:
         return None
@@ -106,9 +114,20 @@ def parse_key_change(file: Form) -> tuple[str, SignedKeyChange] | None:
         if new is None:
             return None
         change = RotateKey(office, role, old, new)
-    return network, _attach_signatures(
-        change, {name: signed.value(name, _parse_signature, needed=False) or b"" for name in signers}
-    )
+    signatures = {name: signed.value(name, _parse_signature, needed=False) or b"" for name in signers}
+    return network, state_members(_attach_signatures(change, signatures), map(OfficeId, members))
+
+
+def state_members(signed: SignedKeyChange, members: Iterable[OfficeId]) -> SignedKeyChange:
+    """State among which members the signatures of other offices are counted, if the change has any."""
+    return replace(signed, members=tuple(sorted(set(members)))) if signed.by_others else signed
+
+
+def state_first_members(signed: SignedKeyChange, scenario: Scenario) -> SignedKeyChange:
+    """State the scenario's members, unless the change states others or the scenario's law lets all offices revoke."""
+    if signed.members or not MEMBERS_REVOKE.is_in_version(scenario.law):
+        return signed
+    return state_members(signed, scenario.governance.constitution.members)
 
 
 def _attach_signatures(change: KeyChange, signatures: Mapping[str, bytes]) -> SignedKeyChange:
