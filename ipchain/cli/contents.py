@@ -244,18 +244,24 @@ def deposit(
         law_command = f"ipchain node law {office}{format_data_option(office, data_folder)}"
         raise UsageError(f"the law {get_edition(law)} has no deposits; see '{law_command}'")
 
+    query = ContentsQuery(OfficeId(office), reference)
+    _check_same_text(_query_office(office, data_folder, query).disclosed, reference, text)
     exit_code = submit_request(office, data_folder, request, reference, has_option=False)
     if exit_code is not Exit.SUCCESS:
         return exit_code
 
-    disclosure = _request_text(office, data_folder, ContentsQuery(OfficeId(office), reference)).disclosed
+    disclosure = _request_text(office, data_folder, query).disclosed
     if disclosure is None:
         return Exit.FAILURE
-    if disclosure.opening.text != text:
-        raise UsageError(f"'{reference}' names another text; choose another name")
+    _check_same_text(disclosure, reference, text)  # an office before version 0.6 compares no texts
     if out is not None:
         _write_private_file(out, encode_disclosure_file(disclosure))
     return Exit.SUCCESS
+
+
+def _check_same_text(disclosure: Disclosure | None, reference: str, text: str) -> None:
+    if disclosure is not None and disclosure.opening.text != text:
+        raise UsageError(f"'{reference}' names another text; choose another name")
 
 
 @contents.command

@@ -301,7 +301,7 @@ def submit_request(
             status = await check_office(client, office, data_folder)
             _check_registers(action, status.registers)
             requested_day = on or datetime.now(UTC).date()
-            result = await _submit_and_wait(client, office, data_folder, action, requested_day, watcher)
+            result = await _submit_and_wait(client, office, data_folder, action, on, watcher)
             if result.block:
                 result = result._replace(on=await _read_counted_day(client, entry_reference))
 
@@ -382,7 +382,7 @@ async def _submit_and_wait(
     office: str,
     data_folder: Path,
     action: Action | DepositRequest,
-    on: date,
+    on: date | None,
     watcher: _EntryWatcher,
 ) -> _RequestOutcome:
     """Submit the request, and wait until it is executed, the office stops, or the timeout expires."""
@@ -390,7 +390,9 @@ async def _submit_and_wait(
     try:
         async with asyncio.timeout(TIMEOUT_S):
             await client.follow()
-            receipt = await client.hand_in(on, reference, action)
+            receipt = await client.hand_in(
+                on or datetime.now(UTC).date(), reference, action, is_date_stated=on is not None
+            )
     except OfficeGone:
         problem = f"{office} ended before it answered, and may have stored it. Start it."
         raise ComputerError(f"{problem} {watcher.retry_advice}") from None
@@ -422,7 +424,7 @@ async def _submit_and_wait(
         return _RequestOutcome(
             "pending", (*lines, message, f"See who is up with {format_status_advice(data_folder)}."), is_new=is_new
         )
-    if not is_entry_for_request(action, execution.body):  # a copy of this office used the reference first
+    if not is_entry_for_request(action, execution.body, on):  # a copy of this office used the reference first
         return conflict
 
     state = "refused" if execution.outcome == "refused" else "final"

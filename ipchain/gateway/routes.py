@@ -170,7 +170,8 @@ async def file(call: Call) -> Response:
         raise Refusal(404, "unknown-act", f"there is no act '{truncate(verb)}'", f"use one of {', '.join(VERBS)}")
     action = parse_act(verb, await call.read_body(MAX_BODY_BYTES), call.connection.registers)
 
-    submission = await call.office.hand_in(call.legal_date, reference, action)
+    stated_date = call.parameters.get("on")
+    submission = await call.office.hand_in(call.legal_date, reference, action, is_date_stated=stated_date is not None)
     if submission.refusal == "too-long" and not submission.is_in:
         raise Refusal(413, submission.refusal, f"the signed entry exceeds {MAX_BODY_BYTES:,} bytes", "shorten it")
 
@@ -183,7 +184,7 @@ async def file(call: Call) -> Response:
         raise Refusal(503, code, "the office cannot accept the filing now", "retry later with the same key")
 
     filing_path = f"/filings/{quote(key, safe=':')}"
-    if not is_entry_for_request(action, listed.body):
+    if not is_entry_for_request(action, listed.body, stated_date):
         remedy = f"use a new key; {API}{filing_path} shows the first request"
         raise Refusal(409, "key-reused", f"the key '{key}' was used for a different request; nothing was filed", remedy)
 

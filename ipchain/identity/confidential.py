@@ -131,6 +131,10 @@ class TextCipher(Protocol):
         """Decrypt the contents of the entry with this binding. Never raises."""
         ...
 
+    def may_contain(self, binding: bytes, contents: SealedContents, text: str) -> bool:
+        """Return False if these contents, which this office sealed, have another text. It need not be a reader."""
+        ...
+
     def generate_salt(self) -> bytes:
         """Return a new salt."""
         ...
@@ -242,6 +246,11 @@ class IdealCipher:
         if self.office not in contents.readers:
             return "not-named"
         return self._texts.get((binding, encode(contents)), "unreadable")
+
+    def may_contain(self, binding: bytes, contents: SealedContents, text: str) -> bool:
+        """Return False if these contents have another text."""
+        opening = self._texts.get((binding, encode(contents)))
+        return opening is None or opening.text == text
 
     def generate_salt(self) -> bytes:
         """Draw the next salt from the seeded random stream."""

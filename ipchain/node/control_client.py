@@ -219,14 +219,19 @@ class ControlClient(asyncio.Protocol):
         """Make the office's clock run with these errors."""
         await self._ask(lambda call: SetClockErrors(call, tuple(errors)), Done)
 
-    async def hand_in(self, on: date, reference: str, request: Request | ConfidentialRequest) -> RequestAccepted:
+    async def hand_in(
+        self, on: date, reference: str, request: Request | ConfidentialRequest, *, is_date_stated: bool | None = None
+    ) -> RequestAccepted:
         """Submit a request, and wait until the office has stored it durably or refused it.
 
         Args:
             on: The legal date of the request.
             reference: A name for the request, unique at this office. Submitting it again changes nothing.
+                If the request differs from the first, the receipt has `is_other`.
             request: An action, such as `actions.Assign`, or the result of `confidential_request`. The office encrypts a
                 confidential text before it leaves the process.
+            is_date_stated: Whether a repeat must have the date of the first request. By default it must, unless `on`
+                is today, so that a retry on a later day is still a repeat.
 
         Returns:
             A receipt whose `is_in` says whether the office accepted the request. It may not be committed yet;
@@ -234,7 +239,7 @@ class ControlClient(asyncio.Protocol):
         """
         verb, payload = encode_request(request)
         return await self._ask(
-            lambda call: SubmitRequest(call, on.toordinal(), reference, verb, payload), RequestAccepted
+            lambda call: SubmitRequest(call, on.toordinal(), reference, verb, payload, is_date_stated), RequestAccepted
         )
 
     async def ask(self, question: Question) -> Answer:

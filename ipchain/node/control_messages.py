@@ -59,13 +59,14 @@ class Begin(Struct, frozen=True, array_like=True, tag=201):
 
 
 class SubmitRequest(Struct, frozen=True, array_like=True, tag=202):
-    """Submit a request: a verb and its canonical bytes, as on the ledger."""
+    """Submit a request: a verb and its canonical bytes, as on the ledger. For `is_date_stated`, see `hand_in`."""
 
     call: int
     legal_day: int
     reference: str
     verb: str
     payload: bytes
+    is_date_stated: bool | None = None
 
 
 class GetCertificate(Struct, frozen=True, array_like=True, tag=203):
@@ -335,7 +336,8 @@ class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
 
     `was_in`: the reference was used before, so this request changed nothing. `is_pending`: the entry with this
     reference is not on the ledger yet. `refusal` is the reason why the office or the ledger refused it, or empty.
-    `is_other`: that entry has another act, so this one will never be entered. `height` is that of its block, or 0.
+    `is_other`: that entry has another act, stated date, text, readers or terms, so this request will never be entered.
+    `height` is that of its block, or 0.
     """
 
     call: int

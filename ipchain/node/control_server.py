@@ -17,7 +17,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Final, Protocol, assert_never
 
-from msgspec import msgpack
+from msgspec import msgpack, structs
 
 from ipchain.encoding import encode
 from ipchain.errors import ComputerError, EncodingError
@@ -101,6 +101,7 @@ from ipchain.office.queries import (
     answer,
 )
 from ipchain.office.state import (
+    ReadBarrier,
     Request,
     as_endorsed,
     decode_request,
@@ -482,6 +483,8 @@ class ControlServer:
             client.reply(Refused(call, "disk", f"the contents cannot be stored: {error.strerror or error}"))
             return
 
+        stated_date = on if self._is_date_stated(submission, on) else None
+
         def acknowledge(at: Micros) -> None:
             self._node.pass_failpoint("before-answer")
             is_known = host.office.knows_reference(submission.reference)
@@ -489,7 +492,10 @@ class ControlServer:
             if not is_known and isinstance(decoded, DepositRequest):
                 self._node.cipher.vault.pop((self._node.me, submission.reference), None)
             entry = host.office.find_filed_entry(submission.reference)
-            is_other = entry is not None and not is_entry_for_request(decoded, entry.body)
+            if entry is None:  # a read barrier uses a reference without an entry
+                is_other = is_known and not isinstance(decoded, ReadBarrier)
+            else:
+                is_other = not is_entry_for_request(decoded, entry.body, stated_date, self._node.cipher)
             refusal = (outcome or "") if is_known else self._admission_refusal
             height = entry.height if entry else 0
             client.reply(
@@ -504,6 +510,13 @@ class ControlServer:
             self._repeats_by_reference[submission.reference] = []
         host.submit(Submitted(submission.legal_day, submission.reference, request), acknowledge)
 
+    def _is_date_stated(self, submission: SubmitRequest, on: date) -> bool:
+        """Return whether the client chose the date. Unless it says so, today's date is taken for a default."""
+        if submission.is_date_stated is not None:
+            return submission.is_date_stated
+        now = datetime.now(UTC)
+        return not self._node.has_external_clock and on not in {now.date(), now.astimezone().date()}
+
     def _gather_endorsements(
         self, client: ControlConnection, submission: SubmitRequest, request: Request | ConfidentialRequest
     ) -> bool:
@@ -514,7 +527,7 @@ class ControlServer:
                 client.reply(Refused(submission.call, NOT_ENDORSED, result))
             else:
                 verb, payload = encode_request(with_endorsements(request, result))
-                resubmission = SubmitRequest(submission.call, submission.legal_day, submission.reference, verb, payload)
+                resubmission = structs.replace(submission, verb=verb, payload=payload)
                 self._hand_in(client, resubmission, is_released=True)
 
         endorsing = self._node.endorsement_collector

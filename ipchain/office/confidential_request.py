@@ -7,16 +7,24 @@ Not here: encryption (`ipchain.identity.confidential`), reading and disclosing t
 """
 
 from collections.abc import Sequence
+from hmac import compare_digest
 
 from msgspec import Struct
 
 from ipchain.encoding import encode
-from ipchain.identity.confidential import DepositContents, DepositFingerprint, DepositTerms, Opening, TextCipher
-from ipchain.ledger.transaction import Endorsements
+from ipchain.identity.confidential import (
+    DepositContents,
+    DepositFingerprint,
+    DepositTerms,
+    Opening,
+    SealedContents,
+    TextCipher,
+)
+from ipchain.ledger.transaction import Endorsements, Transaction
 from ipchain.names import OfficeId
 from ipchain.office.endorsements import Endorsed
 from ipchain.rights.actions import Action, encode_action
-from ipchain.rights.confidential_action import ConfidentialAction, encode_binding
+from ipchain.rights.confidential_action import ConfidentialAction, decode_confidential_action, encode_binding
 from ipchain.rights.legal_profile import Term
 
 
@@ -101,3 +109,30 @@ def _seal_text(request: ConfidentialRequest, reference: str, cipher: TextCipher,
         contents = cipher.vault.setdefault((cipher.office, reference), contents)
     fingerprint = DepositFingerprint(cipher.commit(bound_to, contents.opening), request.readers, request.terms)
     return ConfidentialAction(request.verb, request.action, fingerprint)
+
+
+def is_sealed_request(request: ConfidentialRequest, entry: Transaction, cipher: TextCipher | None) -> bool:
+    """Return whether the entry has the request's action, readers, terms, text and access code.
+
+    What the office can no longer check, such as an erased text, counts as equal, so that a true repeat is not refused.
+    """
+    envelope = decode_confidential_action(entry.payload)
+    if envelope is None or (request.verb, request.action) != (entry.kind, envelope.action):
+        return False
+    contents = envelope.contents
+    if set(request.readers) != set(contents.readers):
+        return False
+
+    binding = encode_binding(entry.office, entry.reference, request.verb, request.action)
+    if isinstance(contents, SealedContents):
+        return not isinstance(request, DepositRequest) and (
+            cipher is None or cipher.may_contain(binding, contents, request.text)
+        )
+    if not isinstance(request, DepositRequest) or request.terms != contents.terms:
+        return False
+
+    stored = None if cipher is None else cipher.vault.get((entry.office, entry.reference))
+    if cipher is None or stored is None or not cipher.matches_commitment(binding, contents, stored.opening):
+        return True
+    is_same_code = not stored.code or compare_digest(stored.code.encode(), request.code.encode())
+    return is_same_code and stored.opening.text == request.text

@@ -36,6 +36,13 @@ def gateway(tmp_path_factory):
         assert len(lines) == 2, "it logs its address and who can read, and no error"
 
 
+def test_a_key_with_another_date_is_refused_and_a_retry_without_a_date_is_a_repeat(gateway):
+    queries = ("?on=2026-03-02", "?on=2026-03-02", "", "?on=2026-03-03", f"?on={datetime.now(UTC).date()}")
+    answers = [gateway.file("dated", f"register{query}", mark_named("dated")) for query in queries]
+    assert [answer.status for answer in answers] == [200, 200, 200, 409, 409]
+    assert answers[-1].code == (409, "key-reused")
+
+
 def test_a_restart_of_office_and_gateway_changes_no_answer(gateway):
     def answers():
         return [

@@ -44,6 +44,25 @@ def test_the_named_offices_read_the_text_and_nobody_else_does():
     assert cipher("US").open(ABOUT, contents) == "not-named"
 
 
+@pytest.mark.parametrize("readers", [("EM", "GB"), ("GB",)])
+def test_the_sender_recognises_its_text_also_with_a_later_reading_key(readers):
+    contents = sealed(readers=readers)
+    sender = cipher("EM")
+    sender.add_key(Secret(b"n" * 32))
+
+    assert [sender.may_contain(ABOUT, contents, text) for text in (TEXT, TEXT.replace("4", "5"))] == [True, False]
+
+
+def test_without_a_derived_salt_a_reader_compares_the_text_and_another_office_its_length():
+    """Released versions drew the salt at random, as an office without a reading key still does."""
+    public_keys = {office: derive_public_key(secret) for office, secret in SECRETS.items()}
+    contents = SealingCipher("EM", "pacific", [], public_keys).seal(ABOUT, ("GB",), TEXT)
+    texts = (TEXT, TEXT.replace("4", "5"), TEXT * 20)
+
+    assert [cipher("GB").may_contain(ABOUT, contents, text) for text in texts] == [True, False, False]
+    assert [cipher("EM").may_contain(ABOUT, contents, text) for text in texts] == [True, True, False]
+
+
 def test_an_office_that_puts_its_name_on_contents_still_cannot_read_them():
     contents = sealed()
     (_, key), *_ = contents.keys

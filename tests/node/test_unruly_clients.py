@@ -312,8 +312,8 @@ async def test_only_so_many_requests_wait_for_a_block(alone, monkeypatch):
 async def test_the_advice_after_an_office_died_during_an_erasure_works(alone, monkeypatch, capsys):
     hand_in = ControlClient.hand_in
 
-    async def unanswered(*request):
-        await hand_in(*request)
+    async def unanswered(*request, **options):
+        await hand_in(*request, **options)
         raise OfficeGone
 
     words = ["contents", "erase", "EM", "one", "--data", str(alone.data("EM"))]

@@ -6,9 +6,13 @@ reader also checks the commitment, because under this cipher one ciphertext can 
 A reading key is an Ed25519 key, so that cards and key changes treat all keys alike; boxes use its X25519 form. This is
 safe: Thormarker, "On using the same key pair for Ed25519 and an X25519 based KEM", 2021.
 
+The sender need not be a reader, but must recognise a repeated request. So it derives the salt from its reading key and
+the nonce with HMAC, and ends the nonce with a tag that shows it which key that was.
+
 Not here: what is encrypted and committed to (`ipchain.identity.confidential`), key files (`key_store`).
 """
 
+import hmac
 from collections.abc import Mapping, Sequence
 from typing import Final
 
@@ -24,6 +28,7 @@ from nacl.signing import SigningKey, VerifyKey
 from ipchain.encoding import encode
 from ipchain.errors import EncodingError, invariant
 from ipchain.identity.confidential import (
+    BUCKET_BYTES,
     DOMAIN,
     SALT_BYTES,
     DepositFingerprint,
@@ -33,6 +38,7 @@ from ipchain.identity.confidential import (
     UnreadableReason,
     Vault,
     compute_commitment,
+    count_buckets,
     pad_opening,
     unpad_opening,
 )
@@ -45,6 +51,8 @@ from ipchain.node.keys.key_file import derive_public_key
 _KEY_BYTES: Final = 32
 _NONCE_BYTES: Final = 24
 _TAG_BYTES: Final = 16
+_RANDOM_NONCE_BYTES: Final = 12
+"""The rest of the nonce is the sender's tag. Each key is used once, so nonces need not be unique."""
 
 
 class SealingCipher:
@@ -53,7 +61,16 @@ class SealingCipher:
     `readers` are the current public reading keys of all offices.
     """
 
-    __slots__ = ("_initial_readers", "_network", "_reader_boxes", "_secret_key_boxes", "office", "readers", "vault")
+    __slots__ = (
+        "_initial_readers",
+        "_network",
+        "_reader_boxes",
+        "_secret_key_boxes",
+        "_secrets",
+        "office",
+        "readers",
+        "vault",
+    )
 
     def __init__(
         self, office: OfficeId, network: str, secrets: Sequence[Secret], readers: Mapping[OfficeId, bytes]
@@ -61,6 +78,7 @@ class SealingCipher:
         self.office = office
         self.vault: Vault = {}
         self._network = network
+        self._secrets = list(secrets)
         self._secret_key_boxes = [
             SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()) for secret in secrets
         ]
@@ -79,6 +97,7 @@ class SealingCipher:
 
     def add_key(self, secret: Secret) -> None:
         """Add a secret reading key."""
+        self._secrets.insert(0, secret)
         self._secret_key_boxes.insert(0, SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()))
 
     @property
@@ -89,9 +108,11 @@ class SealingCipher:
     def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> SealedContents:
         """Encrypt the text for these offices."""
         invariant(self.readers.issuperset(readers), "contents.readers-have-keys", readers=readers)
-        opening = Opening(text, self.generate_salt())
+        secret = self._secrets[0] if self._secrets else Secret(randombytes(_KEY_BYTES))
+        nonce, salt = self._derive_nonce_and_salt(secret, about, randombytes(_RANDOM_NONCE_BYTES))
+        opening = Opening(text, salt)
         commitment = self.commit(about, opening)
-        key, nonce = randombytes(_KEY_BYTES), randombytes(_NONCE_BYTES)
+        key = randombytes(_KEY_BYTES)
         ciphertext = crypto_aead_xchacha20poly1305_ietf_encrypt(
             pad_opening(opening), self._associated(about, commitment), nonce, key
         )
@@ -117,6 +138,26 @@ class SealingCipher:
         except (CryptoError, EncodingError):
             return "unreadable"
         return opening if self.matches_commitment(about, contents, opening) else "not-as-committed"
+
+    def may_contain(self, about: bytes, contents: SealedContents, text: str) -> bool:
+        """Return False if these contents, which this office sealed, have another text.
+
+        Up to version 0.5 salts were random, so a sender that is no reader can compare only the padded length.
+        """
+        for secret in self._secrets:
+            nonce, salt = self._derive_nonce_and_salt(secret, about, contents.ciphertext[:_RANDOM_NONCE_BYTES])
+            if contents.ciphertext.startswith(nonce):
+                return self.matches_commitment(about, contents, Opening(text, salt))
+
+        opening = self.open(about, contents)
+        if isinstance(opening, Opening):
+            return opening.text == text
+        return len(contents.ciphertext) == _NONCE_BYTES + count_buckets(text) * BUCKET_BYTES + _TAG_BYTES
+
+    def _derive_nonce_and_salt(self, secret: Secret, about: bytes, random_part: bytes) -> tuple[bytes, bytes]:
+        message = build_signing_domain(self._network, DOMAIN) + encode((about, random_part))
+        derived = hmac.digest(secret.expose(), message, "sha512")
+        return (random_part + derived[SALT_BYTES:])[:_NONCE_BYTES], derived[:SALT_BYTES]
 
     def generate_salt(self) -> bytes:
         """Return a new salt."""
