@@ -40,7 +40,7 @@ from ipchain.api.scenario import Scenario
 from ipchain.api.table import Table
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.diagram.model import Diagram
-from ipchain.errors import ComputerError, UsageError
+from ipchain.errors import UsageError
 from ipchain.experiment import runner
 from ipchain.experiment.explanation import explain_violation
 from ipchain.experiment.facts.bottlenecks import Bottleneck, list_bottlenecks
@@ -86,6 +86,10 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.model import Scenario as ScenarioModel
 from ipchain.sentences.catalogue import Language, language_or_english, parse_language
 from ipchain.trace import Trace
+from ipchain.user_files import (
+    Output,
+    write_files,
+)
 from ipchain.vocabulary import to_id, to_name
 
 if TYPE_CHECKING:
@@ -124,13 +128,11 @@ class Page:
             path: The file, in a folder that exists. An existing file is replaced.
 
         Raises:
+            UsageError: The file is a scenario, or part of a stored run.
             ComputerError: The file cannot be written.
         """
         file = Path(path)
-        try:
-            file.write_bytes(self._content)
-        except OSError as error:
-            raise ComputerError(f"cannot write {file}: {error.strerror or type(error).__name__}") from error
+        write_files({Output(file, "another file", creates_folder=False): self._content}, force=True)
         return file
 
     def __dir__(self) -> list[str]:

@@ -13,13 +13,13 @@ from ipchain.experiment.plan import is_stored_run
 from ipchain.report import run_tables, tables
 from ipchain.report.comparison import tables as comparison_tables
 from ipchain.report.comparison.folder import is_comparison, read_comparison
-from ipchain.report.folder import PROVENANCE
 from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_summary
 from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.files import names_a_folder
+from ipchain.user_files import PROVENANCE
 
 _RUN_COLUMN: Final = Column("run", "text", "the folder of the run; of a comparison: folder/cell/seed")
 _COMMON_COLUMNS: Final = (

@@ -24,6 +24,10 @@ from ipchain.report import tables
 from ipchain.report.tables import Kind, Value, encode_parquet, encode_table
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    write_files,
+)
 from ipchain.vocabulary import to_metric_id, to_metric_name
 
 if TYPE_CHECKING:
@@ -108,13 +112,12 @@ class Table:
             excel: Begin with the byte order mark by which Excel recognises UTF-8.
 
         Raises:
+            UsageError: The file is a scenario, or part of a stored run.
             ComputerError: The file cannot be written.
         """
         file = Path(path)
-        try:
-            file.write_bytes(encode_table(self._data, "excel" if excel else "csv"))
-        except OSError as error:
-            raise ComputerError(f"cannot write {file}: {error.strerror or type(error).__name__}") from error
+        content = encode_table(self._data, "excel" if excel else "csv")
+        write_files({Output(file, "another file", creates_folder=False): content}, force=True)
         return file
 
     def to_pandas(self) -> "pd.DataFrame":

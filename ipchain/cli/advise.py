@@ -17,7 +17,7 @@ from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, check_jobs, check_seed, flag
-from ipchain.cli.printer import RunPrinter
+from ipchain.cli.printer import RunPrinter, print_kept_edits
 from ipchain.cli.report import Lang, Open, try_open_in_browser
 from ipchain.experiment.advice import search
 from ipchain.experiment.comparisons.finished_runs import RunCache
@@ -68,7 +68,9 @@ def advise(
     invocation = stopwatch.build_invocation("ipchain", *sys.argv[1:])
     seed_option = () if seed is None else ("--seed", str(seed))
     rerun_command = shlex.join(["ipchain", "advise", file, *seed_option])
-    folder = save_comparison(result.build_comparison(), runs, invocation, rerun_command, language=language).folder
+    saved = save_comparison(result.build_comparison(), runs, invocation, rerun_command, language=language)
+    folder = saved.folder
+    print_kept_edits(folder, saved.outcome)
     update_latest_link(runs, folder.name)
 
     exit_code = print_advice(result.advice, folder, language, printer)

@@ -23,6 +23,7 @@ from ipchain.problems import ScenarioError, has_errors, truncate
 from ipchain.report.build import format_version_line
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import protect_inputs
 
 if TYPE_CHECKING:
     from cyclopts import App
@@ -334,7 +335,8 @@ def _dispatch(arguments: tuple[str, ...]) -> Exit:
         require_posix(f"'ipchain {verb_name}'")
 
     command = _parse_command(arguments)
-    return Exit(command() or Exit.SUCCESS)
+    with protect_inputs():
+        return Exit(command() or Exit.SUCCESS)
 
 
 def build_app() -> "App":

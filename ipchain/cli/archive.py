@@ -7,7 +7,6 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, Quiet, RunsFolder, flag
-from ipchain.errors import UsageError
 from ipchain.report.archive.citation import format_bibtex
 from ipchain.report.archive.writing import build_citation, find_run_folders, write_archive
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
@@ -28,14 +27,10 @@ def archive(
     folders = find_run_folders(paths or [runs_folder])
     stem = next(iter(folders)) if len(folders) == 1 else "runs"
     path = _choose_path(out, default_name=f"{stem}.ipchain.zip")
-    if path.exists() and not path.is_file():
-        raise UsageError(f"{path} is no ordinary file; name another with --out FILE")
-    if path.exists() and not force:
-        raise UsageError(f"{path} is there already; write --force to replace it, or --out FILE")
 
     citation = build_citation(folders, title, [author.strip() for author in authors if author.strip()])
-    write_archive(path, folders, citation)
-    if quiet:
+    write_archive(path, folders, citation, force=force)
+    if quiet or not path.is_file():
         return Exit.SUCCESS
 
     lines = [f"{path}  {path.stat().st_size / 1000:,.0f} kB"]

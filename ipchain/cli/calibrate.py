@@ -16,7 +16,6 @@ from ipchain.cli.diagnostics import print_ignored_settings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
-from ipchain.cli.scenarios import write_files
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.calibration import LatencyComparison, LatencyPair, compare_ledgers
 from ipchain.experiment.transports import Speed
@@ -25,6 +24,12 @@ from ipchain.scenario.loader import load
 from ipchain.scenario.sections.costs import format_prices
 from ipchain.scenario.yaml.writing import quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    check_outputs,
+    recognise,
+    write_files,
+)
 
 _COST_LABELS: Final = {
     "sign_ns": "sign 300 bytes",
@@ -37,6 +42,8 @@ _COST_LABELS: Final = {
     "sync_ns": "make a record durable",
     "hop_ns": "a message through the broker",
 }
+_is_costs_file: Final = recognise(r"\A# What the work of an office costs on one computer")
+_is_markdown_report: Final = recognise(r"\A# What offices cost here")
 
 
 def calibrate(
@@ -62,10 +69,14 @@ def calibrate(
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")
 
     scenarios = [load(name, overrides=overrides, on_advice=print_ignored_settings) for name in against]
+    costs_output = costs_file and Output(costs_file, "another file with --costs", _is_costs_file)
+    report_output = out and Output(out, "another file with --out", _is_markdown_report)
+    check_outputs(filter(None, (costs_output, report_output)), force=force)
+
     with _create_scratch_folder(disk) as folder:
         costs = measure_costs(Path(folder))
-    if costs_file is not None:
-        write_files({costs_file: "\n".join(_format_costs_file(costs)).encode()}, force=force)
+    if costs_output is not None:
+        write_files({costs_output: "\n".join(_format_costs_file(costs)).encode()}, force=force)
     if not output.json:
         print("\n".join(_describe_costs(costs, costs_file)))
 
@@ -77,8 +88,10 @@ def calibrate(
         print_json(msgspec.json.encode({"costs": asdict(costs), "compared": comparisons}, enc_hook=float))
     elif comparisons:
         print("\n".join(("", *_format_latency_table(comparisons, transport))))
-    if out is not None:
-        write_files({out: "\n".join(_format_markdown_report(costs, comparisons, transport)).encode()}, force=force)
+    if report_output is not None:
+        write_files(
+            {report_output: "\n".join(_format_markdown_report(costs, comparisons, transport)).encode()}, force=force
+        )
     return Exit.SUCCESS
 
 

@@ -23,7 +23,6 @@ from ipchain.problems import (
     has_errors,
     in_order,
 )
-from ipchain.report.folder import check_writable, write_atomically
 from ipchain.report.github import is_github_actions
 from ipchain.scenario.checking.estimate import estimate_comparison_cost, estimate_run_cost
 from ipchain.scenario.checking.left_out import describe_law_simplifications
@@ -41,6 +40,10 @@ from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    write_files,
+)
 
 
 def check(
@@ -127,16 +130,15 @@ def _fix_file(name: str, problems: Sequence[Problem]) -> bool:
     A shipped scenario has no path, and is never changed.
     """
     file = find_scenario(name)
-    path = Path(file.path).resolve()
+    path = Path(file.path)
     fixed = rewrite_with_fixes(file.raw, file.path, problems)
     if fixed == file.raw or not path.is_file():
         return False
 
-    mode = path.stat().st_mode
-    alternative = "a copy that you may write"
-    check_writable(path, alternative)
-    write_atomically(path, fixed, alternative)
-    path.chmod(mode)
+    output = Output(
+        path, "a copy that you may write", lambda _: True, may_replace_input=True, may_replace_scenario=True
+    )
+    write_files({output: fixed}, force=False)
     return True
 
 

@@ -11,33 +11,48 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.cli.play import FinishedComparison, FinishedRun
-from ipchain.errors import ComputerError
-from ipchain.experiment.plan import is_archive
+from ipchain.errors import ComputerError, UsageError
 from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.document.blocks import Paragraph, Strong
 from ipchain.report.document.markdown import render_code_block, render_markdown
-from ipchain.report.folder import check_writable, write_atomically
 from ipchain.report.github import append_job_summary, is_github_actions
 from ipchain.report.junit import JUnitSuite, format_command_junit, format_junit, merge_junit
 from ipchain.report.markdown import format_runs_markdown
+from ipchain.user_files import (
+    Output,
+    check_outputs,
+    may_write,
+    recognise,
+    write_files,
+)
 
-_SUGGESTED_ALTERNATIVE: Final = "another file"
+_is_junit_report: Final = recognise(r'\A<\?xml[^>]*>\s*<testsuites name="ipchain"')
+_is_markdown_report: Final = recognise(
+    r"\A\*\*(The command|Not started)"
+    r"|\A(#|\*\*)(?s:.*)\n(- scenario file `[0-9a-f]{64}`|(\| Verdict )?\| Scenario \| Seed \| )"
+)
 
 
 class CiReports:
     """Collects the results of one command, and writes the reports that it asks for."""
 
     def __init__(self, junit_file: Path | None, markdown_file: Path | None) -> None:
-        self._junit_file = junit_file
-        self._markdown_file = markdown_file
+        self._junit_file = junit_file and Output(junit_file, "another file with --junit", _is_junit_report)
+        self._markdown_file = markdown_file and Output(
+            markdown_file, "another file with --summary-md", _is_markdown_report
+        )
+        self._is_checked = False
         self._has_job_summary = False
         self.runs: list[FinishedRun] = []
         self.comparisons: list[FinishedComparison] = []
 
-    def check_writable(self) -> None:
-        """Raise ComputerError if a report file is not writable. Call this before the first run, to fail early."""
-        for path in filter(None, (self._junit_file, self._markdown_file)):
-            check_writable(path, _SUGGESTED_ALTERNATIVE)
+    def check_files(self, *, force: bool) -> None:
+        """Check the report files before the first run. Raises UsageError and ComputerError.
+
+        `force` counts only from here on: before the scenarios are loaded, it is not known which files they read.
+        """
+        check_outputs(filter(None, (self._junit_file, self._markdown_file)), force=force)
+        self._is_checked = True
 
     def write(self, problems: Sequence[str] = (), details: str = "") -> None:
         """Write the reports. Raises ComputerError.
@@ -45,25 +60,26 @@ class CiReports:
         `problems` are errors of the command that belong to no run, and `details` is a text of several lines about them.
         """
         errors = [Alert("command", is_error=True, message=problem) for problem in problems]
-        if self._junit_file is not None:
-            write_atomically(self._junit_file, self._format_junit(errors, details), _SUGGESTED_ALTERNATIVE)
-
         markdown = self._format_markdown(errors, details)
+        if self._junit_file is not None:
+            self._write_file(self._junit_file, self._format_junit(errors, details))
         if self._markdown_file is not None:
-            write_atomically(self._markdown_file, markdown, _SUGGESTED_ALTERNATIVE)
+            self._write_file(self._markdown_file, markdown.encode())
         if is_github_actions(os.environ) and not self._has_job_summary:
             self._has_job_summary = True
             append_job_summary(os.environ, markdown)
 
     def write_after_error(self, error: BaseException) -> None:
         """Write the results so far, with the error that ended the command. A failure to write must not hide it."""
-        # In `ipchain run --junit my.ipchain.yaml` the report's name was forgotten; the scenario must survive that.
-        if any(path and _is_input(path) for path in (self._junit_file, self._markdown_file)):
-            return
         reason = "interrupted" if isinstance(error, KeyboardInterrupt) else str(error) or type(error).__name__
         first_line, _, other_lines = reason.strip().partition("\n")
-        with suppress(ComputerError):
+        with suppress(ComputerError, UsageError):
             self.write([f"The command did not finish: {first_line}"], other_lines)
+
+    def _write_file(self, output: Output, content: bytes) -> None:
+        # A refused file was reported by `check_files`, unless an earlier error ended the command.
+        if self._is_checked or may_write(output, content):
+            write_files({output: content}, force=self._is_checked)
 
     def _format_junit(self, errors: Sequence[Alert], details: str) -> bytes:
         suites = [
@@ -98,7 +114,3 @@ class CiReports:
 
 def _format_in_bold(message: str) -> str:
     return render_markdown([Paragraph(Strong(message))])
-
-
-def _is_input(path: Path) -> bool:
-    return path.suffix in {".yaml", ".yml"} or is_archive(path)

@@ -13,7 +13,7 @@ from ipchain.answers.what_changed import WhatChanged, what_changed
 from ipchain.cli.comparisons import find_comparison_exit_code
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
@@ -58,6 +58,7 @@ def compare(
     metrics: Annotated[str, flag("--metrics", help="The metrics to compare: commit_latency.p95,throughput.")] = "",
     out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
     lang: Annotated[str, flag("--lang", help="The language of the answers: en or zh.")] = "",
+    force: Force = False,
     runs_folder: RunsFolder = DEFAULT_RUNS,
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
@@ -70,7 +71,7 @@ def compare(
         raise UsageError(f"say what to compare: {_ARGUMENTS_HINT}\nMore: ipchain compare --help")
     runs = tuple(find_run_folder(run, runs_folder) for run in runs)
     if len(runs) == 1 and is_comparison(runs[0]):
-        return _reanalyse_comparison(runs[0], baseline, metrics, out, language, output)
+        return _reanalyse_comparison(runs[0], baseline, metrics, out, language, output, force=force)
     if any(is_comparison(run) for run in runs):
         raise UsageError(f"a comparison stands by itself; {_ARGUMENTS_HINT}")
     if out is not None:
@@ -135,7 +136,14 @@ def _add_heading(folders: Sequence[Path], lines: Iterable[str], language: Langua
 
 
 def _reanalyse_comparison(
-    folder: Path, baseline: str, metrics: str, out: Path | None, language: Language | None, output: OutputOptions
+    folder: Path,
+    baseline: str,
+    metrics: str,
+    out: Path | None,
+    language: Language | None,
+    output: OutputOptions,
+    *,
+    force: bool,
 ) -> Exit:
     comparison = read_comparison(folder)
     language = language or language_or_english(comparison.scenario.language)
@@ -157,7 +165,7 @@ def _reanalyse_comparison(
             command += ["--baseline", baseline]
         if metrics:
             command += ["--metrics", metrics]
-        write_analysis(comparison, summary, out, shlex.join(command))
+        write_analysis(comparison, summary, out, shlex.join(command), force=force)
         terminal.print_blocks([Paragraph(f"  written to {out}")])
     terminal.print_blocks(format_register_warning(summary, language))
     if output.json:

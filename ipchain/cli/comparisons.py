@@ -18,7 +18,7 @@ from typing import Final
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings
-from ipchain.cli.printer import RunPrinter, describe_transport
+from ipchain.cli.printer import RunPrinter, describe_transport, print_kept_edits
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare
 from ipchain.experiment.comparisons.finished_runs import RunCache
@@ -215,6 +215,7 @@ def _run_and_save(
         )
     finally:
         remove_staging_folder(staging_folder)
+    print_kept_edits(saved.folder, saved.outcome)
     return comparison, saved, invocation.wall_time_us
 
 

@@ -3,7 +3,7 @@
 The file combines a scenario with each office's card (its file of public keys).
 """
 
-import os
+import re
 from pathlib import Path
 from typing import Annotated
 
@@ -14,7 +14,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Force, flag
 from ipchain.cli.vouching import keys
-from ipchain.errors import ComputerError, UsageError
+from ipchain.errors import UsageError
 from ipchain.identity.did import format_did, parse_did
 from ipchain.identity.did import resolve as resolve_did
 from ipchain.identity.key_changes import RotateKey
@@ -26,11 +26,12 @@ from ipchain.node.keys import (
     read_card,
     read_consortium,
     renew_consortium,
-    write_consortium,
 )
 from ipchain.node.keys.changes import read_change
+from ipchain.node.keys.consortium import encode_consortium
 from ipchain.scenario.loader import load, load_in_continuous_time
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import Output, recognise, write_files
 
 consortium = App(
     name="consortium",
@@ -56,11 +57,9 @@ def make(
     members = {card.office: card.keys for card in office_cards}
     if len(members) < len(office_cards):
         raise UsageError("one office has two cards here; leave the older one out")
-    if not force and os.path.lexists(out):
-        raise UsageError(f"{out} is already there; choose another file, or --force to replace it")
 
     consortium_file = build_consortium(office_cards[0].network, load_in_continuous_time(load(scenario)), members)
-    _write_file(out, consortium_file)
+    _write_file(out, consortium_file, force=force)
     print(escape_controls(f"made {out} with {len(members)} offices"))
     _print_summary(consortium_file)
     return Exit.SUCCESS
@@ -77,6 +76,7 @@ def renew(
     *,
     after: Annotated[int, flag("--after", help="The last block under the old keys; all offices have it.", whole=True)],
     out: Annotated[Path | None, flag("--out", "-o", help="The new file; without it the old one is replaced.")] = None,
+    force: Force = False,
 ) -> Exit:
     """Put changes of keys in force: stop the offices at one block, renew the file, copy it, start them again."""
     old_file = read_consortium(file)
@@ -86,7 +86,7 @@ def renew(
             raise UsageError(f"this change is of the network '{network}', and {file} of '{old_file.network}'")
 
     new_file = renew_consortium(old_file, [signed_change for _, signed_change in key_changes], after)
-    _write_file(out or file, new_file)
+    _write_file(out or file, new_file, force=force, renewed_path=file)
     print(escape_controls(f"renewed {out or file}"))
     _print_summary(new_file)
     return Exit.SUCCESS
@@ -150,11 +150,16 @@ def resolve(
 consortium.command(keys)
 
 
-def _write_file(path: Path, file: ConsortiumFile) -> None:
-    try:
-        write_consortium(path, file)
-    except OSError as error:
-        raise ComputerError(f"cannot write {path}: {error.strerror}") from error
+def _write_file(path: Path, file: ConsortiumFile, *, force: bool, renewed_path: Path | None = None) -> None:
+    """Write a new consortium file, or one that renews `renewed_path`, which it may replace."""
+    is_in_place = renewed_path is not None and path.exists() and path.samefile(renewed_path)
+    # A new consortium must not wipe out the key changes of an earlier one.
+    no_changes = "" if renewed_path else r"(?!(?s:.*)^changes:)"
+    is_own = recognise(rf"(?m)^ipchain-consortium: 1\nnetwork: ['\"]?{re.escape(file.network)}['\"]?${no_changes}")
+    output = Output(
+        path, "another file with --out", is_own, creates_folder=False, may_replace_input=is_in_place, new_mode=0o644
+    )
+    write_files({output: encode_consortium(file)}, force=force or is_in_place)
 
 
 def _print_summary(file: ConsortiumFile) -> None:

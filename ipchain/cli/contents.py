@@ -4,7 +4,6 @@ A deposit stays with the office, and only its fingerprint goes on the ledger. Ot
 on the ledger in encrypted form, and cannot be erased.
 """
 
-import os
 import sys
 from collections.abc import Awaitable, Callable
 from contextlib import closing, nullcontext
@@ -16,7 +15,7 @@ from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.filing import parse_action, submit_request
-from ipchain.cli.options import flag
+from ipchain.cli.options import Force, flag
 from ipchain.cli.running_office import (
     Data,
     Folder,
@@ -52,6 +51,7 @@ from ipchain.scenario.data.law_editions import get_edition
 from ipchain.scenario.yaml.values import parse_legal_term
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.text_files import detect_encoding
+from ipchain.user_files import Output, check_outputs, note_input, write_files
 
 contents = App(
     name="contents",
@@ -102,15 +102,17 @@ def read(
     entered_by: EnteredBy = None,
     folder: Folder = None,
     out: Out = None,
+    force: Force = False,
     data: Data = None,
 ) -> Exit:
     """Print a confidential text that your office may read."""
+    _check_proof_file(out, reference, force=force)
     query = ContentsQuery(OfficeId(entered_by or office), reference)
     reply = _request_text(office, resolve_data_folder(office, folder, data), query)
     if reply.disclosed is None:
         return Exit.FAILURE
     if out is not None:
-        _write_private_file(out, encode_disclosure_file(reply.disclosed))
+        write_files({_describe_proof_file(out, reference): encode_disclosure_file(reply.disclosed)}, force=force)
     print(escape_controls(f"{_describe_origin(reply.disclosed)}:"))
     for line in reply.disclosed.opening.text.splitlines():
         print(escape_controls(line))
@@ -223,6 +225,7 @@ def deposit(
     erase_after: Annotated[str, flag("--erase-after", help="It is erased after this time: '5 years'.")] = "",
     encoding: Annotated[str, flag("--encoding", help="That of the file, unless it is Unicode: windows-1252.")] = "",
     out: Out = None,
+    force: Force = False,
     folder: Folder = None,
     data: Data = None,
 ) -> Exit:
@@ -238,7 +241,7 @@ def deposit(
     request = deposit_request(
         action, _parse_offices(to), text, code=code, release=_parse_term(release), erase_after=_parse_term(erase_after)
     )
-    _check_is_new(out)
+    _check_proof_file(out, reference, force=force)
     law = _call_office(office, data_folder, ControlClient.law).law
     if not clauses.DEPOSITS.is_in_version(law):
         law_command = f"ipchain node law {office}{format_data_option(office, data_folder)}"
@@ -254,7 +257,7 @@ def deposit(
     if disclosure.opening.text != text:
         raise UsageError(f"'{reference}' names another text; choose another name")
     if out is not None:
-        _write_private_file(out, encode_disclosure_file(disclosure))
+        write_files({_describe_proof_file(out, reference): encode_disclosure_file(disclosure)}, force=force)
     return Exit.SUCCESS
 
 
@@ -266,6 +269,7 @@ def hand_out(
     *,
     to: Annotated[str, flag("--to", help="The offices that get it: GB,JP.")],
     out: Annotated[Path, flag("--out", "-o", help="The file for them, which they check and keep with 'verify'.")],
+    force: Force = False,
     code: Annotated[str, flag("--code", help="The access code that they gave.")] = "",
     entered_by: EnteredBy = None,
     folder: Folder = None,
@@ -274,7 +278,7 @@ def hand_out(
     """Enter that other offices get a deposit, and write it into a file for them."""
     data_folder = resolve_data_folder(office, folder, data)
     readers = _parse_offices(to)
-    _check_is_new(out)
+    _check_proof_file(out, reference, force=force)
     reply = _request_text(office, data_folder, ContentsQuery(OfficeId(entered_by or office), reference, code))
     if reply.disclosed is None:
         return Exit.FAILURE
@@ -282,7 +286,7 @@ def hand_out(
     record = _require_deposit(reply, office, reference)
     exit_code = submit_request(office, data_folder, HandOut(record.right, *record.key, readers), has_option=False)
     if exit_code is Exit.SUCCESS:
-        _write_private_file(out, encode_disclosure_file(reply.disclosed))
+        write_files({_describe_proof_file(out, reference): encode_disclosure_file(reply.disclosed)}, force=force)
     return exit_code
 
 
@@ -334,6 +338,7 @@ def _require_deposit(reply: Answer, office: str, reference: str) -> Deposited:
 
 def _read_text_file(file: Path, encoding: str) -> str:
     """Read the text to deposit; `-` is standard input. The encoding is never guessed: the text is signed for good."""
+    note_input(file)
     max_bytes = 4 * (MAX_TEXT_BYTES + 1)  # the longest text in UTF-32, with its byte order mark
     try:
         with nullcontext(sys.stdin.buffer) if str(file) == "-" else file.open("rb") as source:
@@ -367,10 +372,24 @@ def _parse_term(text: str) -> Term | None:
     return term
 
 
-def _check_is_new(out: Path | None) -> None:
-    """Raise UsageError unless `out` can be a new file. Call this before anything is entered on the ledger."""
-    if out is not None and (out.exists() or not out.absolute().parent.is_dir()):
-        raise UsageError(f"{out} is already there, or its folder is not; choose another file")
+def _check_proof_file(out: Path | None, reference: str, *, force: bool) -> None:
+    """Raise UsageError unless `out` can be written. Call this before anything is entered on the ledger."""
+    if out is None:
+        return
+    if not out.absolute().parent.is_dir():
+        raise UsageError(f"there is no folder {out.parent}; choose another file")
+    check_outputs([_describe_proof_file(out, reference)], force=force)
+
+
+def _describe_proof_file(out: Path, reference: str) -> Output:
+    def is_own(path: Path) -> bool:
+        """Accept only this text's proof: that of another may be the last copy."""
+        try:
+            return parse_disclosure_file(path.read_bytes(), str(path)).entry.content.reference == reference
+        except UsageError:
+            return False
+
+    return Output(out, "another file with --out", is_own, follows_link=False, is_private=True)
 
 
 def _request_text(office: str, data_folder: Path, query: ContentsQuery) -> Answer:
@@ -415,15 +434,3 @@ def _describe_origin(disclosure: Disclosure) -> str:
     depositary = (content.office,) if isinstance(confidential.contents, DepositFingerprint) else ()
     readers = ", ".join(dict.fromkeys((*depositary, *confidential.contents.readers)))
     return f"Entered by {content.office} on {day} under '{content.reference}', for {readers}"
-
-
-def _write_private_file(path: Path, content: bytes) -> None:
-    """Create a new file with mode 0600."""
-    try:
-        descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
-    except FileExistsError:
-        raise UsageError(f"{path} is already there; choose another file") from None
-    except OSError as error:
-        raise ComputerError(f"cannot write {path}: {error.strerror}") from error
-    with os.fdopen(descriptor, "wb") as file:
-        file.write(content)

@@ -14,18 +14,20 @@ from typing import Annotated, Final
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import flag
+from ipchain.cli.options import Force, flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.plugins.plugin import Plugin
 from ipchain.problems import truncate
-from ipchain.report.folder import check_writable
 from ipchain.search.exploration.diagram import build_story_diagram, name_violation
 from ipchain.search.exploration.explore import Exploration, build_exploration
 from ipchain.search.exploration.global_state import ExplorationLimits, ExplorationStep
 from ipchain.search.exploration.search import Progress, SearchResult, StepNotEnabled
-from ipchain.search.exploration.story_file import replay_story, save_story
+from ipchain.search.exploration.story_file import describe_story_file, replay_story, save_story
 from ipchain.sentences.amounts import format_count
+from ipchain.user_files import (
+    check_outputs,
+)
 
 DEFAULT_LIMITS: Final = ExplorationLimits()
 
@@ -54,6 +56,7 @@ def explore(
     ] = DEFAULT_LIMITS.reads,
     worlds: Annotated[int, flag("--worlds", help="Stop after this many distinct states.", whole=True)] = 1_000_000,
     to: Annotated[Path | None, flag("--save", help="Write the counterexample to this file.")] = None,
+    force: Force = False,
 ) -> Exit:
     """Check every order of events of a protocol among a few offices, or replay a saved schedule."""
     plugin = _find_plugin(what)
@@ -64,7 +67,7 @@ def explore(
     if min(surprises, rings, reads) < 0 or worlds < 1:
         raise UsageError("--max-deviations, --max-timeouts and --reads are 0 or more, --max-states 1 or more")
     if to is not None:
-        check_writable(to, "another file with --save FILE")
+        check_outputs([describe_story_file(to)], force=force)
 
     limits = ExplorationLimits(rings=rings, reads=reads)
     explorer = build_exploration(what, offices, limits, plugin)
@@ -77,7 +80,7 @@ def explore(
 
     _print_story(explorer, result.counterexample, result.violation)
     if to is not None:
-        save_story(to, explorer, limits, result.violation, result.counterexample)
+        save_story(to, explorer, limits, result.violation, result.counterexample, force=force)
         code_option = " --allow-code" if plugin and plugin.files else ""
         print(f"\nAgain: ipchain explore {shlex.quote(str(to))}{code_option}")
     return Exit.FAILURE

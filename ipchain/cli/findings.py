@@ -10,9 +10,9 @@ import msgspec
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.harmonisation import describe_table, save_table
+from ipchain.cli.harmonisation import describe_table, describe_table_file, save_table
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.cli.printer import RunPrinter
 from ipchain.cli.report import open_in_browser
 from ipchain.errors import UsageError
@@ -26,15 +26,21 @@ from ipchain.report.findings.harmonisation.texts import localize_table
 from ipchain.report.findings.runs import list_commands
 from ipchain.report.findings.shown import LocalizedFinding, localize_findings
 from ipchain.report.findings.terminal import describe_findings
-from ipchain.report.folder import translate_os_errors
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import ENGLISH, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    check_outputs,
+    recognise,
+    write_files,
+)
 
 _say: Final = Section("terminal")
 _MAX_VARIATIONS: Final = 200
 """All runs are loaded before the first begins, so that a mistake in the file shows at once."""
+_is_briefing: Final = recognise(r"(?s)\A<!doctype html>.* · ipchain</title>.*<article id=")
 
 
 def findings(
@@ -61,6 +67,7 @@ def findings(
     ] = None,
     lang: Annotated[str, flag("--lang", help="The language: en or zh.")] = ENGLISH,
     open_it: Annotated[bool, flag("--open", help="Open the briefing when it is written.")] = False,
+    force: Force = False,
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Print what the shipped scenarios show, verify it by rerunning them, or write the briefing."""
@@ -80,6 +87,10 @@ def findings(
         raise UsageError(f"the briefing is an HTML file; name it {name}.html, and print it from a browser for a PDF")
     if open_it and briefing_file is None:
         raise UsageError("--open needs a file to open; add --briefing briefing.html")
+    briefing = briefing_file and Output(
+        briefing_file, "another file with --briefing", _is_briefing, creates_folder=False
+    )
+    check_outputs(filter(None, (table_folder and describe_table_file(table_folder), briefing)), force=force)
 
     terminal = RunPrinter(output, alone=True).terminal
     localized = localize_findings(language)
@@ -95,18 +106,14 @@ def findings(
             return Exit.FAILURE
 
     if table_folder is not None:
-        with translate_os_errors(table_folder, "another folder with --table"):
-            table_folder.mkdir(exist_ok=True)
-            save_table(_compute_table(output), language, table_folder)
+        save_table(_compute_table(output), language, table_folder, force=force)
         terminal.print_blocks([] if output.quiet else [Paragraph(escape_controls(str(table_folder)))])
 
-    if briefing_file is not None:
-        with translate_os_errors(briefing_file, "another file with --briefing"):
-            briefing_file.touch()  # a wrong path fails before the table is computed
-            briefing_file.write_bytes(render_briefing(language, table=_compute_table(output)))
-        terminal.print_blocks([] if output.quiet else [Paragraph(escape_controls(str(briefing_file)))])
+    if briefing is not None:
+        write_files({briefing: render_briefing(language, table=_compute_table(output))}, force=force)
+        terminal.print_blocks([] if output.quiet else [Paragraph(escape_controls(str(briefing.path)))])
         if open_it:
-            open_in_browser(briefing_file)
+            open_in_browser(briefing.path)
     if is_verifying or briefing_file is not None or table_folder is not None:
         return Exit.SUCCESS
 

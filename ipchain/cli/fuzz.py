@@ -10,11 +10,11 @@ import shlex
 import sys
 import traceback
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import nullcontext, redirect_stdout, suppress
+from contextlib import nullcontext, redirect_stdout
 from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
-from itertools import chain, combinations
+from itertools import chain, starmap
 from pathlib import Path
 from time import monotonic_ns
 from typing import Annotated, Final
@@ -23,18 +23,18 @@ from cyclopts import Parameter
 
 from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_as_interrupt
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, check_jobs, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, check_jobs, flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.plan import select_cells
 from ipchain.experiment.processes import ProcessPool
 from ipchain.experiment.runner import Signatures
+from ipchain.folder_search import list_files
 from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import BrokenProgram, PluginError, make_nondeterminism_error
 from ipchain.problems import truncate
 from ipchain.report.build import find_commit
-from ipchain.report.folder import check_writable, prepare_runs_folder, write_atomically
 from ipchain.scenario.describing.writer import dump_editable_yaml, list_companion_files, list_distinct_expectations
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load, load_cells, to_scenario_text
@@ -57,6 +57,15 @@ from ipchain.search.fuzz.overlay import is_kept
 from ipchain.search.fuzz.schedule import LATEST_DRAW, Draw, is_at_least, preload
 from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, name_check
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    check_folder,
+    check_outputs,
+    may_write,
+    recognise,
+    write_files,
+    write_with_backup,
+)
 from ipchain.vocabulary import to_name
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
@@ -72,6 +81,8 @@ _GENERATION: Final = 100
 _REPEATED_ONE_IN: Final = 100
 """One in this many schedules is run again under other hash seeds, up to `_MAX_REPEATED` in total."""
 _MAX_REPEATED: Final = 50
+_OTHER_FOLDER: Final = "another folder with --found DIR"
+_is_finding: Final = recognise(r"\A# Written by ipchain fuzz ")
 
 
 @Parameter(name="*")
@@ -117,6 +128,7 @@ class FuzzOptions:
         Path | None,
         flag("--coverage", help="Also write the coverage here: every pair of state and event that was reached."),
     ] = None
+    force: Force = False
 
 
 _DEFAULT_OPTIONS: Final = FuzzOptions()
@@ -275,13 +287,23 @@ def _format_schedule_count(campaign: Campaign, count: int) -> str:
 def _write_results(search: FuzzOptions, campaign: Campaign, record: dict[str, object], digest_lines: list[str]) -> None:
     """Write the files that `--record`, `--digests` and `--coverage` ask for."""
     coverage_lines = (f"{state}\t{event}\t{count}\n" for (state, event), count in sorted(campaign.pairs.items()))
-    for path, text in (
-        (search.results_file, json.dumps(record, indent=1) + "\n"),
-        (search.digests_file, "".join(digest_lines)),
-        (search.coverage_file, "".join(("state\tevent\tschedules\n", *coverage_lines))),
-    ):
-        if path is not None:
-            write_atomically(path, text, "another place")
+    texts = (
+        json.dumps(record, indent=1) + "\n",
+        "".join(digest_lines),
+        "".join(("state\tevent\tschedules\n", *coverage_lines)),
+    )
+    outputs = zip(_describe_result_files(search), texts, strict=True)
+    write_files({output: text.encode() for output, text in outputs if output is not None}, force=search.force)
+
+
+def _describe_result_files(search: FuzzOptions) -> list[Output | None]:
+    """Describe the files of `--record`, `--digests` and `--coverage`. None stands for an option that was not given."""
+    files = (
+        ("--record", search.results_file, r'(?s)\A\{.*\n "violating_seeds":'),
+        ("--digests", search.digests_file, r"\A\d+ ([0-9a-f]{64})?\n"),
+        ("--coverage", search.coverage_file, r"\Astate\tevent\t"),
+    )
+    return [path and Output(path, f"another file with {option} FILE", recognise(mark)) for option, path, mark in files]
 
 
 def _describe_gaps(campaign: Campaign, planned_count: int | None) -> list[str]:
@@ -319,27 +341,8 @@ def _load_expectations(target: str, cells: tuple[CellCoordinates, ...]) -> tuple
 
 def _check_output_paths(search: FuzzOptions) -> None:
     """Check the output paths before the campaign starts. Raises UsageError and ComputerError."""
-    options = (
-        ("--record", search.results_file),
-        ("--digests", search.digests_file),
-        ("--coverage", search.coverage_file),
-    )
-    files = [(option, path) for option, path in options if path is not None]
-    for (first_option, first_path), (second_option, second_path) in combinations(files, 2):
-        if _is_same_file(first_path, second_path):
-            raise UsageError(
-                f"{first_option} and {second_option} both write {first_path}; write {second_option} with another file"
-            )
-    for option, path in files:
-        check_writable(path, f"another file with {option} FILE")
-    prepare_runs_folder(search.failures_folder, "another folder with --found DIR")
-    with suppress(OSError):
-        search.failures_folder.rmdir()  # it is created again for the first finding
-
-
-def _is_same_file(first: Path, second: Path) -> bool:
-    """Return whether both paths name the same regular file. Two results may share a pipe or device."""
-    return first.resolve() == second.resolve() and (first.is_file() or not first.exists())
+    check_outputs(filter(None, _describe_result_files(search)), force=search.force)
+    check_folder(search.failures_folder, _OTHER_FOLDER)
 
 
 def _run_schedules(
@@ -436,24 +439,53 @@ def _check_hash_seeds(
 
         reason = make_nondeterminism_error(seed) if schedule.has_code else "the trace depends on the order of a set"
         print(f"seed {seed}: {SAME_TRACE}: {reason}", flush=True)
-        file = search.failures_folder / f"{schedule.name}{SUFFIX}"
-        _save_schedule(campaign.target, schedule, seed, (SAME_TRACE,), file, search)
+        file = _save_schedule(campaign.target, schedule, seed, (SAME_TRACE,), search)
         code_option = " --allow-code" if schedule.has_code else ""
         rerun_command = f"ipchain run {shlex.quote(str(file))}{code_option}"
         print(f"  Reproduce: PYTHONHASHSEED=1 {rerun_command}, and again with 2", flush=True)
 
 
 def _save_schedule(
-    target: str, schedule: Scenario, seed: int, failed_checks: tuple[str, ...], file: Path, search: FuzzOptions
-) -> None:
+    target: str, schedule: Scenario, seed: int, failed_checks: tuple[str, ...], search: FuzzOptions
+) -> Path:
+    """Save a failing schedule and return its path. If the user's files are in the way, it goes into a subfolder."""
     options = f" --generator {search.generator_version}" if is_model(target) else ""
     if search.always_byzantine:
         options += " --byzantine"
     check_names = ", ".join(name_check(check, schedule.expect) for check in failed_checks)
     header = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {check_names}.\n"
-    write_atomically(file, header + dump_editable_yaml(replace(schedule, ask=())), "another folder with --found DIR")
-    for name, raw in list_companion_files(schedule):
-        write_atomically(file.parent / name, raw, "another folder with --found DIR")
+    text = header + dump_editable_yaml(replace(schedule, ask=()))
+    name = f"{schedule.name}{SUFFIX}"
+
+    def describe_files(folder: Path) -> dict[Output, bytes]:
+        files = {
+            Output(
+                folder / name, _OTHER_FOLDER, _is_finding, follows_link=False, may_replace_scenario=True
+            ): text.encode()
+        }
+        for companion, content in list_companion_files(schedule):
+            is_own = partial(_is_companion, folder)
+            files[Output(folder / companion, _OTHER_FOLDER, is_own, follows_link=False)] = content
+        return files
+
+    folder = search.failures_folder
+    number = 1
+    while folder.exists() and not all(starmap(may_write, describe_files(folder).items())):
+        number += 1
+        folder = search.failures_folder / str(number)
+
+    _, *companions = describe_files(folder).items()
+    write_files(dict(companions), force=False)
+    # An earlier finding that differs may have been edited.
+    if note := write_with_backup(Output(folder / name, _OTHER_FOLDER, follows_link=False), text.encode()):
+        print(escape_controls(f"  {note}"), flush=True)
+    return folder / name
+
+
+def _is_companion(folder: Path, file: Path) -> bool:
+    """Return whether an earlier finding in the folder refers to this file."""
+    findings = filter(_is_finding, list_files(folder, SUFFIX))
+    return any(file.name.encode() in finding.read_bytes() for finding in findings)
 
 
 def _report_violations(
@@ -486,8 +518,7 @@ def _report_violations(
         if target == LAW_TARGET:
             schedule = shrink_story(schedule, partial(_fails_alike, result, search))
 
-    file = search.failures_folder / f"{schedule.name}{SUFFIX}"
-    _save_schedule(target, schedule, result.seed, result.broken, file, search)
+    file = _save_schedule(target, schedule, result.seed, result.broken, search)
     code_option = " --allow-code" if schedule.has_code else ""
     print(f"  Reproduce: ipchain run {shlex.quote(str(file))}{code_option}", flush=True)
     print(f"  Keep the smallest case for pytest: ipchain shrink {shlex.quote(str(file))}{code_option}", flush=True)

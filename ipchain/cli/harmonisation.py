@@ -1,7 +1,9 @@
 """The harmonisation table in `ipchain findings`: as lines for the terminal, and as files."""
 
+import sys
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Final
 
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK
@@ -16,13 +18,30 @@ from ipchain.report.findings.terminal import INDENT, align_columns
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.describing.portable import make_portable
 from ipchain.sentences.catalogue import Language
+from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    recognise,
+    write_files,
+    write_with_backup,
+)
+
+_ALTERNATIVE: Final = "another folder with --table"
 
 
-def save_table(table: HarmonisationTable, language: Language, folder: Path) -> None:
-    """Write the TSV file, and the scenario of each cell, into an existing folder."""
-    (folder / "harmonisation.tsv").write_bytes(encode_table_as_tsv(table, language))
+def describe_table_file(folder: Path) -> Output:
+    """Describe the TSV file in this folder."""
+    is_own = recognise(r"\A(Office\tTerritory|主管局\t法域)\t")
+    return Output(folder / "harmonisation.tsv", _ALTERNATIVE, is_own, follows_link=False)
+
+
+def save_table(table: HarmonisationTable, language: Language, folder: Path, *, force: bool = False) -> None:
+    """Write the TSV file, and the scenario of each cell. A scenario that differs is kept under another name."""
+    write_files({describe_table_file(folder): encode_table_as_tsv(table, language)}, force=force)
     for cell in _list_cells(localize_table(table, language)):
-        (folder / f"{cell.name}.ipchain.yaml").write_text(make_portable(cell.scenario), encoding="utf-8")
+        output = Output(folder / f"{cell.name}.ipchain.yaml", _ALTERNATIVE, follows_link=False)
+        if note := write_with_backup(output, make_portable(cell.scenario).encode()):
+            print(escape_controls(note), file=sys.stderr)
 
 
 def describe_table(table: LocalizedTable, language: Language, *, with_cells: bool) -> Iterator[Paragraph]:

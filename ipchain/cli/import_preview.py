@@ -12,7 +12,7 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.import_report import ImportReport, describe_error
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
 from ipchain.problems import InvalidValue, truncate
@@ -45,6 +45,11 @@ from ipchain.scenario.files import list_data_files
 from ipchain.scenario.yaml.values import parse_date
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean, format_short_list
+from ipchain.user_files import (
+    Output,
+    note_input,
+    write_files,
+)
 
 _KIND_NAMES: Final = tuple(kind.value for kind in Kind)
 
@@ -73,7 +78,8 @@ def preview(
         str, flag("--mapping", help="A mapping file, a shipped one, or plain for a written table.")
     ] = "",
     write_mapping: Annotated[str, flag("--write-mapping", help="Write a draft mapping to this file, and stop.")] = "",
-    write_table: Annotated[str, flag("--write-table", help="Write the rights into this new CSV file to correct.")] = "",
+    write_table: Annotated[str, flag("--write-table", help="Write the rights into this CSV file to correct.")] = "",
+    force: Force = False,
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Preview which rights a scenario would import from the files of a register, or write them as a table."""
@@ -102,13 +108,13 @@ def preview(
     if isinstance(today, InvalidValue):
         raise UsageError(f"--calendar: {today.message}; {today.note}")
     code, law = _find_office_law(office)
-    _check_output_files(mapping, write_mapping, write_table)
+    _check_output_names(mapping, write_mapping, write_table)
 
     if write_mapping:
         with _wrapped_errors(list_all=output.verbose > 0):
             guess = survey_register(tuple(_read_files(files)), hints, law, today, code)
         draft = "".join(f"{escape_controls(line)}\n" for line in draft_mapping_file(guess, hints))
-        _write_new_file(Path(write_mapping), make_portable(draft, MAPPING).encode())
+        _write_draft(write_mapping, make_portable(draft, MAPPING).encode(), force=force)
         if output.json:
             print_json(msgspec.json.encode({"mapping": write_mapping}))
         elif not output.quiet:
@@ -119,7 +125,7 @@ def preview(
         reading = read_register(tuple(_read_files(files)), hints, law, today, office=code, is_plain=mapping == PLAIN)
     report = ImportReport(reading, law, code, today, list_all=output.verbose > 0)
     if write_table:
-        _write_new_file(Path(write_table), format_plain_table(reading))
+        _write_draft(write_table, format_plain_table(reading), force=force)
 
     lines: list[str] = []
     if output.json:
@@ -139,32 +145,21 @@ def preview(
     return Exit.FAILURE if reading.refused else Exit.SUCCESS
 
 
-def _check_output_files(mapping: str, mapping_file: str, table_file: str) -> None:
-    """Raise UsageError unless the file to write is new. An existing one may hold the user's corrections."""
+def _check_output_names(mapping: str, mapping_file: str, table_file: str) -> None:
+    """Raise UsageError unless at most one file is to be written, and its name suits it."""
     if mapping_file and table_file:
         raise UsageError("use --write-mapping first, and --write-table once the files can be read")
     if mapping_file and mapping == PLAIN:
         raise UsageError("a plain table needs no mapping file; remove --write-mapping")
-    if mapping_file and (not Path(mapping_file).suffix or Path(mapping_file).exists()):
-        raise UsageError(f"--write-mapping needs a new file such as marks.mapping.yaml, not '{truncate(mapping_file)}'")
+    if mapping_file and not Path(mapping_file).suffix:
+        raise UsageError(f"--write-mapping needs a file such as marks.mapping.yaml, not '{truncate(mapping_file)}'")
     if table_file and Path(table_file).suffix.lower() != ".csv":
         raise UsageError(f"--write-table needs a file such as table.csv, not '{truncate(table_file)}'")
-    if table_file and Path(table_file).exists():
-        raise UsageError(f"--write-table does not overwrite '{truncate(table_file)}'; name a new file")
 
 
-def _write_new_file(path: Path, content: bytes) -> None:
-    """Write a file whole or not at all, since a truncated table would read as a smaller register."""
-    try:
-        file = path.open("xb")
-        try:
-            with file:
-                file.write(content)
-        except OSError:
-            path.unlink()
-            raise
-    except OSError as error:
-        raise ComputerError(f"{path}: {error.strerror or 'cannot be written'}") from error
+def _write_draft(name: str, content: bytes, *, force: bool) -> None:
+    """Write a file for the user to correct. An earlier one that differs may hold corrections, so it needs `force`."""
+    write_files({Output(Path(name), "another file", creates_folder=False): content}, force=force)
 
 
 @contextmanager
@@ -235,6 +230,7 @@ def _read_files(names: Sequence[str]) -> Iterator[File]:
             if not path.is_file():
                 missing = "table or XML file in" if path.is_dir() else "file"
                 raise UsageError(f"there is no {missing} '{truncate(name)}'")
+            note_input(path)
             remaining_bytes -= path.stat().st_size
             if remaining_bytes < 0:
                 raise UnreadableRegister(

@@ -8,10 +8,14 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
-from ipchain.cli.scenarios import SCHEMA_FILE, build_files_with_schema, read_example, write_files
+from ipchain.cli.scenarios import SCHEMA_FILE, build_files_with_schema, read_example
 from ipchain.errors import UsageError
 from ipchain.scenario.files import NEEDS_SUFFIX
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    write_files,
+)
 
 _DEFAULT_SCENARIO_FILE: Final = "my-question.ipchain.yaml"
 _DEFAULT_SCENARIO: Final = b"""\
@@ -156,7 +160,8 @@ def init(
         return Exit.SUCCESS
 
     readme = _README.format(file=file, schema=SCHEMA_FILE).encode()
-    write_files({**build_files_with_schema(folder / file, content), folder / "README.md": readme}, force=force)
+    files = build_files_with_schema(folder / file, content)
+    write_files(files | {Output(folder / "README.md", follows_link=False): readme}, force=force)
     print(escape_controls(f"Created {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))
     print(escape_controls(f"Next: ipchain run {shlex.quote(str(folder / file))} --open"))
     return Exit.SUCCESS

@@ -7,6 +7,7 @@ An interruption loses nothing: the new key is on disk before it is announced, an
 """
 
 import asyncio
+import re
 import shlex
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
@@ -19,7 +20,6 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
 from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, PassphraseSource
 from ipchain.cli.running_office import connect_when_ready, wait_until_set_or_gone
-from ipchain.cli.scenarios import check_absent, write_files
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import digest_of
 from ipchain.errors import ComputerError, UsageError
@@ -42,6 +42,13 @@ from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
+from ipchain.user_files import (
+    Output,
+    check_outputs,
+    recognise,
+    write_files,
+    write_with_backup,
+)
 
 TIMEOUT_S: Final = 60
 """How long the command waits for the entry to become final."""
@@ -187,7 +194,7 @@ async def _submit_and_wait(
     await wait_until_set_or_gone(client, watcher.finished_event, TIMEOUT_S)
     if not watcher.finished_event.is_set():
         path = Path(f"{act.office}-{act.role}-pending.yaml")
-        write_files({path: format_change_file(network, signed).encode()}, force=True)
+        _keep_change(path, network, signed)
         print("the office has stored the change, but it is not committed: the old key still counts")
         print(
             escape_controls(
@@ -204,7 +211,7 @@ async def _submit_and_wait(
     else:
         print(escape_controls(f"{subject} had ended before; the new one counts after block {watcher.height}"))
     path = Path(f"{act.office}-{act.role}-after-{watcher.height}.yaml")
-    write_files({path: format_change_file(network, signed).encode()}, force=True)
+    _keep_change(path, network, signed)
     print(escape_controls(f"keep {path}: 'ipchain consortium renew' needs it before any later change"))
     return Exit.SUCCESS
 
@@ -275,10 +282,9 @@ def rotate(
         secret = None if test_keys else passphrase.read()
         return rotate_on_ledger(at_window, network, member, key_role, folder, secret, MODERATE_COST, recovery)
 
-    if not force:
-        # Check before the new key is created: left behind, that key would block the next attempt.
-        check_absent(out or _name_change_file(member, key_role))
     secret = None if test_keys else passphrase.read()
+    # Check before the new key is created: left behind, that key would block the next attempt.
+    check_outputs([_describe_change_file(out, network, member, key_role, is_rotation=True)], force=force)
     if recovery is None:
         authorising_key = _open_current_key(folder, consortium_file, member, key_role, secret)
     else:
@@ -376,7 +382,8 @@ def agree(
 
     signatures = {**signed.by_others, member: sign_key_change(signed.change, network, member, signing_key)}
     countersigned = SignedKeyChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, signatures)
-    write_files({change: format_change_file(network, countersigned).encode()}, force=True)
+    output = Output(change, may_replace_input=True)
+    write_files({output: format_change_file(network, countersigned).encode()}, force=True)
     print(escape_controls(f"{office} agrees; {change} is signed by {', '.join(sorted(signatures))}"))
     return Exit.SUCCESS
 
@@ -442,8 +449,20 @@ def _find_member_key(file: ConsortiumFile, office: str, role: str) -> tuple[Offi
     return OfficeId(office), key_role, tenures[-1].key
 
 
-def _name_change_file(office: OfficeId, role: KeyRole) -> Path:
-    return Path(f"{office}-{role.value}-change.yaml")
+def _describe_change_file(
+    path: Path | None, network: str, office: OfficeId, role: KeyRole, *, is_rotation: bool
+) -> Output:
+    """Describe the file of a change. It may replace a like change, unless other offices have signed that."""
+    verb = "replaces" if is_rotation else "revokes"
+    heading = re.escape(f"# {office} {verb} its {role.value} key in the network '{network}'.")
+    is_own = recognise(rf"(?s)\A{heading}(?!.*\n  ['\"]?[A-Z])")
+    return Output(path or Path(f"{office}-{role.value}-change.yaml"), "another file with --out", is_own)
+
+
+def _keep_change(path: Path, network: str, signed: SignedKeyChange) -> None:
+    """Write a change that an office has already accepted."""
+    if note := write_with_backup(Output(path, follows_link=False), format_change_file(network, signed).encode()):
+        print(escape_controls(note))
 
 
 def _write_change(
@@ -457,8 +476,10 @@ def _write_change(
 ) -> Exit:
     """Write the change to a file, and print the commands that put it in force."""
     change = signed.change
-    path = out or _name_change_file(change.office, change.role)
-    write_files({path: format_change_file(file.network, signed).encode()}, force=force)
+    is_rotation = isinstance(change, RotateKey)
+    output = _describe_change_file(out, file.network, change.office, change.role, is_rotation=is_rotation)
+    path = output.path
+    write_files({output: format_change_file(file.network, signed).encode()}, force=force)
     print(escape_controls(f"made {path}, which contains the signed change"))
 
     quoted_path = shlex.quote(str(path))

@@ -15,7 +15,6 @@ from ipchain.cli.node_export import export
 from ipchain.cli.options import flag
 from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, PassphraseSource
 from ipchain.cli.running_office import parse_office_code
-from ipchain.cli.scenarios import write_files
 from ipchain.cli.showing import show
 from ipchain.cli.vouching import vouch
 from ipchain.errors import UsageError
@@ -27,6 +26,9 @@ from ipchain.node.keys.cards import CARD_FILE
 from ipchain.node.keys.key_file import MODERATE_COST
 from ipchain.node.keys.key_store import KEY_FILES, change_passphrase
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    write_files,
+)
 
 node = App(
     name="node",

@@ -23,6 +23,7 @@ from ipchain.register_files.records import is_data_file
 from ipchain.report.folder import LATEST, resolve_latest
 from ipchain.report.run_lookup import DEFAULT_RUNS
 from ipchain.scenario.files import NEEDS_SUFFIX, SUFFIX, find_scenario, is_needs_file
+from ipchain.user_files import SCENARIO_KEY
 from ipchain.vocabulary import to_name
 
 _PLACEHOLDER: Final = "{}"
@@ -33,12 +34,6 @@ _RECORDING_SUFFIX: Final = ".life"
 _RUN_FILES: Final = ("provenance.json", "summary.json", "scenario.resolved.yaml", "junit.xml")
 _STORE_FILE: Final = "ledger.db"
 _CONSORTIUM_FILE: Final = "consortium.yaml"
-_SCENARIO_KEY: Final = re.compile(
-    rb"^(?:\xef\xbb\xbf)?(?:ipchain|extends|offices|nodes|duration|steps|faults|expect|filings) *:"
-    rb'|\A\s*\{(?s:.*)\bipchain"?: *"?1\b',
-    re.MULTILINE,
-)
-"""A top-level key of a scenario or needs file, in block style or in braces."""
 _SCENARIO_ONLY_KEY: Final = re.compile(rb'\b(?:extends|offices|nodes|duration|steps|faults|expect)"? *:')
 """A key that no needs file has. Without one, a file may be a needs file in which `filings` is misspelt."""
 _AMBIGUOUS_SUFFIXES: Final = (".json", ".txt", ".zip", ".gz")
@@ -155,7 +150,7 @@ def _identify_file(text: str, path: Path) -> Iterator[Operand]:
         yield Operand(text, "part of a stored run", (), _describe_run(str(run_folder), run_folder), explained_by)
     elif is_archive(path):
         yield from _identify_zip(text, path)
-    elif path.suffix not in {".md", ".html"} and _SCENARIO_KEY.search(head):
+    elif path.suffix not in {".md", ".html"} and SCENARIO_KEY.search(head):
         yield _describe_scenario(text)
     elif _has_register_suffix(path.name) or (path.suffix == ".json" and head.lstrip().startswith(b"[")):
         yield _describe_register(text)

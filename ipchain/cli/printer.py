@@ -19,6 +19,7 @@ from ipchain.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
+from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
 from ipchain.report.summary import combine_summaries
 from ipchain.report.terminal import (
@@ -168,3 +169,10 @@ class RunPrinter:
     def print_lines(self, lines: Iterable[str]) -> None:
         """Print lines without colour. Control characters are made visible."""
         self.terminal.print_blocks(map(Paragraph, lines))
+
+
+def print_kept_edits(folder: Path, outcome: WriteOutcome) -> None:
+    """Say where a repeated run has put the files that the user had changed, if there were any. Also under --quiet."""
+    if outcome == "edited":
+        note = f"note: {folder} was written again; the files that you had changed are kept in {folder / EDITED}"
+        print(escape_controls(note), file=sys.stderr)

@@ -8,7 +8,7 @@ from typing import Annotated
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import RunsFolder, flag
+from ipchain.cli.options import Force, RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.page.sections import Reader
 from ipchain.report.rewrite import regenerate_report
@@ -27,12 +27,13 @@ def report(
     lang: Lang = "",
     reader: Annotated[Reader | None, flag("--for", help="The audience: member, researcher or engineer.")] = None,
     output: Annotated[Path | None, flag("--output", "-o", help="Write the HTML report to this file.")] = None,
+    force: Force = False,
     open_it: Open = False,
     runs: RunsFolder = DEFAULT_RUNS,
 ) -> Exit:
     """Regenerate a run's HTML report for another language or audience."""
     language = parse_language(lang) if lang else None
-    path = regenerate_report(find_run_folder(run, runs), language, reader, output)
+    path = regenerate_report(find_run_folder(run, runs), language, reader, output, force=force)
     print(escape_controls(str(path)))
     if open_it:
         open_in_browser(path)

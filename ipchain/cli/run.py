@@ -19,7 +19,7 @@ from ipchain.cli.exit_codes import Exit, apply_exit_zero, pick_most_severe
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, check_jobs, check_seed
 from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, run_sequentially
-from ipchain.cli.printer import RunPrinter
+from ipchain.cli.printer import RunPrinter, print_kept_edits
 from ipchain.cli.run_modes import check_flags
 from ipchain.cli.run_options import OUTPUT, SCENARIO, FileFlags, RunFlags, SelectionFlags
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
@@ -249,8 +249,8 @@ def _run(
     if flags.dry_run:
         return print_plan(planned, comparisons, settings, as_json=output.json)
 
+    reports.check_files(force=files.force)
     prepare_runs_folder(files.runs_folder)
-    reports.check_writable()
     printer = RunPrinter(output, alone=len(planned) == 1 and not comparisons)
     printer.prepare(planned, batches[0].settings)
     finished = reports.runs
@@ -260,6 +260,7 @@ def _run(
             for result in _run_batches(batches, flags, Deadline.from_budget(budget_us), printer):
                 if isinstance(result, FinishedRun):
                     finished.append(result)
+                    print_kept_edits(result.printable.folder, result.printable.outcome)
                 else:
                     compared.append(result)
     finally:

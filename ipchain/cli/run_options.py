@@ -157,3 +157,6 @@ class FileFlags:
     summary_md: Annotated[
         Path | None, flag("--summary-md", group=_CI, help="Write a Markdown summary to this file.")
     ] = None
+    force: Annotated[
+        bool, flag("--force", group=_CI, help="Let --junit and --summary-md replace files that ipchain did not write.")
+    ] = False

@@ -1,10 +1,8 @@
 """`ipchain scenarios copy`: copy a shipped scenario for editing, with the schema that editors read."""
 
 import json
-import os
 import re
 import shlex
-from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -12,13 +10,18 @@ from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force
-from ipchain.errors import ComputerError, UsageError
+from ipchain.errors import UsageError
 from ipchain.scenario.describing.json_schema import SCHEMA_ID, build_scenario_schema
 from ipchain.scenario.files import NEEDS_SUFFIX, list_shipped_cases, list_shipped_needs, list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.needs import reading
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean
+from ipchain.user_files import (
+    Output,
+    recognise,
+    write_files,
+)
 
 SCHEMA_FILE: Final = "ipchain.schema.json"
 
@@ -43,7 +46,7 @@ def read_example(name: str) -> tuple[str, bytes]:
     return file.name, file.read_bytes()
 
 
-def build_files_with_schema(target: Path, scenario: bytes, *, is_needs: bool = False) -> dict[Path, bytes]:
+def build_files_with_schema(target: Path, scenario: bytes, *, is_needs: bool = False) -> dict[Output, bytes]:
     """Return the files to write: the scenario or needs file, whose first line names its schema, and that schema."""
     if is_needs:
         schema_name, schema = _NEEDS_SCHEMA_FILE, reading.build_needs_schema()
@@ -52,45 +55,12 @@ def build_files_with_schema(target: Path, scenario: bytes, *, is_needs: bool = F
 
     schema_comment = f"# yaml-language-server: $schema=./{schema_name}\n".encode()
     schema_text = json.dumps(schema, ensure_ascii=False, indent=1) + "\n"
+    # A folder's scenarios share the schema, so an earlier one is replaced.
+    is_our_schema = recognise(re.escape(f'"$id": "{_SCHEMA_IDS[schema_name]}"'))
     return {
-        target: schema_comment + _HOW_TO_COPY.sub(b"", scenario),
-        target.with_name(schema_name): schema_text.encode(),
+        Output(target, follows_link=False, may_replace_scenario=True): schema_comment + _HOW_TO_COPY.sub(b"", scenario),
+        Output(target.with_name(schema_name), is_own=is_our_schema, follows_link=False): schema_text.encode(),
     }
-
-
-def _is_our_schema(path: Path) -> bool:
-    """Return whether an earlier copy wrote this schema. A folder's scenarios share it, so it may be overwritten."""
-    try:
-        return (
-            path.name in _SCHEMA_IDS
-            and path.is_file()
-            and f'"$id": "{_SCHEMA_IDS[path.name]}"'.encode() in path.read_bytes()
-        )
-    except OSError:
-        return False
-
-
-def check_absent(target: Path) -> None:
-    """Raise UsageError if the file exists."""
-    if os.path.lexists(target):
-        raise UsageError(f"{target} is already there; choose another folder, or --force to replace it")
-
-
-def write_files(files: Mapping[Path, bytes], *, force: bool) -> None:
-    """Write the files; existing ones are replaced only with `force`. Raises UsageError or ComputerError."""
-    if not force:
-        for target in files:
-            if not _is_our_schema(target):
-                check_absent(target)
-    for target, content in files.items():
-        try:
-            target.parent.mkdir(parents=True, exist_ok=True)
-            # A link is not followed: the file that is written is the file that was named.
-            if target.is_symlink():
-                target.unlink()
-            target.write_bytes(content)
-        except OSError as error:
-            raise ComputerError(f"cannot write {target}: {error.strerror}") from error
 
 
 scenarios = App(
@@ -113,9 +83,14 @@ def copy(
     is_file = where.suffix in {".yaml", ".yml"} and not where.is_dir()
     target = where if is_file else where / file_name
 
-    input_files: dict[Path, bytes] = {}
+    input_files: dict[Output, bytes] = {}
     if b"\nholdings:" in content:
-        input_files = {target.parent / input_name: input_bytes for input_name, input_bytes in load(name).beside}
+        input_files = {
+            Output(
+                target.parent / input_name, follows_link=False, may_replace_input=True, may_replace_scenario=True
+            ): input_bytes
+            for input_name, input_bytes in load(name).beside
+        }
     is_needs = file_name.endswith(NEEDS_SUFFIX)
     write_files(build_files_with_schema(target, content, is_needs=is_needs) | input_files, force=force)
     verb = "advise" if is_needs else "run"

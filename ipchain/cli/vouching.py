@@ -24,15 +24,19 @@ from ipchain.cli.running_office import (
     run_exchange,
     warn_unless_current,
 )
-from ipchain.cli.scenarios import write_files
 from ipchain.cli.verify import EXITS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.interop.certificate_file import UnreadableCertificate, format_certificate, read_certificate
 from ipchain.interop.consortium_keys import SUFFIX, parse_keys_file
 from ipchain.node.certifying import add_member_voucher
 from ipchain.node.control_client import ControlClient
+from ipchain.report.certificate_files import recognise_keys_file
 from ipchain.report.verification import compute_keys_fingerprint, read_limited_bytes, verify_certificate
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    write_files,
+)
 
 
 def vouch(
@@ -54,7 +58,7 @@ def vouch(
         async with _connect_to_office(office, resolve_data_folder(office, folder, data)) as client:
             keys_file = await client.keys_file()
             text = format_certificate(await add_member_voucher(client, certificate, parse_keys_file(keys_file)))
-        write_files({file: text}, force=True)
+        write_files({Output(file, may_replace_input=True): text}, force=True)
         verification = verify_certificate(text, keys_file)
         print(escape_controls(f"added the voucher of {office} to {file}"))
         print(verification.headline)
@@ -81,7 +85,8 @@ def keys(
             text = await client.keys_file()
         consortium_keys = parse_keys_file(text)
         path = out or Path(consortium_keys.network + SUFFIX)
-        write_files({path: text}, force=force)
+        output = Output(path, "another file with --out", recognise_keys_file(consortium_keys.network))
+        write_files({output: text}, force=force)
         fingerprint = compute_keys_fingerprint(consortium_keys)
         print(escape_controls(f"made {path}, as of block {consortium_keys.height}; its fingerprint is {fingerprint}"))
         return Exit.SUCCESS

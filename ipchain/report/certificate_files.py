@@ -3,11 +3,11 @@
 The keys that verify a certificate are written next to it, for its holder. Third parties get the keys from a member.
 """
 
-import os
 import re
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -17,7 +17,12 @@ from ipchain.errors import ComputerError, UsageError, require_posix
 from ipchain.experiment.certificates import export_certificates
 from ipchain.folder_search import list_files
 from ipchain.interop import certificate_file, consortium_keys
-from ipchain.interop.certificate_file import CertificateFile, format_certificate
+from ipchain.interop.certificate_file import (
+    CertificateFile,
+    UnreadableCertificate,
+    format_certificate,
+    read_certificate,
+)
 from ipchain.interop.consortium_keys import ConsortiumKeys, format_keys_file
 from ipchain.node.freshness import Freshness
 from ipchain.report.comparison.folder import is_comparison
@@ -25,6 +30,7 @@ from ipchain.report.run_folder import read_scenario, read_summary
 from ipchain.report.verification import ASSUMED_LAW_WARNING, Verification, read_limited_bytes, verify_certificate
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
+from ipchain.user_files import Output, recognise, write_files
 
 _MAX_NAME_BYTES: Final = 100
 
@@ -144,28 +150,35 @@ def _write(
         path for certificate_path, _, keys_path, _ in certificates for path in (certificate_path, keys_path)
     )
 
-    files: dict[Path, bytes] = {}
+    files: dict[Output, bytes] = {}
     written = []
     for requested_path, file, requested_keys_path, keys in certificates:
         path = distinct_paths[requested_path]
         keys_path = distinct_paths[requested_keys_path]
-        if path in files:
+        if any(certificate.path == path for certificate in written):
             raise UsageError(f"two certificates would be called {path.name}; give the steps shorter ids")
-        files[path] = format_certificate(file)
-        files[keys_path] = format_keys_file(keys)
-        verification = verify_certificate(files[path], files[keys_path])
+        certificate_text = format_certificate(file)
+        keys_text = format_keys_file(keys)
+        files[Output(path, is_own=partial(_is_earlier_certificate, file), follows_link=False)] = certificate_text
+        if all(certificate.keys_path != keys_path for certificate in written):
+            files[Output(keys_path, is_own=recognise_keys_file(keys.network), follows_link=False)] = keys_text
+        verification = verify_certificate(certificate_text, keys_text)
         written.append(WrittenCertificate(path, keys_path, verification, file.certificate.issuer, freshness))
 
-    for path, content in files.items():
-        if not force and os.path.lexists(path) and read_limited_bytes(path) != content:
-            remedy = "choose another folder, or replace it with --force (in Python, force=True)"
-            raise UsageError(f"{path} already exists; {remedy}")
-
-    for path, content in files.items():
-        try:
-            path.parent.mkdir(parents=True, exist_ok=True)
-            path.unlink(missing_ok=True)  # a link is not followed
-            path.write_bytes(content)
-        except OSError as error:
-            raise ComputerError(f"cannot write {path}: {error.strerror}") from error
+    write_files(files, force=force)
     return written
+
+
+def recognise_keys_file(network: str) -> Callable[[Path], bool]:
+    """Make a test of whether a file is a keys file of this network."""
+    return recognise(rf'\A\{{\s*"ipchain-keys": 1,\s*"network": "{re.escape(network)}"')
+
+
+def _is_earlier_certificate(new_file: CertificateFile, path: Path) -> bool:
+    """Return whether the file holds a certificate of the same network, without vouchers that the new one lacks."""
+    try:
+        old_file = read_certificate(read_limited_bytes(path))
+    except UnreadableCertificate:
+        return False
+    has_more_vouchers = len(old_file.certificate.vouchers) > len(new_file.certificate.vouchers)
+    return old_file.network == new_file.network and not has_more_vouchers

@@ -9,7 +9,6 @@ from typing import Literal, NamedTuple
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.register_files.st96 import NEVER_CARRIED, NOT_CARRIED, export_st96
-from ipchain.report.folder import write_atomically
 from ipchain.report.register_tables import PartyNames
 from ipchain.report.run_tables import TABLES_NEEDING_EVENTS, build_run_tables
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
@@ -17,6 +16,11 @@ from ipchain.report.tables import Format, Table, encode_table
 from ipchain.rights.extracts import RegisterExtract
 from ipchain.sentences.amounts import format_count
 from ipchain.suggestions import format_short_list
+from ipchain.user_files import (
+    Output,
+    find_owning_folder,
+    write_files,
+)
 
 ExportFormat = Literal["csv", "excel", "jsonl", "parquet", "st96"]
 
@@ -28,8 +32,19 @@ class ExportFile(NamedTuple):
     content: bytes
     description: str
 
-    def preserves(self, old_content: bytes) -> bool:
-        """Return whether this file has all of the old content. A table of an older release lacks the last columns."""
+    def choose_path(self, folder: Path) -> Path:
+        """Choose the file's path. A comparison's own table keeps its checksum, so a newer one goes beside it."""
+        path = folder / self.name
+        if find_owning_folder(path) is None or not path.is_file() or self.is_stored_at(path):
+            return path
+        return path.with_suffix(f".exported{path.suffix}")
+
+    def supersedes(self, path: Path) -> bool:
+        """Return whether this file has all of the old one. A table of an older release lacks the last columns.
+
+        Nothing tells another run's table from one that the user has edited, so neither counts as earlier output.
+        """
+        old_content = path.read_bytes()
         if not self.name.endswith(".csv"):
             return self.content == old_content
         old_lines = _remove_optional_quotes(old_content).splitlines()
@@ -40,7 +55,7 @@ class ExportFile(NamedTuple):
 
     def is_stored_at(self, path: Path) -> bool:
         """Return whether this table is there already. Its quotes then stay, since a run may have its checksum."""
-        if not (self.name.endswith(".csv") and path.is_file()):
+        if not (self.name.endswith(".csv") and path.is_file()) or path.is_symlink():
             return False
         return _remove_optional_quotes(path.read_bytes()) == _remove_optional_quotes(self.content)
 
@@ -66,14 +81,14 @@ class Export(NamedTuple):
 
         Without `force`, raises UsageError before writing anything if an existing file would lose content.
         """
-        paths = [folder / file.name for file in self.files]
+        paths = [file.choose_path(folder) for file in self.files]
+        outputs = {}
         for path, file in zip(paths, self.files, strict=True):
-            if not force and path.is_file() and not file.preserves(path.read_bytes()):
-                remedy = "choose another folder, or replace it with --force (in Python, force=True)"
-                raise UsageError(f"{path} already exists and differs; {remedy}")
-        for path, file in zip(paths, self.files, strict=True):
-            if force or not file.is_stored_at(path):
-                write_atomically(path, file.content, "another folder with --out DIR")
+            is_original = find_owning_folder(path) is not None
+            if not file.is_stored_at(path) or (force and not is_original):
+                output = Output(path, "another folder with --out DIR", file.supersedes, follows_link=False)
+                outputs[output] = file.content
+        write_files(outputs, force=force)
         return paths
 
 

@@ -1,21 +1,32 @@
-"""Write folders and files atomically.
+"""Write the folders of runs and comparisons atomically.
 
 The contents go into a hidden sibling, which is then renamed. After an interruption, a full disk or a crash the folder
 is either the old or the new one. The old folder is moved aside until the new one is in place.
 
-Not here: the name of a run's folder (`folder_names`) and its contents (`run_files`).
+Not here: the name of a run's folder (`folder_names`) and its contents (`run_files`); single files (`user_files`).
 """
 
-import errno
-import json
+import hashlib
 import os
+import re
 import shutil
-from collections.abc import Iterable, Iterator
+import stat
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from itertools import count
 from pathlib import Path, PurePath
 from typing import Final, Literal, NamedTuple
 
-from ipchain.errors import ComputerError
+from ipchain.errors import UsageError
+from ipchain.user_files import (
+    PROVENANCE,
+    Output,
+    copy_permissions,
+    read_checksums,
+    recognise,
+    translate_os_errors,
+    write_files,
+)
 
 FolderContents = Iterable[tuple[str, Iterable[bytes]]]
 """A folder's files in order: relative path (with `/`) and chunks of each. Consumed once, each file to its end."""
@@ -28,8 +39,10 @@ INPUTS: Final = "beside/"
 
 LATEST: Final = "latest"
 LATEST_TEXT: Final = "latest.txt"
-PROVENANCE: Final = "provenance.json"
-"""The only file that differs between identical runs: it holds clock times and machine details."""
+EDITED: Final = "edited"
+"""The subfolder in which a repeated run keeps the original files that the user had changed."""
+
+_REGENERATED_PAGE: Final = re.compile(r"report(\.[a-z]{2})?(\.(member|researcher|engineer))?\.html")
 
 
 class FolderNameTaken(Exception):
@@ -62,33 +75,35 @@ class FolderTarget(NamedTuple):
     skipped_folders: tuple[Path, ...]
 
 
-WriteOutcome = Literal["new", "identical", "replaced", "beside"]
-"""`identical`: the folder already held the same bytes. `beside`: other results have its name, so it got a number."""
+WriteOutcome = Literal["new", "identical", "replaced", "beside", "edited"]
+"""`identical`: the folder already held the same bytes. `beside`: other results have its name, so it got a number.
+`edited`: it was replaced, and the user's changes were moved to `EDITED`."""
 
 
 def write_folder(target: FolderTarget, contents: FolderContents) -> WriteOutcome:
     """Write or replace the folder. Raises FolderNameTaken and ComputerError."""
     if not target.is_free:
-        return "identical" if replace_folder(target.folder, contents) else "replaced"
+        return replace_folder(target.folder, contents)
     write_new_folder(target.folder, contents)
     return "beside" if target.skipped_folders else "new"
 
 
 def write_new_folder(folder: Path, contents: FolderContents) -> None:
     """Write a folder that does not exist yet. Raises FolderNameTaken, or ComputerError with nothing left behind."""
-    with translate_os_errors(folder), _stage_folder(folder, contents) as staged:
+    with translate_os_errors(folder, OTHER_RUNS_FOLDER), _stage_folder(folder, contents, 0o777) as staged:
         _rename_to_free(staged, folder)
 
 
-def replace_folder(folder: Path, contents: FolderContents) -> bool:
-    """Replace a folder, and return whether all files but `provenance.json` are unchanged.
+def replace_folder(folder: Path, contents: FolderContents) -> WriteOutcome:
+    """Replace a folder, but keep its modes, and whatever the user added or changed.
 
-    Files added later (notes, exports, other languages) are kept. Raises PlaceTaken if the old folder has vanished, and
-    ComputerError with the old folder intact.
+    Raises FolderNameTaken if the old folder has vanished, and ComputerError with the old folder intact.
     """
+    if folder.is_symlink():  # the user has moved the whole folder
+        folder = folder.resolve()
     old_folder = folder.with_name(f".{folder.name}.{os.getpid()}.old")
-    with translate_os_errors(folder), _stage_folder(folder, contents) as staged:
-        is_unchanged = _has_same_files(staged, folder)
+    with translate_os_errors(folder, OTHER_RUNS_FOLDER), _stage_folder(folder, contents, 0o700) as staged:
+        new_checksums = {name: _hash_file(staged / name) for name in _list_files(staged)}
         try:
             folder.rename(old_folder)
         except FileNotFoundError as error:
@@ -98,14 +113,14 @@ def replace_folder(folder: Path, contents: FolderContents) -> bool:
         except BaseException:
             old_folder.rename(folder)
             raise
-        _carry_over_added_files(old_folder, folder, is_unchanged=is_unchanged)
+        outcome = _CarryOver(old_folder, folder, new_checksums).run()
         shutil.rmtree(old_folder, ignore_errors=True)
-        return is_unchanged
+        return outcome
 
 
 def update_latest_link(runs: Path, name: str) -> None:
     """Point `latest` at this run: with a symbolic link, or with a line in `latest.txt` where links are not allowed."""
-    with translate_os_errors(runs):
+    with translate_os_errors(runs, OTHER_RUNS_FOLDER):
         temporary = runs / f".{LATEST}.{os.getpid()}"
         with suppress(FileNotFoundError):
             temporary.unlink()
@@ -123,8 +138,9 @@ def update_latest_link(runs: Path, name: str) -> None:
             temporary.unlink(missing_ok=True)
             if link.is_symlink():
                 link.unlink(missing_ok=True)  # it would still point to an earlier run
-            temporary.write_text(f"{name}\n", encoding="utf-8")
-            temporary.replace(runs / LATEST_TEXT)
+            pointer = Output(runs / LATEST_TEXT, OTHER_RUNS_FOLDER, recognise(r"\A[a-z0-9-]+\n\Z"), follows_link=False)
+            with suppress(UsageError):  # the user's own file of that name stays
+                write_files({pointer: f"{name}\n".encode()}, force=False)
 
 
 def resolve_latest(argument: str) -> str:
@@ -138,12 +154,12 @@ def resolve_latest(argument: str) -> str:
 
 
 @contextmanager
-def _stage_folder(folder: Path, contents: FolderContents) -> Iterator[Path]:
+def _stage_folder(folder: Path, contents: FolderContents, mode: int) -> Iterator[Path]:
     """Write the contents into a hidden sibling of the folder. It is removed on exit, unless it has been renamed."""
     staged = folder.with_name(f".{folder.name}.{os.getpid()}.partial")
     shutil.rmtree(staged, ignore_errors=True)
     try:
-        staged.mkdir(parents=True)
+        staged.mkdir(mode, parents=True)
         for name, chunks in contents:
             path = staged / name
             path.parent.mkdir(parents=True, exist_ok=True)
@@ -164,83 +180,116 @@ def _rename_to_free(staged: Path, folder: Path) -> None:
         raise
 
 
-def _carry_over_added_files(old_folder: Path, folder: Path, *, is_unchanged: bool) -> None:
-    """Move files that were added to the old folder into the new one, except outdated pages."""
-    original_files = set(_list_original_files(old_folder))
-    for name in _list_files(old_folder):
-        is_stale_page = not is_unchanged and PurePath(name).match("report.*.html")
-        if name not in original_files and not is_stale_page and not os.path.lexists(folder / name):
-            (folder / name).parent.mkdir(parents=True, exist_ok=True)
-            (old_folder / name).rename(folder / name)
+class _CarryOver:
+    """Moves the user's files and modes from a replaced folder into the new one. It follows no link."""
+
+    def __init__(self, old_folder: Path, folder: Path, new_checksums: Mapping[str, str]) -> None:
+        self._old_folder = old_folder
+        self._folder = folder
+        checksums = read_checksums(old_folder) or {}
+        self._original_names = {PROVENANCE, *checksums}
+        self._old_checksums = _drop_provenance(checksums)
+        self._new_checksums = _drop_provenance(new_checksums)
+        self._unchanged_names: set[str] = set()
+        self._edited_names: list[str] = []
+        self._folder_permissions: list[tuple[os.stat_result, Path]] = []
+
+    def run(self) -> WriteOutcome:
+        """Move everything, and return how the two folders relate."""
+        self._merge_folder(self._old_folder)
+        if self._edited_names:
+            self._keep_edits()
+        # The top folder comes last, and is private until then.
+        for permissions, folder in self._folder_permissions:
+            copy_permissions(permissions, folder)
+
+        if self._edited_names:
+            return "edited"
+        is_identical = self._unchanged_names == {*self._old_checksums, *self._new_checksums}
+        return "identical" if is_identical else "replaced"
+
+    def _merge_folder(self, old_subfolder: Path) -> None:
+        permissions = _unlock_folder(old_subfolder)
+        subfolder = self._folder / old_subfolder.relative_to(self._old_folder)
+        subfolder.mkdir(exist_ok=True)
+        for old_path in sorted(old_subfolder.iterdir()):
+            self._merge_entry(old_path)
+        if subfolder == self._folder or any(subfolder.iterdir()):
+            self._folder_permissions.append((permissions, subfolder))
+        else:
+            subfolder.rmdir()
+
+    def _merge_entry(self, old_path: Path) -> None:
+        name = old_path.relative_to(self._old_folder).as_posix()
+        path = self._folder / name
+        permissions = old_path.lstat()
+        is_file = stat.S_ISREG(permissions.st_mode)
+        if is_file and path.is_file():
+            copy_permissions(permissions, path)
+
+        if stat.S_ISDIR(permissions.st_mode) and (path.is_dir() or self._had_files_in(name)):
+            self._merge_folder(old_path)
+        elif is_file and old_path.name == PROVENANCE and name in self._original_names:
+            return
+        elif name in self._old_checksums or os.path.lexists(path):
+            checksum = _hash_file(old_path) if is_file else ""
+            if checksum == self._new_checksums.get(name):
+                self._unchanged_names.add(name)
+            elif checksum != self._old_checksums.get(name):
+                self._edited_names.append(name)
+        elif stat.S_ISDIR(permissions.st_mode):
+            self._folder_permissions.append((_unlock_folder(old_path), path))
+            old_path.rename(path)
+        elif not (is_file and self._is_outdated_page(old_path)):
+            old_path.rename(path)
+
+    def _had_files_in(self, subfolder_name: str) -> bool:
+        return any(name.startswith(f"{subfolder_name}/") for name in self._old_checksums)
+
+    def _is_outdated_page(self, old_path: Path) -> bool:
+        """Return whether `ipchain report` made this page from results that have now changed."""
+        is_named_so = _REGENERATED_PAGE.fullmatch(old_path.name) is not None
+        return is_named_so and self._old_checksums != self._new_checksums and is_report_page(old_path)
+
+    def _keep_edits(self) -> None:
+        """Move the edited files to `EDITED`, where no reader takes them for the run's own."""
+        edits_folder = self._folder / EDITED
+        if edits_folder.is_symlink() or edits_folder.is_file():
+            edits_folder.rename(self._old_folder / EDITED)
+            self._edited_names.append(EDITED)
+        edits_folder.mkdir(exist_ok=True)
+
+        for name in self._edited_names:
+            old_path = self._old_folder / name
+            first_path = edits_folder / name.replace("/", "-")
+            paths = (first_path.with_stem(f"{first_path.stem}-{n}") if n > 1 else first_path for n in count(1))
+            path = next(path for path in paths if not os.path.lexists(path))
+            if old_path.is_symlink() and not old_path.readlink().is_absolute():
+                path.symlink_to(Path("..", name).parent / old_path.readlink())
+            else:
+                old_path.rename(path)
 
 
-def _list_original_files(folder: Path) -> list[str]:
-    """List the files that were written with the folder, according to `provenance.json`. If that is unreadable, all."""
-    try:
-        checksums = json.loads((folder / PROVENANCE).read_bytes())["files_sha256"]
-        return sorted({PROVENANCE, *checksums}.intersection(_list_files(folder)))
-    except (OSError, ValueError, LookupError, TypeError, RecursionError):
-        return _list_files(folder)
+is_report_page: Final = recognise(r'<meta name="generator" content="ipchain ')
+"""Recognises the HTML reports of all versions."""
 
 
-def _has_same_files(staged: Path, folder: Path) -> bool:
-    """Return whether the staged files equal the folder's original files, apart from `provenance.json`."""
-    names = _list_files(staged)
-    if names != _list_original_files(folder):
-        return False
-    return all(_has_same_bytes(staged / name, folder / name) for name in names if PurePath(name).name != PROVENANCE)
+def _unlock_folder(folder: Path) -> os.stat_result:
+    """Let the owner move a read-only folder and its contents. Return its former permissions."""
+    permissions = folder.stat()
+    with suppress(OSError):
+        folder.chmod(permissions.st_mode | stat.S_IRWXU)
+    return permissions
+
+
+def _drop_provenance(checksums: Mapping[str, str]) -> dict[str, str]:
+    return {name: checksum for name, checksum in checksums.items() if PurePath(name).name != PROVENANCE}
 
 
 def _list_files(folder: Path) -> list[str]:
     return sorted(path.relative_to(folder).as_posix() for path in folder.rglob("*") if not path.is_dir())
 
 
-def _has_same_bytes(first: Path, second: Path) -> bool:
-    if first.stat().st_size != second.stat().st_size:
-        return False
-    with first.open("rb") as first_file, second.open("rb") as second_file:
-        while chunk := first_file.read(1 << 20):
-            if chunk != second_file.read(1 << 20):
-                return False
-    return True
-
-
-def write_atomically(path: Path, content: str | bytes, alternative: str) -> None:
-    """Write a file atomically. Raises ComputerError."""
-    raw = content.encode() if isinstance(content, str) else content
-    with translate_os_errors(path, alternative):
-        if path.exists() and not path.is_file():
-            path.write_bytes(raw)  # a pipe or a device
-            return
-        path.parent.mkdir(parents=True, exist_ok=True)
-        temporary = path.with_name(f".{path.name}.{os.getpid()}.partial")
-        try:
-            temporary.write_bytes(raw)
-            temporary.replace(path)
-        finally:
-            temporary.unlink(missing_ok=True)
-
-
-def check_writable(path: Path, alternative: str) -> None:
-    """Check in advance that this file can be written. Raises ComputerError."""
-    is_new = not path.exists()
-    with translate_os_errors(path, alternative):
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.open("ab").close()
-    if is_new:
-        path.unlink()
-
-
-@contextmanager
-def translate_os_errors(path: Path, alternative: str = OTHER_RUNS_FOLDER) -> Iterator[None]:
-    """Turn an OSError into a ComputerError whose message suggests choosing the alternative."""
-    try:
-        yield
-    except OSError as error:
-        # `mkdir` reports "File exists" when a file has the folder's name.
-        if isinstance(error, FileExistsError):
-            reason = os.strerror(errno.ENOTDIR)
-        else:
-            reason = error.strerror or type(error).__name__
-        advice = f"Make room or choose {alternative}."
-        raise ComputerError(f"cannot write {path}: {reason}. {advice}") from error
+def _hash_file(path: Path) -> str:
+    with path.open("rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()

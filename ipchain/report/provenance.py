@@ -19,7 +19,7 @@ from msgspec import Struct
 
 from ipchain.experiment.plan import is_archive, is_stored_run
 from ipchain.report.build import describe_python, find_commit, find_dependency_versions
-from ipchain.report.folder import PROVENANCE, FolderContents
+from ipchain.report.folder import FolderContents
 from ipchain.report.summary import Summary
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.redaction import redact_argument
@@ -27,6 +27,7 @@ from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.user_files import PROVENANCE
 from ipchain.version import VERSION, code_sha256
 
 FORMAT: Final = "ipchain.provenance/1"

@@ -14,9 +14,10 @@ from msgspec import Struct
 
 from ipchain.errors import UsageError
 from ipchain.folder_search import find_files
-from ipchain.report.folder import INPUTS, PARSED_REGISTERS, PROVENANCE, SUMMARY
+from ipchain.report.folder import INPUTS, PARSED_REGISTERS, SUMMARY
 from ipchain.scenario.data.parsed_registers import decode_registers
 from ipchain.scenario.files import names_a_folder
+from ipchain.user_files import PROVENANCE
 
 Decoded = TypeVar("Decoded")
 

@@ -1,9 +1,11 @@
 """Regenerate the HTML report of a stored run or comparison, in another language or for another audience (`Reader`).
 
-Such a report gets its own file name beside the original.
+Such a report gets its own file name beside the original, which keeps its checksum.
 """
 
+import hashlib
 from pathlib import Path
+from typing import Final
 
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.advice.advice import Advice
@@ -15,22 +17,29 @@ from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE, RunData
 from ipchain.report.data.stored import backfill_ledgers_data, backfill_run_data
 from ipchain.report.data.stored_names import name_stored_checks
-from ipchain.report.folder import translate_os_errors
+from ipchain.report.folder import PAGE, is_report_page
 from ipchain.report.page.ledgers import render_ledgers_page
 from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import Reader
 from ipchain.report.result_folder import ResultFolder
 from ipchain.sentences.catalogue import Language
+from ipchain.user_files import (
+    Output,
+    write_files,
+)
 from ipchain.version import code_sha256
 
 _PageData = ComparisonPageData | ledgers.LedgersData | RunData
+_ALTERNATIVE: Final = "another file with --output"
 
 
-def regenerate_report(path: Path, language: Language | None, reader: Reader | None, into: Path | None) -> Path:
+def regenerate_report(
+    path: Path, language: Language | None, reader: Reader | None, into: Path | None, *, force: bool = False
+) -> Path:
     """Write the report of the folder `path`, and return the report's path. `language` defaults to the original's.
 
     For a run with several ledgers, each ledger's report is written too. If `into` names another destination, only the
-    main report is written, without links to them. Raises DamagedRun and ComputerError.
+    main report is written, without links to them. Raises UsageError and ComputerError.
     """
     folder = ResultFolder(path)
     data: _PageData
@@ -45,9 +54,8 @@ def regenerate_report(path: Path, language: Language | None, reader: Reader | No
         data_file = FILE
         data = folder.json(data_file, RunData)
     page_language = language or data.language
-    page_name = _choose_page_name(page_language, data.language, reader)
 
-    def render(data_file: str, data: _PageData) -> bytes:
+    def render(data_file: str, data: _PageData, page_name: str) -> bytes:
         match data:
             case ComparisonPageData() if (path / ADVICE_JSON).is_file():
                 return render_advice_page(folder.json(ADVICE_JSON, Advice), page_language)
@@ -62,34 +70,45 @@ def regenerate_report(path: Path, language: Language | None, reader: Reader | No
                 run_folder = (path / data_file).parents[1]
                 return render_run_page(backfill_run_data(name_stored_checks(data), run_folder), page_language, reader)
 
-    def write(data_file: str, data: _PageData, destination: Path) -> None:
+    def render_or_explain(data_file: str, data: _PageData, page_name: str) -> bytes:
         try:
-            content = render(data_file, data)
+            return render(data_file, data, page_name)
         except (LookupError, ArithmeticError, ValueError, TypeError, AssertionError, InvariantViolation) as error:
             # Failing on the data of a run that this code wrote is a bug. Other data may be invalid.
             if data_file == FILE and folder.checksums.code_sha256 == code_sha256():
                 raise
             raise folder.build_invalid_file_error(data_file, "its contents are invalid") from error
-        with translate_os_errors(destination, "another file with --output"):
-            if data_file == ledgers.FILE:
-                destination.parent.mkdir(parents=True, exist_ok=True)
-            destination.write_bytes(content)
 
-    if data_file == ledgers.FILE and into is None:
-        for ledger_folder in sorted((path / ledgers.FOLDER).glob("*/")):
-            ledger_file = (ledger_folder / FILE).relative_to(path).as_posix()
-            write(ledger_file, folder.json(ledger_file, RunData), ledger_folder / page_name)
+    def render_pages(page_name: str) -> dict[str, bytes]:
+        """Render the main report and those of the ledgers, by their paths in the folder."""
+        pages = {page_name: render_or_explain(data_file, data, page_name)}
+        for ledger_folder in sorted((path / ledgers.FOLDER).glob("*/")) if data_file == ledgers.FILE else ():
+            prefix = ledger_folder.relative_to(path).as_posix()
+            ledger_data = folder.json(f"{prefix}/{FILE}", RunData)
+            pages[f"{prefix}/{page_name}"] = render_or_explain(f"{prefix}/{FILE}", ledger_data, page_name)
+        return pages
 
-    destination = into or path / page_name
-    write(data_file, data, destination)
-    return destination
+    if into is not None:
+        output = Output(into, _ALTERNATIVE, is_report_page, creates_folder=data_file == ledgers.FILE)
+        write_files({output: render_or_explain(data_file, data, PAGE)}, force=force)
+        return into
+
+    page_name = _format_page_name(None if page_language == data.language else page_language, reader)
+    pages = render_pages(page_name)
+    if _contradicts_checksums(pages, folder):  # another version wrote the original
+        page_name = _format_page_name(page_language, reader)
+        pages = render_pages(page_name)
+    write_files({Output(path / name, _ALTERNATIVE, is_report_page): page for name, page in pages.items()}, force=force)
+    return path / page_name
 
 
-def _choose_page_name(language: Language, original_language: Language, reader: Reader | None) -> str:
-    """Choose the name `report[.LANGUAGE][.READER].html`, which omits the original's language and a member."""
-    components = ["report"]
-    if language != original_language:
-        components.append(language)
-    if reader is not None and reader != "member":
-        components.append(reader)
-    return ".".join((*components, "html"))
+def _format_page_name(language: Language | None, reader: Reader | None) -> str:
+    """Format the name `report[.LANGUAGE][.READER].html`."""
+    return ".".join(filter(None, ("report", language, reader, "html")))
+
+
+def _contradicts_checksums(pages: dict[str, bytes], folder: ResultFolder) -> bool:
+    checksums = folder.checksums.files_sha256
+    return any(
+        name in checksums and checksums[name] != hashlib.sha256(page).hexdigest() for name, page in pages.items()
+    )

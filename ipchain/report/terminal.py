@@ -392,7 +392,7 @@ def _format_closing_notes(run: PrintableRun) -> Iterator[Block]:
         yield Paragraph(f"  {EARLY_END_MESSAGES[summary.ended]}", "doubt")
 
     match run.outcome:
-        case "replaced":
+        case "replaced" | "edited":
             yield Paragraph("  " + english("replaced-run", folder=run.folder), "faint")
         case "beside" if summary.differs is not None:
             difference = describe_differences(summary.differs.what)

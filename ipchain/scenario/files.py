@@ -29,6 +29,9 @@ from ipchain.register_files.records import MAX_REGISTER_BYTES, is_data_file, sel
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.structs import replaceable
 from ipchain.suggestions import find_nearest_word, format_short_list
+from ipchain.user_files import (
+    note_input,
+)
 
 SUFFIX = ".ipchain.yaml"
 """The suffix of scenario files. The part before it is the scenario's name."""
@@ -438,6 +441,7 @@ def _is_folder(path: Path) -> bool:
 
 def _read_limited(path: Path, max_bytes: int = LARGE_SCENARIO_LIMITS.max_bytes) -> bytes:
     """Read at most one byte more than the limit, so that the size check can refuse a file without reading all of it."""
+    note_input(path)
     try:
         with path.open("rb") as file:
             return file.read(min(max_bytes, path.stat().st_size or max_bytes) + 1)

@@ -11,9 +11,13 @@ from typing import Final, NamedTuple
 
 import pytest
 
-from ipchain.errors import ComputerError
-from ipchain.report.folder import check_writable as writable
+from ipchain.errors import ComputerError, UsageError
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import (
+    Output,
+    check_outputs,
+    write_files,
+)
 from ipchain.version import VERSION
 
 LOCK_FILE_NAME: Final = "ipchain.lock"
@@ -53,9 +57,13 @@ def read_lock_file(root: Path) -> dict[str, LockedHash]:
 def check_writable(root: Path) -> None:
     """Raise pytest.UsageError if the file cannot be written, before any scenario runs."""
     try:
-        writable(root / LOCK_FILE_NAME, "another folder")
-    except ComputerError as error:
+        check_outputs([_describe_lock_file(root)], force=False)
+    except (ComputerError, UsageError) as error:
         raise pytest.UsageError(str(error)) from None
+
+
+def _describe_lock_file(root: Path) -> Output:
+    return Output(root / LOCK_FILE_NAME, is_own=lambda _: True)  # `read_lock_file` has accepted it
 
 
 def format_update_command(config: pytest.Config) -> str:
@@ -155,4 +163,4 @@ class LockFileKeeper:
             if version:
                 lines.append(f"# Traces of ipchain {version}. Written by pytest {_UPDATE_OPTION}.")
             lines += [f"{entry.digest}  {test}" for test, entry in sorted(locked.items()) if entry.version == version]
-        (self._root / LOCK_FILE_NAME).write_text("\n".join(lines) + "\n", encoding="utf-8", newline="\n")
+        write_files({_describe_lock_file(self._root): ("\n".join(lines) + "\n").encode()}, force=False)

@@ -80,8 +80,7 @@ def test_it_has_inputs_versions_and_citations_but_no_notes_and_is_made_the_same_
     assert r"{{50 \% of R\&D\textbraceright{} \textbackslash{}input\textbraceleft{}x\textbraceright{}}}" in bib
     assert "author = {{Müller and Sons}}" in bib
     before = (home / "story-9.ipchain.zip").read_bytes()
-    assert ipchain("archive", RUN, cwd=home).code == 2
-    assert ipchain("archive", RUN, "--force", cwd=home).code == 0
+    assert ipchain("archive", RUN, cwd=home).code == 0
     assert (home / "story-9.ipchain.zip").read_bytes() == before
 
 

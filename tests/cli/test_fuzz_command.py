@@ -11,7 +11,6 @@ from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.errors import ComputerError
 from ipchain.experiment.runner import run
-from ipchain.report.folder import write_atomically
 from ipchain.scenario.loader import load
 from ipchain.search.fuzz import campaign
 from ipchain.search.fuzz.campaign import play, schedule_of
@@ -245,12 +244,10 @@ def test_a_disk_that_is_full_for_findings_loses_no_count(monkeypatch, tmp_path):
     """A finding needs more room than was tried beforehand; the record may lie on another disk."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
 
-    def full(path, content, instead):
-        if path.parent.name == "found":
-            raise ComputerError(f"cannot write {path}: No space left on device")
-        write_atomically(path, content, instead)
+    def full(output, _content):
+        raise ComputerError(f"cannot write {output.path}: No space left on device")
 
-    monkeypatch.setattr("ipchain.cli.fuzz.write_atomically", full)
+    monkeypatch.setattr("ipchain.cli.fuzz.write_with_backup", full)
     assert main(["fuzz", "pbft", "--seeds", "0-3", "--jobs", "1", "--record", "record.json"]) == 4
     assert json.loads((tmp_path / "record.json").read_text(encoding="utf-8"))["violating_seeds"]
 

@@ -301,7 +301,7 @@ def test_a_wrapped_scenario_snippet_loads():
 @pytest.mark.parametrize(
     ("flags", "code", "message"),
     [
-        ("--write-table 2-false-stop.csv", 2, "does not overwrite"),
+        ("--write-table 2-false-stop.csv", 2, "--force"),
         ("--write-table table.xlsx", 2, "such as table.csv"),
         ("--write-table missing/table.csv", 4, "missing/table.csv"),
         ("--write-table table.csv --write-mapping a.yaml", 2, "--write-mapping first"),

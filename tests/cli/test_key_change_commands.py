@@ -258,8 +258,8 @@ def test_a_second_new_key_does_not_push_the_first_aside(network):
     assert "waits already" in said.err
 
 
-def test_a_rotation_refused_for_an_old_change_file_can_be_forced(network):
-    (network / "EM-event-change.yaml").touch()
+def test_a_rotation_refused_for_an_unrelated_file_can_be_forced(network):
+    (network / "EM-event-change.yaml").write_text("mine")
 
     assert "--force" in node(network, "rotate", "EM", "event").err
     assert node(network, "rotate", "EM", "event", "--force").code == 0
@@ -417,3 +417,28 @@ def test_the_advice_on_two_passphrases_and_on_a_revocation_works_as_printed(netw
         follow(network, said, "node agree", OFFICE=office, ITS_KEYS=f"{office}/keys", CONSORTIUM="consortium.yaml")
     follow(network, said, "consortium renew", CONSORTIUM="consortium.yaml", BLOCK=5)
     assert read_consortium(network / "consortium.yaml").get_public_key("EM", KeyRole.EVENT) is None
+
+
+def test_a_renewed_consortium_replaces_only_a_consortium_file_and_keeps_its_mode(network):
+    node(network, "rotate", "EM", "event")
+    command = ("consortium", "renew", "consortium.yaml", "EM-event-change.yaml", "--after")
+    (network / "new.yaml").write_text("mine")
+    assert ipchain(*command, 5, "-o", "new.yaml", cwd=network).code == 2
+    assert ipchain(*command, 5, "-o", "EM-event-change.yaml", "--force", cwd=network).code == 2
+    assert ipchain(*command, 5, "-o", "new.yaml", "--force", cwd=network).code == 0
+    assert ipchain(*command, 6, "-o", "new.yaml", cwd=network).code == 0
+
+    (network / "consortium.yaml").chmod(0o640)
+    assert ipchain(*command, 5, cwd=network).code == 0
+    assert (network / "consortium.yaml").stat().st_mode & 0o777 == 0o640
+    cards = [f"{office}/keys/public-keys.yaml" for office in OFFICES]
+    (network / "small.yaml").write_text(HEALTHY)
+    assert "--force" in ipchain("consortium", "make", "small.yaml", *cards, cwd=network).err
+
+
+def test_a_repeated_revocation_needs_force_only_once_others_have_signed(network):
+    assert [node(network, "revoke", "EM", "event").code for _ in range(2)] == [0, 0]
+    assert node(network, "revoke", "EM", "event", "--contested-after", "1").code == 0
+    assert node(network, "agree", "AU", "EM-event-change.yaml").code == 0
+    assert "--force" in node(network, "revoke", "EM", "event").err
+    assert node(network, "revoke", "EM", "event", "-o", "consortium.yaml", "--force").code == 2

@@ -15,8 +15,8 @@ from ipchain.encoding import decode
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.experiment.runner import run
 from ipchain.ledger.transaction import Transaction
-from ipchain.report.folder import PROVENANCE
 from ipchain.report.run_files import write_run_folder
+from ipchain.user_files import PROVENANCE
 
 
 def files(folder):

@@ -1,3 +1,4 @@
+import hashlib
 import json
 import subprocess
 import sys
@@ -45,15 +46,20 @@ def test_a_file_in_the_way_is_a_taken_place(tmp_path):
 
 def test_the_same_files_again_are_identical_whatever_the_provenance(tmp_path):
     write_new_folder(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"monday",))])
-    assert replace_folder(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"friday",))])
+    assert replace_folder(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"friday",))]) == "identical"
     assert (tmp_path / "a/provenance.json").read_bytes() == b"friday"
+
+
+def with_checksums(files):
+    checksums = {name: hashlib.sha256(b"".join(chunks)).hexdigest() for name, chunks in files}
+    return [*files, ("provenance.json", (json.dumps({"files_sha256": checksums}).encode(),))]
 
 
 @pytest.mark.parametrize("files", [{"summary": "t"}, {"summary": "s", "more": ""}, {"other": "s"}, {"summary": "ss"}])
 def test_other_files_replace_the_folder_and_are_not_identical(tmp_path, files):
-    write_new_folder(tmp_path / "a", contents(summary="s"))
-    assert not replace_folder(tmp_path / "a", contents(**files))
-    assert listing(tmp_path / "a") == sorted(files)
+    write_new_folder(tmp_path / "a", with_checksums(contents(summary="s")))
+    assert replace_folder(tmp_path / "a", with_checksums(contents(**files))) == "replaced"
+    assert listing(tmp_path / "a") == sorted([*files, "provenance.json"])
     assert listing(tmp_path)[0] == "a"
 
 
@@ -152,22 +158,82 @@ def test_a_folder_called_latest_that_is_not_ours_stays(tmp_path):
     assert listing(tmp_path) == ["latest", "latest.txt", "latest/mine"]
 
 
-def test_what_others_left_in_the_folder_stays_when_the_run_is_written_again(tmp_path):
-    def files(text):
-        told = json.dumps({"files_sha256": {"summary.json": "", "gone.txt": ""}})
-        return (("summary.json", (text,)), ("provenance.json", (told.encode(),)))
+PAGE = '<meta name="generator" content="ipchain 0.5.0">'
+RUN = with_checksums([("scenario.yaml", (b"ours",)), ("data/events", (b"e",))])
 
-    folder = tmp_path / "story-1"
-    write_new_folder(folder, (*files(b"first"), ("gone.txt", (b"ours",))))
-    (folder / "my-notes.txt").write_text("mine")
-    (folder / "data").mkdir()
-    (folder / "data/runs.csv").write_text("exported")
-    (folder / "report.zh.html").write_text("page")
-    assert replace_folder(folder, (*files(b"first"), ("gone.txt", (b"ours",)))) is True
-    assert (folder / "report.zh.html").read_text() == "page"
-    assert replace_folder(folder, files(b"second")) is False
-    assert (folder / "summary.json").read_bytes() == b"second"
-    assert (folder / "my-notes.txt").read_text() == "mine"
-    assert (folder / "data/runs.csv").read_text() == "exported"
-    assert not (folder / "gone.txt").exists()
-    assert not (folder / "report.zh.html").exists(), "a page of the run before would speak for this one"
+
+@pytest.fixture
+def run(tmp_path):
+    write_new_folder(tmp_path / "a", RUN)
+    return tmp_path / "a"
+
+
+def test_added_files_stay_but_outdated_pages_and_originals_go(run):
+    added = {"notes.txt": "mine", "data/runs.csv": "exported", "report.notes.html": PAGE, "copy/provenance.json": "{}"}
+    (run / "copy").mkdir()
+    for name, text in {**added, "report.zh.html": PAGE}.items():
+        (run / name).write_text(text)
+
+    assert replace_folder(run, RUN) == "identical"
+    assert (run / "report.zh.html").exists()
+    assert replace_folder(run, with_checksums([("scenario.yaml", (b"second",))])) == "replaced"
+    assert {name: (run / name).read_text() for name in added} == added
+    assert not (run / "data/events").exists()
+    assert not (run / "report.zh.html").exists(), "a page of the run before would speak for this one"
+
+
+def test_every_edit_survives_further_repeats(run):
+    for edit in ("first", "second"):
+        (run / "scenario.yaml").write_text(edit)
+        assert replace_folder(run, RUN) == "edited"
+    assert replace_folder(run, RUN) == "identical"
+
+    assert (run / "scenario.yaml").read_text() == "ours"
+    edits = {path.name: path.read_text() for path in (run / "edited").iterdir()}
+    assert edits == {"scenario.yaml": "first", "scenario-2.yaml": "second"}
+
+
+def test_without_checksums_every_file_that_differs_counts_as_edited(run):
+    (run / "provenance.json").write_text("damaged")
+    (run / "scenario.yaml").write_text("mine")
+    replace_folder(run, RUN)
+    assert listing(run / "edited") == ["scenario.yaml"]
+
+
+def test_links_and_empty_folders_stay_and_no_link_is_followed(run, tmp_path):
+    (tmp_path / "outside").mkdir()
+    (run / "data").rename(tmp_path / "outside/data")
+    (tmp_path / "outside/data/events").write_text("mine")
+    for name, target in {"data": "../outside/data", "edited": "../outside", "link": "../outside", "lost": "no"}.items():
+        (run / name).symlink_to(target)
+    (run / "empty").mkdir()
+
+    for _ in range(2):
+        replace_folder(run, RUN)
+
+    assert listing(tmp_path / "outside") == ["data", "data/events"]
+    assert (run / "data/events").read_text() == "e"
+    assert (run / "edited/data/events").read_text() == (run / "link/data/events").read_text() == "mine"
+    assert (run / "lost").is_symlink()
+    assert (run / "empty").is_dir()
+
+
+def test_modes_stay_and_the_new_folder_is_never_more_open(run):
+    modes = {".": 0o750, "data": 0o700, "data/events": 0o400, "provenance.json": 0o600}
+    for name, mode in modes.items():
+        (run / name).chmod(mode)
+
+    def watched_contents():
+        yield from RUN
+        (staged,) = run.parent.glob(".a.*")
+        assert staged.stat().st_mode & 0o077 == 0
+
+    replace_folder(run, watched_contents())
+    assert {name: (run / name).stat().st_mode & 0o777 for name in modes} == modes
+
+
+def test_a_folder_that_was_moved_and_linked_stays_where_it_is(run, tmp_path):
+    run.symlink_to(run.rename(tmp_path / "moved"))
+    assert replace_folder(run, RUN) == "identical"
+    assert run.is_symlink()
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["a", "moved"]

@@ -21,6 +21,9 @@ from ipchain.scenario.yaml.forms import Form
 from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
 from ipchain.scenario.yaml.tree import Node, read_tree
 from ipchain.text_files import decode_text
+from ipchain.user_files import (
+    note_input,
+)
 
 ROLES: Final = tuple(role.value for role in KeyRole)
 
@@ -79,6 +82,7 @@ def parse_public_key(text: str) -> bytes | InvalidValue:
 
 def read_bounded(path: Path) -> bytes:
     """Read a file, but only enough for the YAML size limit to refuse it in any encoding. Raises ComputerError."""
+    note_input(path)
     try:
         with path.open("rb") as file:
             return file.read(4 * (MAX_DATA_FILE_BYTES + 2))

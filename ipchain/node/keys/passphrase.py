@@ -15,6 +15,9 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.storage.disk import describe_exposure
+from ipchain.user_files import (
+    note_input,
+)
 
 
 def forbid_core_dumps() -> None:
@@ -46,6 +49,7 @@ def prompt_for_passphrase(*, new: bool = False) -> Secret:
 
 def read_passphrase_file(path: Path) -> Secret:
     """Read the first line of a file with mode 0600 or less. Raises KeyRefused."""
+    note_input(path)
     try:
         if exposed := describe_exposure(path):
             raise KeyRefused("exposed", path, "others may know this passphrase", exposed)

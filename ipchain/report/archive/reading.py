@@ -23,8 +23,12 @@ from ipchain.report.archive.manifest import (
     Manifest,
     is_plain_path,
 )
-from ipchain.report.folder import PROVENANCE, translate_os_errors
 from ipchain.report.result_folder import DamagedRun
+from ipchain.user_files import (
+    PROVENANCE,
+    note_input,
+    translate_os_errors,
+)
 
 _MAX_MANIFEST_BYTES: Final = 64 << 20
 _CHUNK_BYTES: Final = 1 << 20
@@ -38,6 +42,7 @@ class _Schema(msgspec.Struct):
 
 def unpack_archive(path: Path, into: Path, *, allow_large: bool = False) -> dict[str, Path]:
     """Verify and unpack into an empty folder; return the run folders by name. Raises UsageError and ComputerError."""
+    note_input(path)
     with path.open("rb") as file:
         try:
             with zipfile.ZipFile(file) as archive:

@@ -4,7 +4,6 @@ Only the files that a run wrote are packed, each checked against its checksum. N
 """
 
 import hashlib
-import os
 import re
 import zipfile
 from collections.abc import Iterable, Mapping, Sequence
@@ -17,11 +16,15 @@ from ipchain.errors import NothingToRun, UsageError
 from ipchain.experiment.plan import is_stored_run
 from ipchain.report.archive.citation import Citation, format_bibtex, format_cff, format_readme, format_requirements
 from ipchain.report.archive.manifest import FORMAT, MANIFEST, RUNS, Manifest, is_plain_path
-from ipchain.report.folder import PROVENANCE, translate_os_errors
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder, read_chunks
 from ipchain.report.run_folder import read_scenario
 from ipchain.scenario.files import names_a_folder
+from ipchain.user_files import (
+    PROVENANCE,
+    Output,
+    open_output,
+)
 
 
 def find_run_folders(paths: Sequence[Path]) -> dict[str, Path]:
@@ -67,30 +70,32 @@ def build_citation(folders: Mapping[str, Path], title: str = "", authors: Sequen
     )
 
 
-def write_archive(path: Path, folders: Mapping[str, Path], citation: Citation) -> None:
-    """Write the archive atomically. Raises DamagedRun and ComputerError."""
+def write_archive(path: Path, folders: Mapping[str, Path], citation: Citation, *, force: bool = False) -> None:
+    """Write the archive atomically. Raises UsageError and ComputerError."""
     formatters = {
         "README.md": format_readme,
         "CITATION.bib": format_bibtex,
         "CITATION.cff": format_cff,
         "requirements.txt": format_requirements,
     }
-    temporary_path = path.with_name(f".{path.name}.{os.getpid()}.partial")
-    with translate_os_errors(path, "another file with --out FILE"):
-        path.parent.mkdir(parents=True, exist_ok=True)
-        try:
-            with zipfile.ZipFile(temporary_path, "w") as archive:
-                hashes = {
-                    name: _add_file(archive, name, [format_text(citation).encode()])
-                    for name, format_text in formatters.items()
-                }
-                for name, folder in folders.items():
-                    hashes |= _add_run(archive, f"{RUNS}/{name}", folder, citation.runs[name].files_sha256)
-                manifest = Manifest(FORMAT, tuple(folders), hashes)
-                _add_file(archive, MANIFEST, [json.format(json.encode(manifest)), b"\n"])
-            temporary_path.replace(path)
-        finally:
-            temporary_path.unlink(missing_ok=True)
+    output = Output(path, "another file with --out FILE", _is_run_archive)
+    with open_output(output, force=force) as file, zipfile.ZipFile(file, "w") as archive:
+        hashes = {
+            name: _add_file(archive, name, [format_text(citation).encode()]) for name, format_text in formatters.items()
+        }
+        for name, folder in folders.items():
+            hashes |= _add_run(archive, f"{RUNS}/{name}", folder, citation.runs[name].files_sha256)
+        manifest = Manifest(FORMAT, tuple(folders), hashes)
+        _add_file(archive, MANIFEST, [json.format(json.encode(manifest)), b"\n"])
+
+
+def _is_run_archive(path: Path) -> bool:
+    """Return whether this is an archive of runs to which nothing was added."""
+    try:
+        with zipfile.ZipFile(path) as archive:
+            return archive.namelist()[-1:] == [MANIFEST]
+    except (zipfile.BadZipFile, NotImplementedError, ValueError):
+        return False
 
 
 def _add_run(archive: zipfile.ZipFile, prefix: str, folder: Path, expected_hashes: Mapping[str, str]) -> dict[str, str]:

@@ -48,7 +48,6 @@ from ipchain.report.folder import (
     FolderNameTaken,
     WriteOutcome,
     write_folder,
-    write_new_folder,
 )
 from ipchain.report.folder_names import choose_folder
 from ipchain.report.outcomes import encode_cell_verdicts
@@ -64,6 +63,10 @@ from ipchain.scenario.loader import load_stored
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.user_files import (
+    Output,
+    write_files,
+)
 
 RUN_RECORDS_FILE: Final = "data/records.jsonl"
 COMPARISON_PAGE_DATA_FILE: Final = "data/comparison.json"
@@ -127,16 +130,25 @@ def build_comparison_junit(summary: ComparisonSummary, advice: Advice | None, fi
     return format_advice_junit(summary, advice, file, reproduce)
 
 
-def write_analysis(comparison: Comparison, summary: ComparisonSummary, folder: Path, command: str) -> None:
+def write_analysis(
+    comparison: Comparison, summary: ComparisonSummary, folder: Path, command: str, *, force: bool = False
+) -> None:
     """Write a new analysis, with other metrics or another baseline, into its own folder.
 
-    Raises UsageError if the folder exists, ComputerError if writing fails.
+    Raises UsageError if a file is in the way, ComputerError if writing fails.
     """
     contents = _list_result_files(gather_comparison(comparison, summary, command))
-    try:
-        write_new_folder(folder, contents)
-    except FolderNameTaken as error:
-        raise UsageError(f"{folder} is there already; name a new folder") from error
+    is_earlier_analysis = read_unverified_json(folder, SUMMARY, _StoredSummary) is not None
+    is_occupied = folder.is_dir() and any(folder.iterdir())
+    if folder.is_file() or (is_occupied and not is_earlier_analysis and not force):
+        raise UsageError(f"{folder} is there already; name a new folder, or write into a folder with --force")
+    files = {
+        Output(folder / name, "another folder with --out", lambda _: is_earlier_analysis, follows_link=False): b"".join(
+            chunks
+        )
+        for name, chunks in contents
+    }
+    write_files(files, force=force)
 
 
 def is_comparison(folder: Path) -> bool:

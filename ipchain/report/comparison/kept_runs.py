@@ -12,13 +12,14 @@ from pathlib import Path
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.runner import run
-from ipchain.report.folder import prepare_runs_folder
+from ipchain.report.folder import OTHER_RUNS_FOLDER, prepare_runs_folder
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_cell, to_scenario_text
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.sentences.catalogue import Language
+from ipchain.user_files import translate_os_errors
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,6 +71,8 @@ def rerun_and_store(job: RerunJob) -> None:
     Raises InvariantViolation if the trace differs, ComputerError if writing fails.
     """
     cell_folder = job.staging_folder / job.cell
+    with translate_os_errors(job.staging_folder, OTHER_RUNS_FOLDER):
+        job.staging_folder.mkdir(0o700, parents=True, exist_ok=True)  # the comparison's folder may be private
     prepare_runs_folder(cell_folder)
 
     stopwatch = Stopwatch()

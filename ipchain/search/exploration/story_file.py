@@ -19,6 +19,11 @@ from ipchain.search.exploration.global_state import LOST, SPLIT, ExplorationLimi
 from ipchain.search.exploration.search import StepNotEnabled
 from ipchain.search.exploration.transitions import MessageInFlight
 from ipchain.text_files import decode_text
+from ipchain.user_files import (
+    Output,
+    recognise,
+    write_files,
+)
 
 
 class SavedStep(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -44,13 +49,25 @@ ARRIVES: Final = 0
 """Saved in place of a message's number, which differs from search to search."""
 
 
+def describe_story_file(path: Path) -> Output:
+    """Describe the file in which a story is saved."""
+    return Output(path, "another file with --save FILE", recognise(r'\A\{\s*"model":[^{}]*"allowed":'))
+
+
 def save_story(
-    path: Path, explored: Exploration, allowed: ExplorationLimits, breaks: str, story: tuple[ExplorationStep, ...]
+    path: Path,
+    explored: Exploration,
+    allowed: ExplorationLimits,
+    breaks: str,
+    story: tuple[ExplorationStep, ...],
+    *,
+    force: bool = False,
 ) -> None:
-    """Write a story that was found in this exploration."""
+    """Write a story that was found in this exploration. Raises UsageError and ComputerError."""
     steps = tuple(_to_saved_step(explored, step) for step in story)
     saved = SavedStory(explored.model, len(explored.offices), allowed, breaks, steps)
-    path.write_bytes(msgspec.json.format(msgspec.json.encode(saved), indent=1) + b"\n")
+    content = msgspec.json.format(msgspec.json.encode(saved), indent=1) + b"\n"
+    write_files({describe_story_file(path): content}, force=force)
 
 
 def replay_story(

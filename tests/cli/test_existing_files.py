@@ -1,0 +1,202 @@
+"""Every command follows the one rule for existing files. The rule's corners are in `test_user_files.py`."""
+
+import shlex
+import tarfile
+from pathlib import Path
+
+import pytest
+from commands import ipchain
+
+import ipchain as api
+from ipchain.cli.ci_reports import CiReports
+from ipchain.consensus.pbft import committee
+from ipchain.errors import UsageError
+
+pytestmark = pytest.mark.slow
+
+FILING = """ipchain: 1
+title: A filing
+duration: 5 s
+offices: [EM, GB, JP]
+parties: {ann: {home: EM}}
+steps:
+  - {id: f, at: 3 s, register: {right: m, kind: trade-mark, at_office: EM, owner: ann}}
+"""
+COMPARISON = FILING + "variants: {consensus: [raft, hub]}\ncompare: {seeds: 1-2}\n"
+REGISTER = "Number,Mark,Owner,Filing date,Status\n1,LAMP,Ann,2020-01-15,Registered\n"
+RELEASED = Path(__file__).parents[1] / "released"
+
+
+@pytest.fixture
+def call(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    for name in "ab":
+        Path(f"{name}.ipchain.yaml").write_text(FILING)
+    return lambda command: ipchain(*shlex.split(command), cwd=tmp_path)
+
+
+@pytest.mark.parametrize("options", ["--junit", "--summary-md", "--force --junit", "--jobs 0 --force --junit"])
+def test_a_forgotten_report_name_leaves_the_first_scenario(call, options):
+    assert call(f"run -q {options} a.ipchain.yaml b.ipchain.yaml").code == 2
+    assert Path("a.ipchain.yaml").read_text() == FILING
+    assert not Path("runs").exists()
+
+
+@pytest.mark.parametrize("name", ["base.yaml", "marks.csv"])
+@pytest.mark.parametrize("command", ["run c.ipchain.yaml --junit", "fuzz c.ipchain.yaml --seeds 1 --record"])
+def test_a_file_that_a_scenario_reads_is_an_input(call, command, name):
+    files = {"base.yaml": FILING, "marks.csv": REGISTER}
+    for file, text in files.items():
+        Path(file).write_text(text)
+    Path("c.ipchain.yaml").write_text("ipchain: 1\nextends: base.yaml\nholdings: {EM: marks.csv}\n")
+    answer = call(f"{command} {name} --force")
+    assert (answer.code, "an input" in answer.err) == (2, True), answer
+    assert Path(name).read_text() == files[name]
+
+
+def test_import_never_replaces_the_register(call):
+    Path("marks.csv").write_text(REGISTER)
+    assert "an input" in call("import marks.csv --office EM --write-table marks.csv --force").err
+    assert Path("marks.csv").read_text() == REGISTER
+
+
+@pytest.mark.parametrize(
+    ("command", "variation"),
+    [
+        ("run -q a.ipchain.yaml --junit", "--seed 2"),
+        ("run -q a.ipchain.yaml --seeds 1-2 --summary-md", "b.ipchain.yaml"),
+        ("report latest -o", "--lang zh"),
+        ("archive latest --out", "--title Other"),
+        ("fuzz hub --jobs 1 --seeds 0 --record", "--generator 1"),
+        ("fuzz hub --jobs 1 --seeds 0 --digests", "--generator 1"),
+        ("fuzz hub --jobs 1 --seeds 0 --coverage", "--generator 1"),
+    ],
+)
+def test_only_an_unrelated_file_needs_force(call, command, variation):
+    if "latest" in command:
+        call("run -q a.ipchain.yaml")
+    out = Path("out")
+    out.write_text("mine")
+    out.chmod(0o600)
+    assert (call(f"{command} out").code, out.read_text()) == (2, "mine")
+    assert call(f"{command} b.ipchain.yaml --force").code == 2
+
+    assert call(f"{command} out --force").code in {0, 3}
+    assert call(f"{command} out {variation}").code in {0, 3}
+    assert out.stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.parametrize(
+    "command", ["explore raft --save", "calibrate --out", "calibrate --costs", "findings --briefing"]
+)
+def test_a_long_command_refuses_before_its_work(call, command):
+    Path("out.html").write_text("mine")
+    answer = call(f"{command} out.html")
+    assert (answer.code, answer.out, "--force" in answer.err) == (2, "", True)
+
+
+def test_two_reports_cannot_share_a_file(call):
+    assert call("run a.ipchain.yaml --junit out --summary-md ./out").code == 2
+    assert not Path("runs").exists()
+
+
+def test_a_job_can_be_repeated_after_an_error(call):
+    assert call("run missing --junit out.xml --summary-md out.md").code == 2
+    assert call("run -q a.ipchain.yaml --junit out.xml --summary-md out.md").code == 0
+
+
+@pytest.mark.parametrize("samples", sorted(RELEASED.glob("*/samples.tar.xz")), ids=lambda path: path.parent.name)
+def test_the_reports_of_released_versions_are_earlier_output(samples, tmp_path):
+    with tarfile.open(samples) as archive:
+        for member in archive:
+            name = Path(member.name).name
+            if "runs/" in member.name and name in {"junit.xml", "summary.md"}:
+                file = tmp_path / name
+                file.write_bytes(archive.extractfile(member).read())
+                reports = CiReports(file, None) if name == "junit.xml" else CiReports(None, file)
+                reports.check_files(force=False)
+    assert len(list(tmp_path.iterdir())) == 2
+
+
+def test_other_reports_leave_the_run_whole_and_follow_no_link(call):
+    call("run -q a.ipchain.yaml")
+    Path("mine.txt").write_text("mine")
+    Path("runs/a-1/report.zh.html").symlink_to("../../mine.txt")
+
+    assert call("report latest --lang zh").code == 0
+    assert call("report latest --for member").out.strip().endswith("report.member.html")
+    assert call("report latest --for member -o runs/a-1/report.html --force").code == 2
+    assert Path("mine.txt").read_text() == "mine"
+    assert call("archive latest").code == 0
+
+
+def test_the_report_of_a_released_run_goes_beside_the_original(call):
+    with tarfile.open(RELEASED / "1de8584b/samples.tar.xz") as archive:
+        archive.extractall(filter="data")
+    for command in ("report sale-1", "report ledgers-1", "report two", "export two", "archive sale-1 ledgers-1 two"):
+        assert call(command).code == 0, command
+    assert Path("runs/sale-1/report.en.html").exists()
+
+
+@pytest.mark.parametrize(("text", "folder"), [(FILING, "runs/a-1"), (COMPARISON, "runs/a")], ids=["run", "comparison"])
+def test_a_repeat_keeps_the_mode_edits_and_links(call, text, folder):
+    Path("a.ipchain.yaml").write_text(text)
+    call("run -q a.ipchain.yaml --jobs 1")
+    run = Path(folder)
+    run.chmod(0o700)
+    (run / "scenario.yaml").write_text("# my edit\n")
+    (run / "link").symlink_to("..")
+
+    assert f"{folder}/edited" in call("run -q a.ipchain.yaml --jobs 1").err
+    assert "edited" not in call("run -q a.ipchain.yaml --jobs 1").err
+    assert run.stat().st_mode & 0o777 == 0o700
+    assert (run / "edited/scenario.yaml").read_text() == "# my edit\n"
+    assert (run / "link").is_symlink()
+    assert call("archive latest").code == 0
+
+
+def test_an_analysis_can_be_repeated_but_not_written_over_its_comparison(call):
+    Path("a.ipchain.yaml").write_text(COMPARISON)
+    call("run -q a.ipchain.yaml --jobs 1")
+    Path("out").mkdir(0o700)
+    assert call("compare latest --out out").code == 0
+    assert call("compare latest --out out --baseline hub").code == 0
+    assert call("compare latest --out runs/a --baseline hub --force").code == 2
+    assert Path("out").stat().st_mode & 0o777 == 0o700
+
+
+def test_a_forced_export_keeps_the_mode(call):
+    call("run -q a.ipchain.yaml")
+    table = Path("runs/a-1/data/runs.csv")
+    table.write_text("mine")
+    table.chmod(0o600)
+    assert call("export latest --force").code == 0
+    assert (table.read_text() != "mine", table.stat().st_mode & 0o777) == (True, 0o600)
+
+
+def test_a_certificate_replaces_an_earlier_one(call):
+    assert call("certify a.ipchain.yaml --right m").code == 0
+    Path("a.ipchain.yaml").write_text(FILING.replace("ann", "bob"))
+    assert call("certify a.ipchain.yaml --right m").code == 0
+
+
+def test_fuzzing_again_loses_no_edit_of_a_finding(call, monkeypatch):
+    monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
+    command = "fuzz pbft --seeds 0-3 --jobs 1 --fail-fast"
+    call(command)
+    (finding,) = Path("found").iterdir()
+    finding.write_text(finding.read_text() + "# my edit\n")
+    call(command)
+    assert "my edit" in Path(f"{finding}.~1~").read_text()
+
+    finding.write_text(FILING)
+    assert f"found/2/{finding.name}" in call(command).out
+    assert finding.read_text() == FILING
+
+
+def test_python_replaces_any_file_but_a_scenario(call):
+    page = api.run("a.ipchain.yaml").report()
+    Path("out").write_text("mine")
+    assert page.save("out").read_text() == page.html
+    with pytest.raises(UsageError, match="a scenario"):
+        page.save("b.ipchain.yaml")
