@@ -1,6 +1,7 @@
 """`ipchain node backup` and `restore`: copy an office's store to a file, and rebuild a lost store from that file.
 
-A backup restores an office's records but not its right to vote in consensus, because it may have voted since.
+A backup restores an office's records but not its right to vote in consensus, because it may have voted since. Under a
+new consensus key, it seeds a store that votes (`node.restoring`).
 
 `node.storage` copies the store. `recovery.diagnosis` decides what a restored office may do.
 """
@@ -25,11 +26,11 @@ from ipchain.names import OfficeId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
 from ipchain.node.first_store import find_store_owner, format_new_key_command
 from ipchain.node.keys import read_consortium
+from ipchain.node.restoring import can_seed_store, read_backup, seed_store
 from ipchain.node.storage.backup_file import BackupDamaged, inspect_backup
 from ipchain.node.storage.disk import FolderOnDisk, find_other_owner
 from ipchain.node.storage.opening import copy_store, restore_store
 from ipchain.node.storage.vault import count_damaged_deposits
-from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.sentences.visible_text import escape_controls
 
 Office = Annotated[str, Parameter(help="The code of the office, such as EM.")]
@@ -171,8 +172,9 @@ def restore(
     consortium: Annotated[Path, flag("--consortium", help="The consortium file, the same at every office.")],
     folder: Folder = None,
     data: Data = None,
+    keys: Annotated[Path | None, flag("--keys", help="Its keys; 'keys' in its folder when left out.")] = None,
 ) -> Exit:
-    """Restore a lost store from a backup."""
+    """Restore a lost store from a backup. The office votes with it only if its consensus key was replaced since."""
     consortium_file = read_consortium(consortium)
     office_folder = _find_office_folder(office, folder)
     data_folder = data or office_folder / "data"
@@ -183,16 +185,25 @@ def restore(
         raise UsageError(f"there is no file {copy}; name one that 'ipchain node backup' made")
 
     member = OfficeId(office)
-    restore_store(
-        copy, data_folder, StoreIdentity(consortium_file.network, member, consortium_file.find_store_key(member))
-    )
-
+    keys_folder = keys or office_folder / "keys"
     summary = f"{office} is restored from the backup, in {data_folder}; run 'ipchain node' without --new"
+    if can_seed_store(copy, consortium_file, member):
+        if not keys_folder.is_dir():
+            raise UsageError(f"there is no folder {keys_folder}; name the keys of {office} with --keys")
+        checked_backup = read_backup(copy, consortium_file)
+        seed_store(checked_backup, consortium_file, member, keys_folder, data_folder)
+        print(escape_controls(summary))
+        print(f"height: {checked_backup.height}")
+        print(f"It votes under its new key, once it has block {consortium_file.find_store_height(member)}.")
+        return Exit.SUCCESS
+
+    restore_store(copy, data_folder, consortium_file.build_store_identity(member))
     print(escape_controls(summary))
     print(_NO_VOTE_NOTICE)
-    new_key_advice = format_new_key_command(office, office_folder / "keys", str(consortium))
+    new_key_advice = format_new_key_command(office, keys_folder, str(consortium))
     print(escape_controls(f"It votes again under a new key: {new_key_advice}"))
     print("Stop every office before that; docs/operate/backup-and-recovery.md, 'Lost disk', has the steps.")
+    print("If too few offices are left for a quorum, follow 'Restore the network' there instead.")
     return Exit.SUCCESS
 
 

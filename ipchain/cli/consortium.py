@@ -1,9 +1,11 @@
-"""`ipchain consortium`: create, renew and inspect the consortium file, which all offices of a real network share.
+"""`ipchain consortium`: create, renew, recover and inspect the file that all offices of a real network share.
 
 The file combines a scenario with each office's card (its file of public keys).
 """
 
 import re
+import shlex
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Annotated
 
@@ -17,7 +19,7 @@ from ipchain.cli.vouching import keys
 from ipchain.errors import UsageError
 from ipchain.identity.did import format_did, parse_did
 from ipchain.identity.did import resolve as resolve_did
-from ipchain.identity.key_changes import RotateKey
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange
 from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
@@ -29,7 +31,7 @@ from ipchain.node.keys import (
     renew_consortium,
 )
 from ipchain.node.keys.changes import read_change, state_members
-from ipchain.node.keys.consortium import encode_consortium
+from ipchain.node.keys.consortium import encode_consortium, split_last_renewal
 from ipchain.scenario.loader import load, load_in_continuous_time
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.user_files import Output, recognise, write_files
@@ -37,7 +39,9 @@ from ipchain.user_files import Output, recognise, write_files
 consortium = App(
     name="consortium",
     help="Make and compare the file that every office of a real network has.",
-    help_epilogue="Exit codes: 0 done, 1 the keys are not in it, 2 wrong usage or file, 4 disk problem.",
+    help_epilogue=(
+        "Exit codes: 0 done, 1 the keys are not in it, 2 wrong usage or file, 3 not restored yet, 4 disk problem."
+    ),
 )
 
 
@@ -85,12 +89,7 @@ def renew(
 ) -> Exit:
     """Put changes of keys in force: stop the offices at one block, renew the file, copy it, start them again."""
     old_file = read_consortium(file)
-    key_changes = [read_change(path) for path in changes or ()]
-    for network, _ in key_changes:
-        if network != old_file.network:
-            raise UsageError(f"this change is of the network '{network}', and {file} of '{old_file.network}'")
-
-    signed_changes = [signed_change for _, signed_change in key_changes]
+    signed_changes = _read_changes(changes or (), old_file, file)
     if members:
         member_codes = _parse_members(members, old_file)
         signed_changes = [state_members(signed_change, member_codes) for signed_change in signed_changes]
@@ -100,6 +99,76 @@ def renew(
     print(escape_controls(f"renewed {out or file}"))
     _print_summary(new_file)
     return Exit.SUCCESS
+
+
+@consortium.command
+def recover(
+    file: Annotated[Path, Parameter(help="The consortium file.")],
+    inputs: Annotated[
+        list[Path],
+        Parameter(help="Backups, the data folders that survive, and each office's change of its consensus key."),
+    ],
+    /,
+    *,
+    out: Annotated[Path | None, flag("--out", "-o", help="The new file; without it the old one is replaced.")] = None,
+    force: Force = False,
+) -> Exit:
+    """Restore a network from backups: let it continue, with new consensus keys, after the longest one.
+
+    Without key changes, it shows what would be lost, adds the ledger's key changes to the file, and exits with 3.
+    """
+    # Only this command needs SQLite and an office.
+    from ipchain.cli import recovery_plan  # noqa: PLC0415
+    from ipchain.node.restoring import add_ledger_changes, recover_consortium  # noqa: PLC0415
+
+    old_file = read_consortium(file)
+    backup_files, data_folders, change_files = recovery_plan.sort_inputs(inputs)
+    signed_changes = _read_changes(change_files, old_file, file)
+    base_file = _undo_repeated_recovery(old_file, signed_changes)
+    longest = recovery_plan.show_plan(base_file, backup_files, [*data_folders, *recovery_plan.find_data_folders(file)])
+
+    new_file = add_ledger_changes(base_file, longest)
+    if signed_changes:
+        _check_changes_fit_ledger(signed_changes, base_file, new_file)
+        new_file = recover_consortium(new_file, signed_changes, longest)
+    if new_file.changes != old_file.changes or out is not None:
+        _write_file(out or file, new_file, force=force, renewed_path=file)
+        print(escape_controls(f"\nrenewed {out or file}; copy it to every office"))
+        _print_summary(new_file)
+
+    quoted_file = shlex.quote(str(out or file))
+    if not signed_changes:
+        print("\nThe network is not restored yet. Repeat this command with the file that each office makes with:")
+        print(escape_controls(f"  ipchain node rotate OFFICE consensus --recovery FOLDER --consortium {quoted_file}"))
+        return Exit.NOT_TESTED
+    print("\nBefore any office starts, each runs:")
+    print(escape_controls(f"  ipchain node restore OFFICE BACKUP --consortium {quoted_file}"))
+    print(f"At least one needs a backup with block {longest.height}. An office without a backup starts with --new.")
+    return Exit.SUCCESS
+
+
+def _undo_repeated_recovery(file: ConsortiumFile, signed_changes: Sequence[SignedKeyChange]) -> ConsortiumFile:
+    """Remove the last recovery if these changes repeat it, as when a longer backup has turned up."""
+    if not (file.changes and file.changes[-1].recovered_block):
+        return file
+    earlier_file, last_changes = split_last_renewal(file)
+    is_repeated = {signed.change for signed in last_changes} <= {signed.change for signed in signed_changes}
+    return earlier_file if is_repeated else file
+
+
+def _check_changes_fit_ledger(
+    signed_changes: Sequence[SignedKeyChange], file: ConsortiumFile, completed_file: ConsortiumFile
+) -> None:
+    """Raise UsageError for a change that was made without knowing of an earlier one on the ledger."""
+    added = [renewal.signed_change.change for renewal in completed_file.changes if renewal not in file.changes]
+    for signed in signed_changes:
+        change = signed.change
+        if any(other.office == change.office and other.old == change.old and other != change for other in added):
+            raise UsageError(
+                f"the ledger has already changed this {change.role.value} key of {change.office}. Run this command "
+                f"with the backups alone, which adds that to the file; then {change.office} removes "
+                f"{change.role.value}.next.json from its keys, and makes its change again"
+            )
 
 
 @consortium.command
@@ -160,6 +229,14 @@ def resolve(
 consortium.command(keys)
 
 
+def _read_changes(paths: Sequence[Path], file: ConsortiumFile, file_path: Path) -> list[SignedKeyChange]:
+    key_changes = [read_change(path) for path in paths]
+    for network, _ in key_changes:
+        if network != file.network:
+            raise UsageError(f"this change is of the network '{network}', and {file_path} of '{file.network}'")
+    return [signed_change for _, signed_change in key_changes]
+
+
 def _parse_members(text: str, file: ConsortiumFile) -> list[OfficeId]:
     codes = [OfficeId(code.strip()) for code in text.split(",")]
     for code in codes:
@@ -184,8 +261,10 @@ def _print_summary(file: ConsortiumFile) -> None:
     print(escape_controls(f"network      {file.network}, epoch {file.epoch}"))
     print(escape_controls(f"scenario     {file.scenario.name}, {file.scenario.consensus.model}"))
     print(escape_controls(f"offices      {', '.join(file.members)}"))
-    for change in file.changes:
-        print(escape_controls(f"key          {_describe_key_change(change)}"))
+    for index, renewal in enumerate(file.renewals):
+        if renewal.recovered_block and index in file.renewal_starts:
+            print(f"restored     to block {file.changes[index].after_height}, {renewal.recovered_block.hex()[:16]}")
+        print(escape_controls(f"key          {_describe_key_change(renewal)}"))
     print(escape_controls(f"fingerprint  {file.fingerprint}   (the same at every office, or do not start)"))
 
 

@@ -39,7 +39,7 @@ from ipchain.node.keys.changes import format_change_file, read_change, state_mem
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.keys.event_keys import create_event_key, open_event_key, record_recovered_key
 from ipchain.node.keys.key_file import MODERATE_COST, Argon2Cost, derive_public_key
-from ipchain.node.keys.key_store import create_next_key, list_later_key_files, open_key
+from ipchain.node.keys.key_store import adopt_pending_key, create_next_key, list_later_key_files, open_key
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.office.mempool import DROPPED, NO_KEY
@@ -338,6 +338,8 @@ def rotate(
     secret = None if test_keys else passphrase.read()
     # Check before the new key is created: left behind, that key would block the next attempt.
     check_outputs([_describe_change_file(out, network, member, key_role, is_rotation=True)], force=force)
+    # The office may not have started since the last renewal.
+    adopt_pending_key(folder, consortium_file, member, key_role, secret, test_keys=test_keys)
     if recovery is None:
         authorising_key = _open_current_key(folder, consortium_file, member, key_role, secret)
     else:

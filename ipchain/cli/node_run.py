@@ -127,15 +127,15 @@ def run(
                 notes_day=not test_keys,
             )
 
-            identity = StoreIdentity(consortium_file.network, office_id, consortium_file.find_store_key(office_id))
+            identity = consortium_file.build_store_identity(office_id)
             if new:
                 create_first_store(keys, config.folder, identity)
-            else:
-                remember_store(keys, config.folder, identity)
 
         stop_on_signal = _StopOnSignal()
 
         def on_ready(node: Node) -> None:
+            # Not before: a store of another key in the folder would cost this key its own.
+            remember_store(keys, config.folder, identity)
             if config.keys is not None and config.keys.recovered_key and node.build_status(0).may_vote:
                 remember_store(
                     keys, config.folder, StoreIdentity(consortium_file.network, office_id, config.keys.recovered_key)

@@ -6,7 +6,7 @@ between protocols from here, so a new protocol is one package and one line.
 Not here: the settings in a scenario file (`ipchain.scenario.sections.consensus`).
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Literal
 
@@ -66,6 +66,10 @@ class Model:
     - `heartbeat_us`: from settings, the mean time between its messages while idle. None if that cannot be skipped.
     - `hears_of_skips`: its members count the time since a heartbeat, so they are told of a skip (`core.SKIPPED`).
     - `epoch_stride`: the jump in its round numbers at each new epoch; 0 if they just continue (`split_round`).
+    - `read_candidate_height`: returns the length of the candidate's log if a message asks for votes, otherwise None.
+      Only for protocols without proofs, whose new stores get the ledger from a leader (`recovery.new_store`).
+    - `select_settled_records`: from a store's records and the height of its ledger, the protocol's records that a new
+      store needs beside the blocks. They contain no vote.
     """
 
     name: str
@@ -95,6 +99,8 @@ class Model:
     heartbeat_us: Callable[[Any], Micros] | None = None
     hears_of_skips: bool = False
     epoch_stride: int = 0
+    read_candidate_height: Callable[[Message], Height | None] | None = None
+    select_settled_records: Callable[[Sequence[Record], Height], Sequence[Record]] | None = None
 
     @property
     def listener(self) -> Callable[[CoreContext], Core]:

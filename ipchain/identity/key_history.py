@@ -136,6 +136,13 @@ class KeyHistory(Struct, frozen=True):
         tenures = self.tenures.get((office, role), ())
         return bool(tenures) and tenures[-1].is_revoked
 
+    def has_change(self, change: KeyChange) -> bool:
+        """Return whether this rotation or revocation has been applied."""
+        tenures = self.tenures.get((change.office, change.role), ())
+        if isinstance(change, RotateKey):
+            return any(tenure.key == change.new for tenure in tenures)
+        return any(tenure.key == change.old and tenure.is_revoked for tenure in tenures)
+
     def verifier_at(self, height: Height) -> HistoricalVerifier:
         """Return the verifier for this height. Its `about` verifies proofs of earlier blocks."""
         ends = {tenure.until_height or 0 for tenures in self.tenures.values() for tenure in tenures}
@@ -164,11 +171,15 @@ class KeyRenewal(Struct, frozen=True):
     """A key change from a consortium file. `after_height` is the last block before it applies.
 
     With `begins_epoch`, the protocol drops what was signed above that block (`Model.renewal_begins_epoch`).
+    `is_further_renewal` marks the first change of a renewal whose block is not above that of the one before.
+    `recovered_block` is the hash of the block at `after_height`, if the network was restored to it from backups.
     """
 
     after_height: Height
     signed_change: SignedKeyChange
     begins_epoch: bool = False
+    is_further_renewal: bool = False
+    recovered_block: bytes = b""
 
 
 def build_initial_key_history(network: str, members: Mapping[OfficeId, PublicKeys]) -> KeyHistory:
@@ -209,6 +220,29 @@ def apply_key_change(
             KeyTenure(change.new, since, is_signed_by_predecessor=_is_signed_by_old_key(history, signed)),
         )
     return replace(history, tenures={**history.tenures, office_and_role: _pass_on_thefts(tenures)}), ""
+
+
+def apply_renewal(history: KeyHistory, renewal: KeyRenewal, members: Collection[OfficeId] = ()) -> KeyHistory:
+    """Apply a change of the consortium file to a ledger's history, unless that refuses it.
+
+    The file may repeat a change that is on the ledger. If that still awaits its epoch, it applies from the renewal on.
+    """
+    change = renewal.signed_change.change
+    since = renewal.after_height + 1
+    history, _ = apply_key_change(history, renewal.signed_change, renewal.after_height, since, members)
+    if not history.has_change(change):
+        return history
+
+    tenures = list(history.tenures[change.office, change.role])
+    for index, tenure in enumerate(tenures):
+        tenures[index] = replace(tenure, from_height=min(tenure.from_height, since))
+        if isinstance(change, RotateKey) and tenure.key == change.new:
+            break
+        if tenure.until_height is not None:
+            tenures[index] = replace(tenures[index], until_height=min(tenure.until_height, since))
+        if isinstance(change, RevokeKey) and tenure.key == change.old:
+            break
+    return replace(history, tenures={**history.tenures, (change.office, change.role): tuple(tenures)})
 
 
 def _pass_on_thefts(tenures: Sequence[KeyTenure]) -> tuple[KeyTenure, ...]:

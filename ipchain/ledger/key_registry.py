@@ -14,10 +14,18 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.identity.counting import count_verification
 from ipchain.identity.key_changes import KeyChange, RotateKey, SignedKeyChange
-from ipchain.identity.key_history import KeyHistory, KeyRenewal, KeyTenure, apply_key_change, apply_key_notice
+from ipchain.identity.key_history import (
+    KeyHistory,
+    KeyRenewal,
+    KeyTenure,
+    apply_key_change,
+    apply_key_notice,
+    apply_renewal,
+)
 from ipchain.identity.keys import Verifier, is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, Transaction
@@ -63,6 +71,7 @@ class KeyRegistry:
         "event_keys_unchanged",
         "height",
         "history",
+        "ledger_changes",
         "revoking_members",
     )
 
@@ -73,6 +82,8 @@ class KeyRegistry:
         """All keys and their periods of validity."""
         self.revoking_members = first.offices
         """The offices of which two thirds can revoke another office's key."""
+        self.ledger_changes: list[KeyRenewal] = []
+        """The changes that entries have made, as a consortium file would repeat them."""
         self._renewals = list(renewals)
         self._next_epoch = next_epoch
         self._event_key_changed_at: dict[OfficeId, Height] = {}
@@ -108,6 +119,12 @@ class KeyRegistry:
         """Return `history`, including the changes in the consortium file that apply to the next block."""
         self._apply_renewals(self.height + 1)
         return self.history
+
+    @property
+    def awaits_renewal(self) -> bool:
+        """True while the ledger is below the block after which the consortium file last changes a key."""
+        self._apply_renewals(self.height + 1)
+        return bool(self._renewals)
 
     def find_current_key_fault(self, content: Transaction) -> str:
         """Return why the entry's key is invalid for the next block; empty if valid."""
@@ -150,6 +167,8 @@ class KeyRegistry:
         role = signed.change.role
         from_height = self.find_effective_height(role, height)
         assert from_height is not None, signed
+        members = tuple(sorted(self.revoking_members)) if signed.by_others else ()
+        self.ledger_changes.append(KeyRenewal(from_height - 1, replace(signed, members=members)))
         if role is KeyRole.EVENT:
             self._event_key_changed_at.setdefault(office, from_height)
             self.event_keys_unchanged = False
@@ -210,6 +229,11 @@ class KeyRegistry:
         if since is None or height < since:
             return None
         self._apply_renewals(self.height + 1)
+        # An office that is behind votes, and verifies, above renewals that its ledger has not reached.
+        for renewal in reversed(self._renewals):
+            change = renewal.signed_change.change
+            if renewal.after_height < height and (change.office, change.role) == (office, KeyRole.CONSENSUS):
+                return change.new if isinstance(change, RotateKey) else b""
         return self.history.key_at(office, KeyRole.CONSENSUS, height) or b""
 
     def list_consensus_keys(self, office: OfficeId) -> tuple[bytes, ...]:
@@ -230,14 +254,7 @@ class KeyRegistry:
         """Apply the consortium file's key changes that take effect at or before this height."""
         while self._renewals and self._renewals[0].after_height < height:
             renewal = self._renewals.pop(0)
-            # A file may repeat a change that the ledger already has; it is then refused, which is harmless.
-            self.history, _ = apply_key_change(
-                self.history,
-                renewal.signed_change,
-                renewal.after_height,
-                renewal.after_height + 1,
-                self.revoking_members,
-            )
+            self.history = apply_renewal(self.history, renewal, self.revoking_members)
 
 
 def is_signed_with_its_new_key(content: Transaction, signed: SignedKeyChange) -> bool:

@@ -379,7 +379,7 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     """The status of an office. `role` is empty before it begins, and `asking` while it waits for its peers.
 
     `hears` is True while it is connected to the broker. `may_vote` is False in quarantine. `found` is the `StoreState`
-    at its start. `keyless` is the role of a key that was revoked and not replaced, or empty.
+    at its start. `keyless` is the role of a key that is revoked or that the office does not hold, or empty.
     """
 
     call: int

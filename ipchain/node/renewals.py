@@ -7,12 +7,13 @@ Not here: a height that no office has reached (`peer_checks`).
 """
 
 from collections.abc import Sequence
+from functools import reduce
 from typing import Final
 
 from ipchain.consensus.catalogue import proves
 from ipchain.consensus.model import Model
 from ipchain.errors import ComputerError
-from ipchain.identity.key_history import KeyHistory, KeyRenewal, apply_key_change
+from ipchain.identity.key_history import KeyRenewal, apply_renewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import Height
 from ipchain.node.keys.event_keys import EventKeys
@@ -29,7 +30,8 @@ def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
     """Raise ComputerError if a change has no effect on the ledger, or lies before a block that the old key signed."""
     reached = [renewal for renewal in keys.renewals if renewal.after_height <= office.height]
     _check_revocations(office, reached)
-    in_file, on_ledger = _apply_renewals(keys.initial_keys, reached), _apply_renewals(office.keys, reached)
+    in_file = reduce(apply_renewal, reached, keys.initial_keys)
+    on_ledger = office.keys
     for renewal in reached:
         member, role = renewal.signed_change.change.office, renewal.signed_change.change.role
         is_recent = renewal.after_height + RECENT_BLOCKS >= office.height
@@ -70,13 +72,6 @@ def _check_revocations(office: Office, renewals: Sequence[KeyRenewal]) -> None:
                 f"thirds of {signers} to sign that with their current keys. Take the file from before that renewal, "
                 f"collect the signatures, and renew it with '--members {','.join(sorted(keys.revoking_members))}'"
             )
-
-
-def _apply_renewals(history: KeyHistory, renewals: Sequence[KeyRenewal]) -> KeyHistory:
-    """Apply the renewals to a key history, ignoring any that it already has or does not allow."""
-    for renewal in renewals:
-        history, _ = apply_key_change(history, renewal.signed_change, renewal.after_height, renewal.after_height + 1)
-    return history
 
 
 def _is_proven(office: Office, height: Height) -> bool:

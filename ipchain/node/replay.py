@@ -21,6 +21,7 @@ from ipchain.errors import EncodingError, UsageError
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import forged_one_by_one
 from ipchain.names import Height, Micros, OfficeId, Signature
+from ipchain.node.config import configure_for_deployment
 from ipchain.node.host import Input, deliver_input
 from ipchain.node.keys.event_keys import unpack_event_keys as unpacked_keys
 from ipchain.node.recording import (
@@ -36,12 +37,10 @@ from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
 from ipchain.recovery.new_store import configure_for_new_store
-from ipchain.run_clock import CONTINUOUS
 from ipchain.scenario.files import ScenarioText, make_source_from_code
 from ipchain.scenario.loader import load, load_as_recorded
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.office_setup import build_office_configs, build_start_config
-from ipchain.voting_days import NO_VOTING_DAYS
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,19 +140,7 @@ def _build_office(opening: RecordingHeader, scenario: Scenario, recorded_keys: "
     office_config = build_office_configs(scenario, signers, recorded_keys.verifier, None)[opening.office]
     if opening.keys:
         event_keys = unpacked_keys(opening.keys, KeyRing(recorded_keys, recorded_keys))
-        office_config = replace(
-            office_config,
-            keys=event_keys.initial_keys,
-            renewals=event_keys.renewals,
-            ring=event_keys.event_ring,
-            schema=None,
-            clock=CONTINUOUS,
-            voting_days=NO_VOTING_DAYS,
-        )
-        office_config = replace(
-            office_config,
-            consensus_ring=event_keys.consensus_ring if MODELS[scenario.consensus.model].turns_keys else None,
-        )
+        office_config = configure_for_deployment(office_config, scenario, event_keys)
     elif office_config.ring is not None:
         office_config = replace(
             office_config,

@@ -32,10 +32,10 @@ class PrometheusMetric(NamedTuple):
 
 
 _KEYLESS: Final[Mapping[str, str]] = {
-    KeyRole.CONSENSUS.value: "its consensus key was revoked: its votes do not count until it has a new one",
-    KeyRole.EVENT.value: "its event key was revoked: its entries do not count until it has a new one",
+    KeyRole.CONSENSUS.value: "it cannot vote: its consensus key was revoked, or is not among its keys",
+    KeyRole.EVENT.value: "it cannot file or certify: its event key was revoked, or is not among its keys",
 }
-"""By the role of a key that was revoked and not replaced."""
+"""By the role of a key with which the office cannot sign."""
 
 _NO_LABELS: Final[Labels] = {}
 _ESCAPES: Final = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})
@@ -121,10 +121,10 @@ def describe_health_problem(status: NodeStatus) -> str:
         return "it is not connected to its broker"
     if status.height < status.needed_height:
         return f"it is catching up, and requests wait until it has block {status.needed_height}"
+    if status.keyless:
+        return f"{_KEYLESS[status.keyless]}; restart it if it has a new one, or run 'ipchain node rotate --recovery'"
     if status.leader is None:
         return "it knows of no leader"
-    if status.keyless:
-        return _KEYLESS[status.keyless]
     if status.freshness.state == "stale":
         return str(status.freshness.explain())
     return status.deposits

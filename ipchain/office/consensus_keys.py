@@ -53,6 +53,11 @@ class ConsensusKeys:
         self.signer: Signer = self._signer or config.signer
         self.verifier: Verifier = config.verifier if ring is None else ConsensusVerifier(config.verifier, keys)
 
+    @property
+    def has_key(self) -> bool:
+        """True if the office holds the key that is valid for the next block."""
+        return self._signer is None or self._signer.has_key
+
     def wrap_core(self, core: HaltingCore) -> "HaltingCore | KeyGatedCore":
         """Wrap the core so that it sends messages only while the office has a key."""
         return core if self._signer is None else KeyGatedCore(core, self)

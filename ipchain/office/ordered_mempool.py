@@ -99,12 +99,12 @@ class OrderedMempool(Mempool):
 
     # ---- admission -------------------------------------------------------------------------------
 
-    def restore(self, now: Micros, entry: SignedTransaction) -> None:
-        """At a start, admit a stored entry of this office. Call it in the order of acceptance."""
-        if self.is_waiting(entry):  # the core has adopted it from a dropped block
-            self._note_released(entry)
-        else:
-            self.admit(now, entry, is_own=True)
+    def restore(self, now: Micros, entry: SignedTransaction) -> str:
+        """At a start, admit a stored entry of this office, as `admit` does. Call it in the order of acceptance."""
+        if not self.is_waiting(entry):
+            return self.admit(now, entry, is_own=True)
+        self._note_released(entry)  # the core has adopted it from a dropped block
+        return KNOWN
 
     def _count_entries(self) -> int:
         return len(self._waiting) + len(self._held)

@@ -26,11 +26,21 @@ DIGEST_BYTES: Final = 16
 
 
 class StoreIdentity(Struct, frozen=True):
-    """Identifies the owner of a store. A node that is readmitted gets a new consensus key, and with it a new store."""
+    """Identifies the owner of a store. A node that is readmitted gets a new consensus key, and with it a new store.
+
+    `former_keys` are the office's earlier consensus keys. A store of one of them continues if it has recorded
+    `consensus_key`: the key was then set on the ledger, and the office has kept its votes.
+    """
 
     network: str
     office: OfficeId
     consensus_key: bytes
+    former_keys: tuple[bytes, ...] = ()
+
+    @property
+    def former_geneses(self) -> tuple[bytes, ...]:
+        """The `genesis` of a store under each of the `former_keys`."""
+        return tuple(StoreIdentity(self.network, self.office, key).genesis for key in self.former_keys)
 
     @property
     def genesis(self) -> bytes:

@@ -38,7 +38,6 @@ from ipchain.node.start import run_node
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
-from ipchain.recovery.record_chain import StoreIdentity
 
 _FORKS = multiprocessing.get_context("forkserver")
 
@@ -111,7 +110,7 @@ class VirtualProcess:
             keys=load_event_keys(keys, file, me, signer, None, test_keys=True),
             store_replaced_at_height=file.find_store_height(me),
         )  # fmt: skip
-        identity = StoreIdentity(file.network, me, file.find_store_key(me))
+        identity = file.build_store_identity(me)
         if new:
             create_first_store(keys, config.folder, identity)
         with (home / "log").open("a", buffering=1) as log:

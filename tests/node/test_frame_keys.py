@@ -37,7 +37,7 @@ class Place:
             ring.add_key(key(number=1), Ed25519Signer(EM, NETWORK, secret(number=1).expose()))
         self.members = members = MembersVerifier(NETWORK, {EM: key()}, {EM: key(KeyRole.EVENT)})
         self.votes, self.counts = ConsensusSigner(EM, ring, self.book), ConsensusVerifier(members, self.book)
-        self.speaks, self.believes = FrameSigner(hand, ring, self.book, entered), FrameVerifier(members, self.book)
+        self.speaks, self.believes = FrameSigner(EM, ring, self.book, entered), FrameVerifier(members, self.book)
 
     def enter(self, change, height, *by):
         signed = SignedKeyChange(

@@ -1,8 +1,9 @@
 """PBFT's entry in the catalogue, and its message table (paper, sections 4.2 to 4.4)."""
 
+from collections.abc import Sequence
 from typing import Final
 
-from ipchain.consensus.core import Core, CoreContext
+from ipchain.consensus.core import Core, CoreContext, Record
 from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable, Question, with_field
 from ipchain.consensus.model import Certificate, Model
 from ipchain.consensus.pbft.certificates import proves_decision
@@ -39,7 +40,7 @@ from ipchain.consensus.pbft.statements import (
     vote_statement,
 )
 from ipchain.consensus.quorum import byzantine_quorum, faulty_at_most, weak_certificate
-from ipchain.names import OfficeId, Signature
+from ipchain.names import Height, OfficeId, Signature
 
 _VIEW: Final = ("view",)
 _SEQUENCE: Final = ("sequence",)
@@ -110,6 +111,14 @@ def _core(context: CoreContext, settings: PbftSettings) -> Core:
     return PbftCore(context, settings)
 
 
+def _select_stable_checkpoint(records: Sequence[Record], height: Height) -> Sequence[Record]:
+    """Keep the newest stable checkpoint within the ledger. Without it, the window would begin at block 1."""
+    checkpoints = [
+        record for record in records if isinstance(record, StableKept) and record.certificate.sequence <= height
+    ]
+    return checkpoints[-1:]
+
+
 PBFT: Final = Model(
     name="pbft",
     paper="Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999",
@@ -140,5 +149,6 @@ PBFT: Final = Model(
     ),
     next_epoch=next_epoch,
     confirms=True,
+    select_settled_records=_select_stable_checkpoint,
     message_table=MESSAGE_TABLE,
 )

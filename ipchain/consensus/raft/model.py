@@ -1,10 +1,11 @@
 """Raft's entry in the catalogue, and its message table (paper, 5.2 and 5.3). Raft signs no statements."""
 
+from collections.abc import Sequence
 from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.consensus.core import Core, CoreContext
+from ipchain.consensus.core import Core, CoreContext, Message, Record
 from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable
 from ipchain.consensus.model import Model
 from ipchain.consensus.quorum import majority
@@ -12,6 +13,7 @@ from ipchain.consensus.raft.learner import RaftLearner
 from ipchain.consensus.raft.messages import (
     AppendAccepted,
     AppendEntries,
+    ClaimLead,
     HardState,
     Heartbeat,
     HeartbeatReply,
@@ -26,6 +28,7 @@ from ipchain.consensus.raft.messages import (
 )
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.ledger.block import Batch
+from ipchain.names import Height
 
 _TERM: Final = ("term",)
 
@@ -67,6 +70,17 @@ def _core(context: CoreContext, settings: RaftSettings) -> Core:
     return RaftCore(context, settings)
 
 
+def _read_candidate_height(message: Message) -> Height | None:
+    return message.last_index if isinstance(message, PreVote | RequestVote | ClaimLead) else None
+
+
+def _select_committed_log(records: Sequence[Record], height: Height) -> Sequence[Record]:
+    """Keep the log up to the last block. Later entries could conflict with new ones of the same term."""
+    last_term = max((record.term for record in records if isinstance(record, HardState)), default=0)
+    log_records = (record for record in records if isinstance(record, LogRecord))
+    return (HardState(last_term, None), *log_records, LogRecord(height, ()))
+
+
 RAFT: Final = Model(
     name="raft",
     paper="Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014",
@@ -92,4 +106,6 @@ RAFT: Final = Model(
     next_epoch=lambda _settings, height: height + 1,  # joint consensus may begin with the next block
     leadership_transfer=StandNow,
     confirms=True,
+    read_candidate_height=_read_candidate_height,
+    select_settled_records=_select_committed_log,
 )

@@ -24,7 +24,8 @@ from ipchain.identity.did import format_did
 from ipchain.identity.key_changes import decode_key_act, encode_key_act, to_key_act, to_signed_change
 from ipchain.identity.key_history import KeyHistory, KeyRenewal, KeyTenure
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Ed25519Signer, Signer
+from ipchain.identity.keys import Ed25519Signer
+from ipchain.identity.office_signer import OfficeSigner
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.names import OfficeId
@@ -153,22 +154,33 @@ def load_event_keys(
     folder: Path,
     consortium: ConsortiumFile,
     office: OfficeId,
-    signer: Signer,
+    signer: OfficeSigner,
     passphrase: Secret | None,
     *,
     test_keys: bool = False,
 ) -> EventKeys:
-    """Load what an office needs to follow its key changes through the ledger. Raises KeyRefused."""
+    """Load what an office needs to follow its key changes through the ledger. Raises KeyRefused.
+
+    The rings have every key under its public key. Until the ledger changes a key, the office asks for it as None,
+    which stands for the consortium file's newest.
+    """
     network, disk = consortium.network, FolderOnDisk(folder)
     entered = disk.read(_ENTERED) if _ENTERED in disk.list_files() else b""
     if any(entered == tenure.key for tenure in consortium.key_history.tenures[office, KeyRole.CONSENSUS]):
         entered = b""  # the consortium file has it, and may have a later one
-    keys = EventKeys(consortium.initial_keys, consortium.changes, KeyRing(signer), KeyRing(signer), entered)
+
+    rings = {}
     for role in LEDGER_KEY_ROLES:
+        signer_key = signer.get_public_key(role)
+        ring = rings[role] = KeyRing(signer if signer_key == consortium.get_public_key(office, role) else None)
+        ring.add_key(signer_key, signer)
         for name in list_later_key_files(disk, role):
-            secret = open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
-            add_to_ring(keys.get_ring(role), network, office, secret)
-    return keys
+            if not names_public_key(disk.read(name), signer_key):
+                secret = open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
+                add_to_ring(ring, network, office, secret)
+    return EventKeys(
+        consortium.initial_keys, consortium.renewals, rings[KeyRole.EVENT], rings[KeyRole.CONSENSUS], entered
+    )
 
 
 def record_recovered_key(folder: Path, key: bytes) -> None:

@@ -7,7 +7,7 @@ Not here: the file format (`key_file`), the members (`consortium`).
 """
 
 import shlex
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -30,6 +30,7 @@ from ipchain.node.keys.key_file import (
     derive_public_key,
     describe_lost_key_remedy,
     encode_test_key,
+    format_replacement_command,
     names_public_key,
     open_key_file,
     seal_key,
@@ -102,6 +103,7 @@ def open_signer(
 ) -> OfficeSigner:
     """Open the office's signer, with the keys that the consortium file names. Raises KeyRefused.
 
+    If such a key is lost, a later one from the ledger stands in for it; `load_event_keys` decides what signs.
     `test_keys` also accepts unencrypted keys; use it only if all members run on this computer.
     """
     if office not in consortium.members:
@@ -155,34 +157,68 @@ def _open_current_key(
     *,
     test_keys: bool,
 ) -> Secret:
-    """Open the key that the consortium file names. If that is the pending key, it replaces the old file."""
+    """Open the key that the consortium file names, or else one that the ledger may have set since."""
     wanted = consortium.get_public_key(office, role)
+    known_keys = [tenure.key for tenure in consortium.key_history.tenures[office, role]]
+    adopt_pending_key(folder, consortium, office, role, passphrase, test_keys=test_keys)
+
     disk = FolderOnDisk(folder)
-    if (
-        NEXT_KEY_FILES[role] in disk.list_files()
-        and wanted is not None
-        and names_public_key(disk.read(NEXT_KEY_FILES[role]), wanted)
-    ):
-        open_key(folder, consortium.network, office, role, passphrase, test_keys=test_keys, waiting=True)
-        if role is KeyRole.READING and KEY_FILES[role] in disk.list_files():
-            disk.rename(KEY_FILES[role], f"{_FORMER_PREFIX}{wanted.hex()[:16]}.json")
-        disk.rename(NEXT_KEY_FILES[role], KEY_FILES[role])
-        disk.sync()
-    # The consortium file may name a key that was first changed on the ledger.
-    newer = list_later_key_files(disk, role) if wanted is not None else []
-    name = next(
-        (candidate for candidate in newer if names_public_key(disk.read(candidate), wanted or b"")), KEY_FILES[role]
-    )
+    later_files = list_later_key_files(disk, role)
+    newer_files = [name for name in later_files if not _names_any_key(disk, name, known_keys)]
+    candidates = [*_list_existing(disk, KEY_FILES[role]), *later_files]
+    wanted_files = [name for name in candidates if wanted is not None and _names_any_key(disk, name, [wanted])]
+    name = next(iter(wanted_files + newer_files), KEY_FILES[role])
     secret = open_file(folder, name, consortium.network, office, role, passphrase, test_keys=test_keys)
-    if derive_public_key(secret) != wanted:
-        quantifier = "no" if wanted is None else "another"
-        problem = f"the consortium file has {quantifier} {role.value} key for {office}"
-        tenures = consortium.key_history.tenures.get((office, role), ())
-        remedy = "use the newest of both, the same at every office"
-        if all(derive_public_key(secret) != tenure.key for tenure in tenures):
-            remedy = f"keys and file are of two networks, or the file is older; {remedy}"
-        raise KeyRefused("stranger", folder / KEY_FILES[role], problem, remedy)
-    return secret
+    if wanted_files or newer_files:
+        return secret
+
+    replacement = format_replacement_command(office, role, folder)
+    if wanted is None:
+        problem = f"the consortium file has no {role.value} key for {office}"
+        remedy = f"it was revoked; replace it, and renew the file: {replacement}"
+    elif derive_public_key(secret) in known_keys:
+        problem = f"the consortium file has another {role.value} key for {office}"
+        remedy = f"use the newest of both, the same at every office; if that key is lost: {replacement}"
+    else:
+        problem = f"the consortium file has another {role.value} key for {office}"
+        remedy = (
+            "keys and file are of two networks, or the file is older; use the newest of both, the same at every office"
+        )
+    raise KeyRefused("stranger", folder / KEY_FILES[role], problem, remedy)
+
+
+def adopt_pending_key(
+    folder: Path,
+    consortium: ConsortiumFile,
+    office: OfficeId,
+    role: KeyRole,
+    passphrase: Secret | None,
+    *,
+    test_keys: bool,
+) -> None:
+    """Let the pending key replace the old key's file, once the consortium file has it. Raises KeyRefused."""
+    disk = FolderOnDisk(folder)
+    known_keys = [tenure.key for tenure in consortium.key_history.tenures[office, role]]
+    if not _list_existing(disk, NEXT_KEY_FILES[role]) or not _names_any_key(disk, NEXT_KEY_FILES[role], known_keys):
+        return
+
+    secret = open_key(folder, consortium.network, office, role, passphrase, test_keys=test_keys, waiting=True)
+    if role is KeyRole.READING and _list_existing(disk, KEY_FILES[role]):
+        disk.rename(KEY_FILES[role], f"{_FORMER_PREFIX}{derive_public_key(secret).hex()[:16]}.json")
+    disk.rename(NEXT_KEY_FILES[role], KEY_FILES[role])
+    disk.sync()
+
+
+def _list_existing(disk: FolderOnDisk, name: str) -> list[str]:
+    return [name] if name in disk.list_files() else []
+
+
+def _names_any_key(disk: FolderOnDisk, name: str, keys: Sequence[bytes]) -> bool:
+    try:
+        raw = disk.read(name)
+    except OSError:
+        return False  # opening the file names the cause
+    return any(names_public_key(raw, key) for key in keys)
 
 
 def create_next_key(

@@ -207,7 +207,8 @@ def _check_same_consortium(folder: Path, consortium: ConsortiumFile) -> None:
         return
     existing = read_consortium(folder / CONSORTIUM_FILE)
     # Accept the same consortium with further key changes; one with fewer would bring old keys back.
-    is_later = consortium.changes[: len(existing.changes)] == existing.changes
+    history = consortium.key_history
+    is_later = all(history.has_change(renewal.signed_change.change) for renewal in existing.changes)
     if not is_later or replace(consortium, changes=existing.changes).fingerprint != existing.fingerprint:
         raise UsageError(
             f"{folder} has another consortium already ('{existing.scenario.name}', {', '.join(existing.members)}); "

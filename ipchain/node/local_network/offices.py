@@ -20,11 +20,10 @@ from ipchain.node.broker.process import Process
 from ipchain.node.broker.server import guarded
 from ipchain.node.control_client import OfficeGone, connect
 from ipchain.node.control_messages import NodeStatus
-from ipchain.node.keys import ConsortiumFile, read_consortium
+from ipchain.node.keys import read_consortium
 from ipchain.node.local_network.folder import CONSORTIUM_FILE, has_test_keys, locate_office_keys
 from ipchain.node.local_network.state import NetworkState, format_folder_option, write_state
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
-from ipchain.recovery.record_chain import StoreIdentity
 
 
 def locate_office_data(folder: Path, office: OfficeId) -> Path:
@@ -34,7 +33,7 @@ def locate_office_data(folder: Path, office: OfficeId) -> Path:
 
 def had_store(folder: Path, office: OfficeId) -> bool:
     """Whether the office has a store, or lost it."""
-    identity = _build_store_identity(read_consortium(folder / CONSORTIUM_FILE), office)
+    identity = read_consortium(folder / CONSORTIUM_FILE).build_store_identity(office)
     return (locate_office_data(folder, office) / DATABASE_FILE).exists() or first_store.had_store(
         locate_office_keys(folder, office), identity
     )
@@ -47,18 +46,14 @@ def create_missing_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, 
     for office in state.offices:
         keys = locate_office_keys(folder, office)
         data = locate_office_data(folder, office)
-        identity = _build_store_identity(consortium, office)
+        identity = consortium.build_store_identity(office)
         if (data / DATABASE_FILE).exists():
-            first_store.remember_store(keys, data, identity)
-        elif first_store.had_store(keys, identity):
+            continue
+        if first_store.had_store(keys, identity):
             lost.append(office)
         else:
             first_store.create_first_store(keys, data, identity)
     return tuple(lost)
-
-
-def _build_store_identity(consortium: ConsortiumFile, office: OfficeId) -> StoreIdentity:
-    return StoreIdentity(consortium.network, office, consortium.find_store_key(office))
 
 
 _TIMEOUT_S: Final = 120
@@ -115,7 +110,7 @@ def start_offices(folder: Path, state: NetworkState) -> NetworkState:
         raise ComputerError(
             f"{', '.join(lost)} had a store, and there is none in {locate_office_data(folder, lost[0])}; "
             "an office that lost its disk must not come back under its old keys, so no store is made. "
-            "Put the folder back if it was moved, "
+            "Put the folder back if it was moved, follow docs/operate/backup-and-recovery.md, "
             "or begin anew in another one: ipchain network up SCENARIO --folder ANOTHER. "
             f"Running: {', '.join(offices) or 'nobody'}"
         )

@@ -11,12 +11,13 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Final
 
+from ipchain.consensus.core import Record
 from ipchain.errors import ComputerError, UsageError
 from ipchain.ledger.block import Header
 from ipchain.node.storage import tables, vault
 from ipchain.node.storage.atomic_files import put_database
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind
-from ipchain.node.storage.examination import Obstacle, check_database, check_format
+from ipchain.node.storage.examination import Obstacle, check_database
 from ipchain.node.storage.folder import NodeFolder
 from ipchain.node.storage.record_codec import decode_stored_record
 from ipchain.node.storage.sqlite import SqliteDatabase
@@ -73,13 +74,26 @@ def inspect_backup(path: Path) -> Header | None:
 
     Raises BackupDamaged and ComputerError.
     """
+    with open_backup(path) as backup:
+        check_backup(backup, tables.read_genesis(backup))
+        return find_last_block(backup)
+
+
+@contextmanager
+def open_backup(path: Path) -> Iterator[Database]:
+    """Open a backup file for reading. Its faults raise BackupDamaged or ComputerError."""
     try:
         with report_damage(), closing(SqliteDatabase(path, read_only=True)) as backup:
-            check_format(backup)
-            check_backup(backup, tables.read_genesis(backup))
-            return _find_last_block(backup)
+            yield backup
     except DatabaseFault as error:
         raise ComputerError(f"the backup {path} cannot be read: {error}") from error
+
+
+def read_records(backup: Database) -> Iterator[Record]:
+    """Yield the records of a backup that has passed `check_backup`, oldest first."""
+    for entry in tables.read_entries(backup, 1, tables.find_extent(backup).last_position):
+        assert entry.written is not None, entry.position
+        yield decode_stored_record(entry.written.body)
 
 
 @contextmanager
@@ -95,7 +109,8 @@ def report_damage() -> Iterator[None]:
         raise
 
 
-def _find_last_block(backup: Database) -> Header | None:
+def find_last_block(backup: Database) -> Header | None:
+    """Find the last block of a backup or store; None if the ledger is empty."""
     for position in range(tables.find_extent(backup).last_position, 0, -1):
         for _, body in tables.read_bodies(backup, position, position):
             record = decode_stored_record(body)

@@ -15,7 +15,7 @@ from ipchain.node.storage.database import Database, apply_settings
 from ipchain.node.storage.folder import NodeFolder
 from ipchain.node.storage.witness import WitnessState
 from ipchain.recovery.diagnosis import Diagnosis, StoreFindings, StoreState, diagnose, gather_store_findings
-from ipchain.recovery.record_chain import ChainCheck, check_chain
+from ipchain.recovery.record_chain import ChainCheck, StoreIdentity, check_chain
 
 Audit = Callable[[Sequence[bytes]], str | None]
 """Replays the records up to the first faulty one. Returns how they differ from what was certified, or None."""
@@ -46,6 +46,15 @@ class StoreExamination:
     def diagnosis(self) -> Diagnosis:
         """The diagnosis."""
         return diagnose(self.facts, str(self.facts))
+
+
+def choose_genesis(database: Database, identity: StoreIdentity) -> bytes:
+    """Return the genesis that the store must have to be that of this identity. Raises DatabaseFault."""
+    if identity.former_keys and tables.has_expected_tables(database):
+        genesis = tables.read_genesis(database)
+        if genesis in identity.former_geneses and tables.has_record_with(database, identity.consensus_key):
+            return genesis
+    return identity.genesis
 
 
 def check_database(database: Database, genesis: bytes) -> None:

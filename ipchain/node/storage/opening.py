@@ -18,12 +18,15 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import assert_never
 
+from msgspec import DecodeError
+
 from ipchain.errors import UsageError
+from ipchain.ledger.block import Header
 from ipchain.node.storage import quarantine_marks as evidence
 from ipchain.node.storage import reserve as room
 from ipchain.node.storage import tables, vault, witness
 from ipchain.node.storage.atomic_files import put_database, put_file
-from ipchain.node.storage.backup_file import check_backup, report_damage, write_backup
+from ipchain.node.storage.backup_file import check_backup, find_last_block, report_damage, write_backup
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.disk import LOCK_FILE, FolderOnDisk
 from ipchain.node.storage.examination import (
@@ -33,6 +36,7 @@ from ipchain.node.storage.examination import (
     check_database,
     check_format,
     check_settings,
+    choose_genesis,
     examine,
 )
 from ipchain.node.storage.folder import FolderFactory, FolderLocked, NodeFolder
@@ -46,7 +50,7 @@ from ipchain.recovery.record_chain import StoreIdentity
 PRIVATE_FILES = (DATABASE_FILE, WAL_FILE, witness.WITNESS_FILE, room.RESERVE_FILE, LOCK_FILE)
 """The files whose owner and mode are checked."""
 
-_SQLITE_MAGIC = b"SQLite format 3\0"
+SQLITE_MAGIC = b"SQLite format 3\0"
 """The first bytes of every database (sqlite.org/fileformat2.html, 1.3.1)."""
 
 
@@ -99,7 +103,6 @@ def open_store(
     must come from the same thread. With `with_records=False`, the records are not loaded; they can be read later.
     """
     node_folder = home(folder)
-    genesis = identity.genesis
     reserve_limits = limits or ReserveLimits()
     with _convert_to_refusals(), ExitStack() as undo:
         if DATABASE_FILE not in node_folder.list_files():
@@ -116,6 +119,7 @@ def open_store(
         undo.callback(database.close)
         with _keep_evidence_on_failure(node_folder):
             check_settings(database)
+            genesis = choose_genesis(database, identity)
             check_database(database, genesis)
             examined = examine(node_folder, database, genesis, audit, with_records=with_records)
             diagnosis = examined.diagnosis
@@ -158,6 +162,20 @@ def copy_store(
         return lost_count
 
 
+def inspect_store(folder: Path) -> tuple[bytes, Header | None]:
+    """Return the genesis and the last block of a closed store, without checking it. Raises StoreRefused."""
+    node_folder = FolderOnDisk(folder)
+    with _convert_to_refusals(), ExitStack() as cleanup:
+        _lock_folder(node_folder, cleanup)
+        _check_is_database(node_folder)
+        database = node_folder.connect(DATABASE_FILE, read_only=True)
+        cleanup.callback(database.close)
+        try:
+            return tables.read_genesis(database), find_last_block(database)
+        except DecodeError as error:
+            raise Obstacle(StoreState.MALFORMED, "one of its last records is damaged") from error
+
+
 def restore_store(
     backup: Path,
     folder: Path,
@@ -171,7 +189,6 @@ def restore_store(
     Raises UsageError where there is a store, StoreRefused when the backup is damaged or another office's.
     """
     node_folder, backup_folder = home(folder), home(backup.parent)
-    genesis = identity.genesis
     with _convert_to_refusals(), ExitStack() as cleanup:
         node_folder.create_folder()
         _lock_folder(node_folder, cleanup)
@@ -185,6 +202,7 @@ def restore_store(
         room.ensure_reserve(node_folder, limits or ReserveLimits())
         source = backup_folder.connect(backup.name, read_only=True)
         cleanup.callback(source.close)
+        genesis = choose_genesis(source, identity)
         check_database(source, genesis)
         put_database(node_folder, DATABASE_FILE, lambda target: _restore(source, target, genesis))
 
@@ -290,7 +308,7 @@ def _lock_folder(node_folder: NodeFolder, cleanup: ExitStack) -> None:
 
 def _check_is_database(node_folder: NodeFolder) -> None:
     """Reject a file that is no database. SQLite takes an empty file for a new one, and deletes the log beside it."""
-    if node_folder.read_prefix(DATABASE_FILE, len(_SQLITE_MAGIC)) != _SQLITE_MAGIC:
+    if node_folder.read_prefix(DATABASE_FILE, len(SQLITE_MAGIC)) != SQLITE_MAGIC:
         raise Obstacle(StoreState.MALFORMED, f"{DATABASE_FILE} does not begin like a database")
 
 

@@ -224,6 +224,11 @@ def find_body(database: Database, digest: bytes) -> bytes:
     return _coerce_bytes(rows[0][0]) if rows else b""
 
 
+def has_record_with(database: Database, content: bytes) -> bool:
+    """Return whether the bytes of any record contain these."""
+    return bool(database.run("SELECT 1 FROM records WHERE instr(CAST(body AS BLOB), ?) LIMIT 1", (content,)))
+
+
 def insert(database: Database, sealed: Sequence[tuple[RecordLink, bytes]]) -> None:
     """Add rows at the end."""
     for start in range(0, len(sealed), ROWS_AT_ONCE):

@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Signer, Verifier, forged_one_by_one, is_signed_with_key
+from ipchain.identity.keys import Verifier, forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, KeyRecordingVerifier
 from ipchain.ledger.key_registry import KeyRegistry
@@ -23,30 +23,29 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 class FrameSigner:
     """Signs with the key of the consortium file until it is distrusted, then with the newest key.
 
-    `entered` is a key that the recovery key put on the ledger before this start. It is used at once, because peers may
-    already reject the old key although this office has not read that block yet.
+    The newest key also stands in if the file's key is lost. `entered` is a key that the recovery key put on the ledger
+    before this start. It is used at once, because peers may already reject the old key although this office has not
+    read that block yet.
     """
 
-    __slots__ = ("_consensus_signer", "_initial_signer", "_keys", "_recovered_key", "_ring", "office")
+    __slots__ = ("_consensus_signer", "_keys", "_recovered_key", "_ring", "office")
 
-    def __init__(self, first: Signer, ring: KeyRing, keys: KeyRegistry, entered: bytes = b"") -> None:
-        self.office = first.office
-        self._initial_signer = first
-        self._consensus_signer = ConsensusSigner(first.office, ring, keys)
+    def __init__(self, office: OfficeId, ring: KeyRing, keys: KeyRegistry, entered: bytes = b"") -> None:
+        self.office = office
+        self._consensus_signer = ConsensusSigner(office, ring, keys)
         self._keys = keys
         self._ring = ring
         self._recovered_key = entered
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """Sign a frame with the first key that is not distrusted; `UNSIGNED` if the office has none."""
-        entered_signer = self._ring.get_signer(self._recovered_key)
-        if entered_signer is not None:
-            signature = entered_signer.sign(purpose, statement)
+        for key in (self._recovered_key, None):
+            signer = self._ring.get_signer(key)
+            if signer is None:
+                continue
+            signature = signer.sign(purpose, statement)
             if not _is_distrusted(self._keys, self.office, purpose, statement, signature):
                 return signature
-        signature = self._initial_signer.sign(purpose, statement)
-        if not _is_distrusted(self._keys, self.office, purpose, statement, signature):
-            return signature
         newest = self._consensus_signer.find_newest_signer()
         return UNSIGNED if newest is None else newest.sign(purpose, statement)
 
