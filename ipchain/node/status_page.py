@@ -32,8 +32,8 @@ class PrometheusMetric(NamedTuple):
 
 
 _KEYLESS: Final[Mapping[str, str]] = {
-    KeyRole.CONSENSUS.value: "it cannot vote: its consensus key was revoked, or is not among its keys",
-    KeyRole.EVENT.value: "it cannot file or certify: its event key was revoked, or is not among its keys",
+    KeyRole.CONSENSUS.value: "it cannot vote: its consensus key is revoked or missing, or awaits the next epoch",
+    KeyRole.EVENT.value: "it cannot file or certify: its event key is revoked or missing",
 }
 """By the role of a key with which the office cannot sign."""
 
@@ -122,7 +122,7 @@ def describe_health_problem(status: NodeStatus) -> str:
     if status.height < status.needed_height:
         return f"it is catching up, and requests wait until it has block {status.needed_height}"
     if status.keyless:
-        return f"{_KEYLESS[status.keyless]}; restart it if it has a new one, or run 'ipchain node rotate --recovery'"
+        return f"{_KEYLESS[status.keyless]}; docs/operate/keys.md says how to replace it"
     if status.leader is None:
         return "it knows of no leader"
     if status.freshness.state == "stale":

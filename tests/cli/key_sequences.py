@@ -17,6 +17,7 @@ from commands import ipchain
 from node_network import PATIENCE_S
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.interop.certificate_file import read_certificate
 from ipchain.node.control_client import connect
 from ipchain.node.status_page import describe_health_problem
 
@@ -26,20 +27,19 @@ PROCEDURES = ("rotate_live", "rotate_by_file", "lose_key", "revoke", "lose_disk"
 
 @dataclass
 class Certificate:
-    """A certificate, with the number of event key changes that its signers had made when it was issued."""
+    """A certificate, with how often its issuer had changed its event key, and each voucher had recovered its own."""
 
     path: Path
     issuer: str
     issuer_changes: int
-    voucher: str | None
-    voucher_recoveries: int
+    voucher_recoveries: dict
+    needed_vouchers: int
 
     def expected_exit_code(self, changes, recoveries):
         if changes[self.issuer] != self.issuer_changes:
             return 3
-        if self.voucher is not None and recoveries[self.voucher] != self.voucher_recoveries:
-            return 3
-        return 0
+        valid_vouchers = sum(recoveries[office] == before for office, before in self.voucher_recoveries.items())
+        return 0 if valid_vouchers >= self.needed_vouchers else 3
 
 
 def draw_sequence(seed, length=4):
@@ -95,6 +95,8 @@ class Operator:
         if is_live:
             words += ["--at-window", self.network.data(office)]
         self.type(*words)
+        if is_live:
+            self.settle(needs_health=False)
         if role == "event":
             self.event_key_changes[office] += 1
             self.event_key_recoveries[office] += with_recovery
@@ -183,6 +185,7 @@ class Operator:
             key_file.unlink()
         if self.can_change_live(role):
             self.change_key("rotate", office, role, is_live=True, with_recovery=True)
+            self.file(self.choose_other(office))  # under Tendermint, the next epoch needs a block
             self.restart(office, role)
         else:
             self.lose_disk(office, role)
@@ -275,15 +278,12 @@ class Operator:
     def certify(self, office, right):
         self.settle()
         folder = self.network.folder / f"certificate-{next(self.numbers)}"
-        needs_voucher = self.model.trust == "may lie"
-        self.type("certify", self.network.data(office), "--right", right, "--out", folder, code=3 * needs_voucher)
-        (path,) = (file for file in folder.iterdir() if not file.name.endswith(".keys.json"))
-        voucher = self.choose_other(office) if needs_voucher else None
-        if voucher is not None:
-            self.type("node", "vouch", voucher, path, "--data", self.network.data(voucher))
-        self.certificates.append(
-            Certificate(path, office, self.event_key_changes[office], voucher, self.event_key_recoveries[voucher])
-        )
+        self.type("certify", self.network.data(office), "--right", right, "--out", folder)
+        (path,) = folder.glob("*.certificate.txt")
+        vouchers = read_certificate(path.read_bytes()).certificate.vouchers
+        recoveries = {voucher: self.event_key_recoveries[voucher] for voucher, _ in vouchers}
+        needed_vouchers = 2 if self.model.trust == "may lie" else 1
+        self.certificates.append(Certificate(path, office, self.event_key_changes[office], recoveries, needed_vouchers))
 
 
 def _read_height(change):

@@ -10,7 +10,9 @@ SEED_IN_CI = 0
 
 
 def run(folder, model, steps, seed=0):
-    with open_network(folder, OFFICES, model) as network:
+    # A live change of a consensus key costs PBFT up to two checkpoint intervals of empty blocks.
+    consensus = "{protocol: pbft, checkpoint_interval: 8}" if model == "pbft" else model
+    with open_network(folder, OFFICES, consensus) as network:
         operator = Operator(network, seed)
         operator.run(steps)
         return operator

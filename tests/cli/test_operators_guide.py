@@ -16,6 +16,7 @@ from pathlib import Path
 import pytest
 import yaml
 from commands import ipchain
+from forked_command import Forked
 from tools import require
 
 from ipchain.node.broker.held_port import ReservedPort
@@ -94,7 +95,7 @@ def test_the_guide_leads_to_a_connected_office_and_through_renewal_and_restore(t
     monkeypatch.delenv(PREFERENCE_VARIABLE, raising=False)
     monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
     monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
-    keygen, make, up, first_start, _, status, renew, backup, restore, rotate, change = TYPED[3:]
+    keygen, make, up, first_start, _, status, renew, backup, restore, rotate, change = TYPED[3:14]
     with ReservedPort("127.0.0.1") as port:
 
         def here(line):
@@ -167,3 +168,113 @@ def test_services_are_restarted_without_limit_and_each_office_has_its_own_contai
     for unit in ("ipchain-broker.service", "ipchain-office@.service"):
         text = (NODES / "systemd" / unit).read_text(encoding="utf-8")
         assert "\nStartLimitIntervalSec=0\n" in text.partition("[Service]")[0]
+
+
+def read_console_lines(heading):
+    """Return the `$` lines of one section of the guide."""
+    section = GUIDE.partition(f"## {heading}\n")[2].partition("\n## ")[0]
+    return re.findall(r"^\$ (.*)$", section, re.MULTILINE)
+
+
+class GuideNetwork:
+    """The guide's three offices, with encrypted keys, each in its own folder below one home folder."""
+
+    def __init__(self, home, port):
+        self.home, self.port = home, port
+        self.processes = {}
+
+    def split(self, line, office="EM"):
+        line = line.removeprefix("ipchain ").replace("broker.example", "localhost").replace("8883", str(self.port))
+        if not line.startswith("consortium"):
+            line = line.replace("EM", office)
+        return shlex.split(line.replace("~", str(self.home)))
+
+    def type(self, line, office=None, code=0):
+        result = ipchain(*self.split(line, office or "EM"), cwd=self.home / (office or ""))
+        assert result.code == code, (line, result)
+        return result
+
+    def start_offices(self, line):
+        for office in OFFICES:
+            with (self.home / f"{office}.log").open("wb") as log:
+                words = self.split(line, office)
+                self.processes[office] = Forked(*words, cwd=self.home / office, stdout=log, stderr=log)
+        for office, process in self.processes.items():
+            wait_for('"reason": "begun"', process, self.home / f"{office}.log")
+
+    def kill_offices(self):
+        for process in self.processes.values():
+            process.kill()
+            process.wait()
+
+    def distribute_consortium_file(self):
+        for office in OFFICES:
+            shutil.copy(self.home / "consortium.yaml", self.home / office)
+
+    def file(self, office, right):
+        return self.type(f"node file EM register right={right} kind=trade-mark owner=ann --folder .", office)
+
+
+@pytest.mark.parametrize("protocol", ["raft", pytest.param("pbft", marks=pytest.mark.broad)])
+def test_the_guide_restores_a_network_that_has_lost_every_store(protocol, tmp_path, monkeypatch):
+    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
+    offices = (*OFFICES, "JP") if protocol == "pbft" else OFFICES
+    monkeypatch.setattr(f"{__name__}.OFFICES", offices)
+    keygen, _, up, first_start, _, _, _, backup = TYPED[3:11]
+    steps = [line for line in read_console_lines("Restore the network") if line.startswith("ipchain")]
+    compare, rotate, record, restore = steps
+    if protocol == "pbft":  # it needs a fourth office
+        compare, record = f"{compare} JP.db", f"{record} JP.db JP-consensus-change.yaml"
+    scenario = f"ipchain: 1\ntitle: Pilot\noffices: [{', '.join(offices)}]\nconsensus: {protocol}\n"
+    (tmp_path / "pilot.ipchain.yaml").write_text(scenario, encoding="utf-8")
+    (tmp_path / "recipe.txt").write_text("A recipe\n", encoding="utf-8")
+
+    with ReservedPort("127.0.0.1") as port:
+        network = GuideNetwork(tmp_path, port.number)
+        for office in offices:
+            (tmp_path / office).mkdir(mode=0o700)
+            (tmp_path / office / "passphrase").touch(mode=0o600)
+            (tmp_path / office / "passphrase").write_text(f"passphrase of {office}\n", encoding="utf-8")
+            network.type(keygen, office)
+            (tmp_path / f"{office}-recovery").mkdir(mode=0o700)
+            shutil.move(tmp_path / office / "keys/recovery.key.json", tmp_path / f"{office}-recovery")
+        cards = " ".join(f"{office}/keys/{office}-public-keys.yaml" for office in offices)
+        network.type(f"consortium make pilot.ipchain.yaml {cards}")
+        network.type(up.replace("--no-start", "--listen 127.0.0.1"))
+        try:
+            network.distribute_consortium_file()
+            for office in offices:
+                shutil.copytree(tmp_path / "network/offices" / office / "credentials", tmp_path / office / "credentials")
+            network.start_offices(first_start)
+            network.type("contents deposit EM recipe ~/recipe.txt --by ann --code 7A3F --folder .", "EM")
+            for office in offices:
+                network.file(office, f"before-{office.lower()}")
+                network.type(backup, office)
+            network.file("EM", "lost")
+            network.kill_offices()
+            for office in offices:
+                shutil.rmtree(tmp_path / office / "data")
+
+            assert "lost: every block from" in network.type(compare, code=3).out
+            for office in offices:
+                network.type(rotate, office)
+                shutil.move(tmp_path / office / f"{office}-consensus-change.yaml", tmp_path)
+            network.type(record)
+            network.distribute_consortium_file()
+            for office in offices:
+                network.type(restore, office)
+            network.type(up.replace("--no-start", "--listen 127.0.0.1"))
+            network.start_offices(first_start.removesuffix(" --new"))
+
+            for office in offices:
+                network.file(office, f"after-{office.lower()}")
+                for other in offices:
+                    network.type(f"node show EM before-{other.lower()} --folder .", office)
+            network.type("node show EM lost --folder .", "EM", code=1)
+            network.file("EM", "lost")
+            network.type("contents hand-out EM recipe --to AU --code 7A3F --out ~/for-au.json --folder .", "EM")
+            assert "A recipe" in (tmp_path / "for-au.json").read_text(encoding="utf-8")
+        finally:
+            network.kill_offices()
+            network.type("network down")
