@@ -23,8 +23,8 @@ CONSORTIUM = ("--consortium", "consortium.yaml")
 CHANGE = "EM-event-change.yaml"
 
 
-def open_with_observers(folder, protocol="raft", law=""):
-    return open_network(folder, OFFICES, f"{{protocol: {protocol}, validators: [AU, EM, RU]}}", law)
+def open_with_observers(folder, law=""):
+    return open_network(folder, OFFICES, "{protocol: raft, validators: [AU, EM, RU]}", law)
 
 
 def succeed(network, *words):
@@ -52,33 +52,36 @@ def is_revoked_in_file(network):
     return read_consortium(network.folder / "consortium.yaml").get_public_key("EM", KeyRole.EVENT) is None
 
 
+def enter(network, office):
+    return typed(network, "node", "enter", CHANGE, "--at-window", network.data(office))
+
+
+def check_refusals_and_retry(network, running_offices, too_few):
+    """Each office has entered something before, and only the signature of RU is missing."""
+    for office in running_offices:
+        network.start(office)
+    collect_signatures(network, *too_few)
+    for number, office in enumerate(running_offices):
+        files(network, number, office)
+        assert is_refused(enter(network, office), "not-authorised")
+
+    collect_signatures(network, "RU")
+    assert enter(network, "RU").returncode == 0
+    assert is_refused(enter(network, "AU"), "key-revoked-before")
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "protocol",
-    [
-        "raft",
-        *(
-            pytest.param(name, marks=pytest.mark.broad)
-            for name in ("pbft", "hotstuff", "tendermint", "authority", "hub")
-        ),
-    ],
-)
-def test_too_few_members_are_refused_at_every_office_and_enough_succeed(tmp_path, protocol):
-    with open_with_observers(tmp_path, protocol) as network:
-        for office in MEMBERS:
-            network.start(office)
+@pytest.mark.broad
+@pytest.mark.parametrize("protocol", ["pbft", "hotstuff", "tendermint", "authority", "hub"])
+def test_too_few_signatures_are_refused_under_every_protocol(tmp_path, protocol):
+    with open_network(tmp_path, OFFICES[:4], protocol) as network:
+        check_refusals_and_retry(network, network.offices, ("AU",))
 
-        def enter(office):
-            return typed(network, "node", "enter", CHANGE, "--at-window", network.data(office))
 
-        collect_signatures(network, "AU", "JP", "KR")
-        for number, office in enumerate(MEMBERS):
-            files(network, number, office)
-            assert is_refused(enter(office), "not-authorised")
-
-        collect_signatures(network, "RU")
-        assert enter("RU").returncode == 0
-        assert is_refused(enter("AU"), "key-revoked-before")
+@pytest.mark.slow
+def test_observers_do_not_replace_a_member_and_the_entered_change_renews_the_file(tmp_path):
+    with open_with_observers(tmp_path) as network:
+        check_refusals_and_retry(network, MEMBERS, ("AU", "JP", "KR"))
 
         (entered,) = network.folder.glob("EM-event-after-*.yaml")
         assert "members: [AU, EM, RU]" in entered.read_text()
