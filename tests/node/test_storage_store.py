@@ -400,7 +400,7 @@ def test_a_damaged_backup_is_not_restored():
     records = made_records(30, sizes=(300,))
     disk = backed_up(records)
     rot_bytes(disk, str(SHELF), records[9].body)
-    with pytest.raises(StoreRefused, match="the backup is damaged: ok; faulty: 10"):
+    with pytest.raises(StoreRefused, match="the backup is damaged; faulty records: 10"):
         restore(disk)
 
     assert "other/ledger.db" not in disk.names

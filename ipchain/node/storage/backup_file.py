@@ -43,7 +43,7 @@ def check_backup(backup: Database, genesis: bytes) -> None:
     faults = check_chain(entries, genesis, with_bodies=False).faults
     if faults:
         positions = ", ".join(str(fault.position) for fault in faults[:10])
-        raise Obstacle(StoreState.MALFORMED, f"the backup is damaged: {structure}; faulty: {positions}")
+        raise Obstacle(StoreState.MALFORMED, f"the backup is damaged; faulty records: {positions}")
 
 
 def write_backup(source: Database, genesis: bytes, deposits: NodeFolder, folder: NodeFolder, name: str) -> None:
