@@ -69,8 +69,8 @@ def calibrate(
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")
 
     scenarios = [load(name, overrides=overrides, on_advice=print_ignored_settings) for name in against]
-    costs_output = costs_file and Output(costs_file, "another file with --costs", _is_costs_file)
-    report_output = out and Output(out, "another file with --out", _is_markdown_report)
+    costs_output = Output(costs_file, "another file with --costs", _is_costs_file) if costs_file else None
+    report_output = Output(out, "another file with --out", _is_markdown_report) if out else None
     check_outputs(filter(None, (costs_output, report_output)), force=force)
 
     with _create_scratch_folder(disk) as folder:

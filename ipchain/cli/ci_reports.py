@@ -37,9 +37,9 @@ class CiReports:
     """Collects the results of one command, and writes the reports that it asks for."""
 
     def __init__(self, junit_file: Path | None, markdown_file: Path | None) -> None:
-        self._junit_file = junit_file and Output(junit_file, "another file with --junit", _is_junit_report)
-        self._markdown_file = markdown_file and Output(
-            markdown_file, "another file with --summary-md", _is_markdown_report
+        self._junit_file = Output(junit_file, "another file with --junit", _is_junit_report) if junit_file else None
+        self._markdown_file = (
+            Output(markdown_file, "another file with --summary-md", _is_markdown_report) if markdown_file else None
         )
         self._is_checked = False
         self._has_job_summary = False

@@ -87,10 +87,11 @@ def findings(
         raise UsageError(f"the briefing is an HTML file; name it {name}.html, and print it from a browser for a PDF")
     if open_it and briefing_file is None:
         raise UsageError("--open needs a file to open; add --briefing briefing.html")
-    briefing = briefing_file and Output(
-        briefing_file, "another file with --briefing", _is_briefing, creates_folder=False
-    )
-    check_outputs(filter(None, (table_folder and describe_table_file(table_folder), briefing)), force=force)
+    table_file = describe_table_file(table_folder) if table_folder else None
+    briefing = None
+    if briefing_file is not None:
+        briefing = Output(briefing_file, "another file with --briefing", _is_briefing, creates_folder=False)
+    check_outputs(filter(None, (table_file, briefing)), force=force)
 
     terminal = RunPrinter(output, alone=True).terminal
     localized = localize_findings(language)

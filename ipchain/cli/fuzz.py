@@ -303,7 +303,10 @@ def _describe_result_files(search: FuzzOptions) -> list[Output | None]:
         ("--digests", search.digests_file, r"\A\d+ ([0-9a-f]{64})?\n"),
         ("--coverage", search.coverage_file, r"\Astate\tevent\t"),
     )
-    return [path and Output(path, f"another file with {option} FILE", recognise(mark)) for option, path, mark in files]
+    return [
+        Output(path, f"another file with {option} FILE", recognise(mark)) if path else None
+        for option, path, mark in files
+    ]
 
 
 def _describe_gaps(campaign: Campaign, planned_count: int | None) -> list[str]:

@@ -151,7 +151,7 @@ def _write(
     )
 
     files: dict[Output, bytes] = {}
-    written = []
+    written: list[WrittenCertificate] = []
     for requested_path, file, requested_keys_path, keys in certificates:
         path = distinct_paths[requested_path]
         keys_path = distinct_paths[requested_keys_path]

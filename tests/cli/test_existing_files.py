@@ -22,7 +22,9 @@ parties: {ann: {home: EM}}
 steps:
   - {id: f, at: 3 s, register: {right: m, kind: trade-mark, at_office: EM, owner: ann}}
 """
-COMPARISON = FILING + "variants: {consensus: [raft, hub]}\ncompare: {seeds: 1-2}\n"
+COMPARISON = f"""{FILING}variants: {{consensus: {{raft: {{model: raft}}, hub: {{model: hub}}}}}}
+compare: {{axes: {{consensus: [raft, hub]}}, seeds: 1-2, metrics: [time_to_final.max]}}
+"""
 REGISTER = "Number,Mark,Owner,Filing date,Status\n1,LAMP,Ann,2020-01-15,Registered\n"
 RELEASED = Path(__file__).parents[1] / "released"
 
@@ -132,7 +134,8 @@ def test_other_reports_leave_the_run_whole_and_follow_no_link(call):
 
 def test_the_report_of_a_released_run_goes_beside_the_original(call):
     with tarfile.open(RELEASED / "1de8584b/samples.tar.xz") as archive:
-        archive.extractall(filter="data")
+        archive.extraction_filter = lambda member, _: member
+        archive.extractall()
     for command in ("report sale-1", "report ledgers-1", "report two", "export two", "archive sale-1 ledgers-1 two"):
         assert call(command).code == 0, command
     assert Path("runs/sale-1/report.en.html").exists()

@@ -1,6 +1,7 @@
 """Only `user_files` writes, renames or deletes a user's files, so that its rules hold for every command."""
 
 import ast
+import re
 
 import pytest
 from house import MODULES, name_of
@@ -22,15 +23,18 @@ WRITING_FUNCTIONS = {
     "os": {"replace", "remove", "truncate", "link", "symlink"},
     "shutil": {"copy", "copy2", "copyfile", "copytree", "move", "rmtree"},
 }
+CANDIDATE = re.compile(rf"\.({'|'.join(WRITING_METHODS)})\(|\.replace\([^,=]*\)|\bopen\(|\bos\.|shutil\.")
+"""Parsing only the modules that match saves most of the time."""
 
 
 def is_write(call):
     name = getattr(call.func, "attr", None) or getattr(call.func, "id", "")
     owner = getattr(getattr(call.func, "value", None), "id", "")
-    if name in WRITING_METHODS or name in WRITING_FUNCTIONS.get(owner, ()):
+    is_method = isinstance(call.func, ast.Attribute)
+    if (is_method and name in WRITING_METHODS) or name in WRITING_FUNCTIONS.get(owner, ()):
         return True
     if name == "replace":  # that of a path has one argument, that of a text two
-        return isinstance(call.func, ast.Attribute) and len(call.args) == 1 and not call.keywords
+        return is_method and len(call.args) == 1 and not call.keywords
     if name != "open" or owner == "archive":
         return False
     arguments = [*call.args, *(keyword.value for keyword in call.keywords)]
@@ -40,6 +44,8 @@ def is_write(call):
 
 
 def find_writes(source):
+    if not CANDIDATE.search(source):
+        return []
     return [ast.unparse(node) for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Call) and is_write(node)]
 
 
