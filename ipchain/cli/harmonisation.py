@@ -30,9 +30,10 @@ _ALTERNATIVE: Final = "another folder with --table"
 
 
 def describe_table_file(folder: Path) -> Output:
-    """Describe the TSV file in this folder."""
+    """Describe the TSV file in this folder, which is created if its parent exists."""
     is_own = recognise(r"\A(Office\tTerritory|主管局\t法域)\t")
-    return Output(folder / "harmonisation.tsv", _ALTERNATIVE, is_own, follows_link=False)
+    has_parent = folder.parent.is_dir()
+    return Output(folder / "harmonisation.tsv", _ALTERNATIVE, is_own, follows_link=False, creates_folder=has_parent)
 
 
 def save_table(table: HarmonisationTable, language: Language, folder: Path, *, force: bool = False) -> None:

@@ -97,6 +97,7 @@ def test_it_writes_the_briefing(tmp_path):
     done = ipchain("findings", "--briefing", "简报.html", "--lang", "zh", cwd=tmp_path)
     assert (done.code, done.out) == (0, "简报.html\n")
     assert (tmp_path / "简报.html").read_bytes() == render_briefing("zh", table=compute_shipped_table())
+    assert ipchain("findings", "--briefing", "简报.html", cwd=tmp_path).code == 0, "its earlier output is replaced"
 
 
 @pytest.mark.slow
@@ -113,6 +114,7 @@ def test_it_prints_the_harmonisation_table_by_number_or_id(tmp_path):
 
 @pytest.mark.slow
 def test_it_saves_the_table_with_scenarios_that_run(tmp_path):
+    assert ipchain("findings", "--table", "table", cwd=tmp_path).code == 0
     assert ipchain("findings", "--table", "table", "--lang", "zh", cwd=tmp_path).code == 0
     lines = (tmp_path / "table" / "harmonisation.tsv").read_bytes().splitlines()
 

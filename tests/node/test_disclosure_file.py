@@ -113,7 +113,9 @@ def test_offices_read_and_check_a_text_at_their_windows(tmp_path, capsys, monkey
         assert (code, text) == (0, f"{TEXT}\n")
         assert mentions(heading, "EM", str(DAY), "'terms'", "GB")
         assert (tmp_path / "proof.json").stat().st_mode & 0o777 == 0o600
-        assert said(*read, "--out", "proof.json")[0] == 2, "nothing is written over"
+        assert said(*read, "--out", "proof.json")[0] == 0, "its own earlier proof is replaced"
+        (tmp_path / "mine.txt").write_text("mine")
+        assert said(*read, "--out", tmp_path / "mine.txt")[0] == 2
         code, told = said("contents", "read", "EM", "terms", "--folder", "EM")
         assert (code, _UNREADABLE_REASONS["not-named"].format(office="EM") in told) == (1, True)
 
