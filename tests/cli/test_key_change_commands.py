@@ -24,7 +24,7 @@ from ipchain.node.keys import (
     write_consortium,
 )
 from ipchain.node.keys.changes import format_change_file
-from ipchain.node.keys.event_keys import create_event_key
+from ipchain.node.keys.event_keys import create_event_key, load_event_keys
 from ipchain.node.keys.key_file import MIN_COST, derive_public_key
 from ipchain.node.keys.key_store import change_passphrase, open_key
 from ipchain.scenario.loader import parse
@@ -246,8 +246,43 @@ def test_one_change_is_entered_once(network):
     node(network, "rotate", "EM", "event")
 
     assert renew(network, "EM-event-change.yaml", 100).code == 0
-    assert "name a later one than 100" in renew(network, "EM-event-change.yaml", 100).err
-    assert "another key has taken the place" in renew(network, "EM-event-change.yaml", 101).err
+    assert "name a later one than 99" in renew(network, "EM-event-change.yaml", 99).err
+    for after in (100, 101):
+        assert "another key has taken the place" in renew(network, "EM-event-change.yaml", after).err
+
+
+def test_a_second_renewal_after_one_block_begins_an_epoch_and_needs_no_start_in_between(network):
+    for _ in range(2):
+        assert node(network, "rotate", "EM", "event").code == 0
+        assert renew(network, "EM-event-change.yaml", 100).code == 0
+
+    consortium = read_consortium(network / "consortium.yaml")
+    assert consortium.epoch == 3
+    assert hand(network).get_public_key(KeyRole.EVENT) == consortium.get_public_key("EM", KeyRole.EVENT)
+
+
+def load_rings(network):
+    consortium = read_consortium(network / "consortium.yaml")
+    return consortium, load_event_keys(network / "EM/keys", consortium, "EM", hand(network), Secret(SECRET.encode()))
+
+
+@pytest.mark.parametrize("role", [KeyRole.EVENT, KeyRole.CONSENSUS])
+def test_the_files_newest_key_signs_when_the_ledger_asks_for_it_by_its_public_key(network, role):
+    node(network, "rotate", "EM", role.value)
+    renew(network, f"EM-{role.value}-change.yaml")
+
+    consortium, keys = load_rings(network)
+    assert keys.get_ring(role).get_signer(consortium.get_public_key("EM", role)) is not None
+
+
+@pytest.mark.parametrize("role", [KeyRole.EVENT, KeyRole.CONSENSUS])
+def test_an_office_starts_without_a_key_that_the_ledger_may_have_replaced(network, role):
+    later_key = create_event_key(network / "EM/keys", "pacific", "EM", Secret(SECRET.encode()), MIN_COST, role)
+    (network / "EM/keys" / f"{role.value}.key.json").unlink()
+
+    _, keys = load_rings(network)
+    assert keys.get_ring(role).get_signer(derive_public_key(later_key)) is not None
+    assert keys.get_ring(role).get_signer(None) is None, "the later key must not sign in place of the lost one"
 
 
 def test_a_second_new_key_does_not_push_the_first_aside(network):

@@ -245,7 +245,9 @@ def test_the_guide_restores_a_network_that_has_lost_every_store(protocol, tmp_pa
         try:
             network.distribute_consortium_file()
             for office in offices:
-                shutil.copytree(tmp_path / "network/offices" / office / "credentials", tmp_path / office / "credentials")
+                shutil.copytree(
+                    tmp_path / "network/offices" / office / "credentials", tmp_path / office / "credentials"
+                )
             network.start_offices(first_start)
             network.type("contents deposit EM recipe ~/recipe.txt --by ann --code 7A3F --folder .", "EM")
             for office in offices:

@@ -388,6 +388,29 @@ def test_a_backup_is_restored(command):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("release", "model"),
+    [pytest.param(release, model, marks=() if release == NEWEST else pytest.mark.broad) for release, model in NETWORKS],
+)
+def test_a_network_is_restored_from_one_backup(command, model):
+    consortium = f"{model}/consortium.yaml"
+    for office in OFFICES:
+        home = f"{model}/offices/{office}"
+        shutil.rmtree(f"{home}/data")
+        keys = f"--keys {home}/keys --recovery {home}/keys --test-keys"
+        command(f"node rotate {office} consensus {keys} --consortium {consortium}")
+    changes = " ".join(f"{office}-consensus-change.yaml" for office in OFFICES)
+    command(f"consortium recover {consortium} {model}/backup.db {changes}")
+    for office in OFFICES:
+        command(f"node restore {office} {model}/backup.db --consortium {consortium} --folder {model}/offices/{office}")
+
+    home = f"--folder {model}/offices/US"
+    with network(model):
+        assert "committed in block" in command(f"node file US register right=lamp kind=design owner=ann {home}")
+        assert "owned by bob" in command(f"node show US mark {home}")
+
+
+@pytest.mark.slow
 @of(*VERSIONS)
 def test_offices_continue_under_their_law_and_vote_the_newest_in_and_a_right_is_as_before(command, release):
     def at(office, verb, words=""):
