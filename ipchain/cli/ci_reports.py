@@ -26,7 +26,8 @@ from ipchain.user_files import (
     write_files,
 )
 
-_is_junit_report: Final = recognise(r'\A<\?xml[^>]*>\s*<testsuites name="ipchain"')
+_is_junit_report: Final = recognise(r'\A(<\?xml[^>]*>)?\s*<testsuites( name="ipchain"|[^>]*/>)')
+"""Recognises our report, and a placeholder without any suite."""
 _is_markdown_report: Final = recognise(
     r"\A\*\*(The command|Not started)"
     r"|\A(#|\*\*)(?s:.*)\n(- scenario file `[0-9a-f]{64}`|(\| Verdict )?\| Scenario \| Seed \| )"
