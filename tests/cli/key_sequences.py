@@ -204,6 +204,7 @@ class Operator:
             )  # fmt: skip
             self.network.kill(office)
             self.network.start(office)
+            self.settle(needs_health=False)
             self.file(other)
         else:
             self.change_key("rotate", office, role, is_live=True, with_recovery=True)
