@@ -53,6 +53,16 @@ def test_the_sender_recognises_its_text_also_with_a_later_reading_key(readers):
     assert [sender.may_contain(ABOUT, contents, text) for text in (TEXT, TEXT.replace("4", "5"))] == [True, False]
 
 
+@pytest.mark.parametrize("is_replaced", [True, False], ids=["replaced", "revoked"])
+def test_a_former_reading_key_confirms_no_guess_of_a_later_text(is_replaced):
+    new_key = Secret(b"n" * 32)
+    public_keys = {"GB": derive_public_key(SECRETS["GB"])} | ({"EM": derive_public_key(new_key)} if is_replaced else {})
+    contents = SealingCipher("EM", "pacific", [SECRETS["EM"], new_key], public_keys).seal(ABOUT, ("GB",), TEXT)
+
+    thief = cipher("EM")
+    assert thief.may_contain(ABOUT, contents, TEXT) == thief.may_contain(ABOUT, contents, TEXT.replace("4", "5"))
+
+
 def test_without_a_derived_salt_a_reader_compares_the_text_and_another_office_its_length():
     """Released versions drew the salt at random, as an office without a reading key still does."""
     public_keys = {office: derive_public_key(secret) for office, secret in SECRETS.items()}

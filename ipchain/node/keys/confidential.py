@@ -6,8 +6,9 @@ reader also checks the commitment, because under this cipher one ciphertext can 
 A reading key is an Ed25519 key, so that cards and key changes treat all keys alike; boxes use its X25519 form. This is
 safe: Thormarker, "On using the same key pair for Ed25519 and an X25519 based KEM", 2021.
 
-The sender need not be a reader, but must recognise a repeated request. So it derives the salt from its reading key and
-the nonce with HMAC, and ends the nonce with a tag that shows it which key that was.
+The sender need not be a reader, but must recognise a repeated request. So it derives the salt from its valid reading
+key and the nonce with HMAC, and ends the nonce with a tag that shows it which key that was. That key can therefore
+confirm a guess of the text, although it cannot decrypt it.
 
 Not here: what is encrypted and committed to (`ipchain.identity.confidential`), key files (`key_store`).
 """
@@ -67,6 +68,7 @@ class SealingCipher:
         "_reader_boxes",
         "_secret_key_boxes",
         "_secrets",
+        "_valid_key",
         "office",
         "readers",
         "vault",
@@ -78,7 +80,7 @@ class SealingCipher:
         self.office = office
         self.vault: Vault = {}
         self._network = network
-        self._secrets = list(secrets)
+        self._secrets = {derive_public_key(secret): secret for secret in secrets}
         self._secret_key_boxes = [
             SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()) for secret in secrets
         ]
@@ -90,6 +92,7 @@ class SealingCipher:
             office: SealedBox(VerifyKey(key).to_curve25519_public_key()) for office, key in readers.items()
         }
         self.readers = frozenset(readers)
+        self._valid_key = readers.get(self.office, b"")
 
     def use_registry(self, keys: KeyRegistry) -> None:
         """From now on, encrypt for the reading keys on this ledger."""
@@ -97,7 +100,7 @@ class SealingCipher:
 
     def add_key(self, secret: Secret) -> None:
         """Add a secret reading key."""
-        self._secrets.insert(0, secret)
+        self._secrets[derive_public_key(secret)] = secret
         self._secret_key_boxes.insert(0, SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()))
 
     @property
@@ -108,7 +111,8 @@ class SealingCipher:
     def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> SealedContents:
         """Encrypt the text for these offices."""
         invariant(self.readers.issuperset(readers), "contents.readers-have-keys", readers=readers)
-        secret = self._secrets[0] if self._secrets else Secret(randombytes(_KEY_BYTES))
+        # Never a former key: a thief may have it.
+        secret = self._secrets.get(self._valid_key, Secret(randombytes(_KEY_BYTES)))
         nonce, salt = self._derive_nonce_and_salt(secret, about, randombytes(_RANDOM_NONCE_BYTES))
         opening = Opening(text, salt)
         commitment = self.commit(about, opening)
@@ -142,9 +146,10 @@ class SealingCipher:
     def may_contain(self, about: bytes, contents: SealedContents, text: str) -> bool:
         """Return False if these contents, which this office sealed, have another text.
 
-        Up to version 0.5 salts were random, so a sender that is no reader can compare only the padded length.
+        A sender that is no reader can compare only the padded length if it lacks the key of the salt. Up to version
+        0.5, all salts were random.
         """
-        for secret in self._secrets:
+        for secret in self._secrets.values():
             nonce, salt = self._derive_nonce_and_salt(secret, about, contents.ciphertext[:_RANDOM_NONCE_BYTES])
             if contents.ciphertext.startswith(nonce):
                 return self.matches_commitment(about, contents, Opening(text, salt))
