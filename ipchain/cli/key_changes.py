@@ -48,13 +48,7 @@ from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.rights.clauses import MEMBERS_REVOKE
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
-from ipchain.user_files import (
-    Output,
-    check_outputs,
-    recognise,
-    write_files,
-    write_with_backup,
-)
+from ipchain.user_files import Output, check_outputs, recognise, write_files, write_with_backup
 
 TIMEOUT_S: Final = 60
 """How long the command waits for the entry to become final."""

@@ -21,9 +21,7 @@ from ipchain.scenario.yaml.forms import Form
 from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
 from ipchain.scenario.yaml.tree import Node, read_tree
 from ipchain.text_files import decode_text
-from ipchain.user_files import (
-    note_input,
-)
+from ipchain.user_files import note_input
 
 ROLES: Final = tuple(role.value for role in KeyRole)
 
