@@ -125,7 +125,10 @@ def recover(
     backup_files, data_folders, change_files = recovery_plan.sort_inputs(inputs)
     signed_changes = _read_changes(change_files, old_file, file)
     base_file = _undo_repeated_recovery(old_file, signed_changes)
-    longest = recovery_plan.show_plan(base_file, backup_files, [*data_folders, *recovery_plan.find_data_folders(file)])
+    data_folders += recovery_plan.find_data_folders(file)
+    longest = recovery_plan.show_plan(base_file, backup_files, data_folders)
+    if base_file is not old_file:
+        recovery_plan.check_recovery_is_unused(old_file, base_file, data_folders, longest.height)
 
     new_file = add_ledger_changes(base_file, longest)
     if signed_changes:

@@ -3,6 +3,7 @@
 import asyncio
 import shlex
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -84,6 +85,25 @@ def show_plan(consortium: ConsortiumFile, backup_files: Sequence[Path], data_fol
     if known_height > longest.height:
         print(f"      the consortium file changes a key after block {known_height}")
     return longest
+
+
+def check_recovery_is_unused(
+    recovered: ConsortiumFile, earlier: ConsortiumFile, data_folders: Sequence[Path], height: Height
+) -> None:
+    """Raise UsageError if a store of the last recovery has blocks that a repeat up to `height` would contradict."""
+    common_height = min(height, recovered.changes[-1].after_height)
+    for data in data_folders:
+        with suppress(StoreRefused):  # `show_plan` has warned of it
+            genesis, last_block = inspect_store(data)
+            identity = find_identity(recovered, genesis)
+            if identity is None or find_identity(earlier, genesis) is not None:
+                continue
+            if last_block is not None and last_block.height > common_height:
+                raise UsageError(
+                    f"{identity.office} has {describe_blocks(common_height + 1, last_block.height)} under its new key "
+                    f"in {data}, so these key changes cannot be used again. Repeat later filings by hand, or restore "
+                    "the network anew, with new backups and new consensus keys"
+                )
 
 
 def _check_survivor(consortium: ConsortiumFile, data: Path, height: Height) -> None:

@@ -196,15 +196,20 @@ def apply_key_change(
     height: Height,
     next_epoch: Height,
     members: Collection[OfficeId] = (),
+    *,
+    is_renewal: bool = False,
 ) -> tuple[KeyHistory, Reason]:
     """Apply a change entered in the block at `height`. Return the new history, or the old one and the reason.
 
     `next_epoch` is the first height of the next epoch, and must be greater than `height`. A ledger passes the
     `members` who may revoke another office's key; otherwise the change's own list counts.
+
+    A renewal follows the block, so a key that begins after it can authorise the change too. It may also contest later
+    entries, because a restored network continues below the blocks of its earlier renewals.
     """
     invariant(next_epoch > height, "keys.epochs-begin-later", height=height, next_epoch=next_epoch)
     change = signed.change
-    reason = _check_change(history, signed, height, members or signed.members or history.offices)
+    reason = _check_change(history, signed, height, members or signed.members or history.offices, is_renewal=is_renewal)
     if reason:
         return history, reason
 
@@ -222,6 +227,14 @@ def apply_key_change(
     return replace(history, tenures={**history.tenures, office_and_role: _pass_on_thefts(tenures)}), ""
 
 
+def try_renewal(
+    history: KeyHistory, renewal: KeyRenewal, members: Collection[OfficeId] = ()
+) -> tuple[KeyHistory, Reason]:
+    """Apply a change of the consortium file. Return the new history, or the old one and the reason."""
+    height = renewal.after_height
+    return apply_key_change(history, renewal.signed_change, height, height + 1, members, is_renewal=True)
+
+
 def apply_renewal(history: KeyHistory, renewal: KeyRenewal, members: Collection[OfficeId] = ()) -> KeyHistory:
     """Apply a change of the consortium file to a ledger's history, unless that refuses it.
 
@@ -229,7 +242,7 @@ def apply_renewal(history: KeyHistory, renewal: KeyRenewal, members: Collection[
     """
     change = renewal.signed_change.change
     since = renewal.after_height + 1
-    history, _ = apply_key_change(history, renewal.signed_change, renewal.after_height, since, members)
+    history, _ = try_renewal(history, renewal, members)
     if not history.has_change(change):
         return history
 
@@ -301,7 +314,7 @@ def _end_tenure(tenure: KeyTenure, change: KeyChange, since: Height) -> KeyTenur
 
 
 def _check_change(
-    history: KeyHistory, signed: SignedKeyChange, height: Height, members: Collection[OfficeId]
+    history: KeyHistory, signed: SignedKeyChange, height: Height, members: Collection[OfficeId], *, is_renewal: bool
 ) -> Reason:
     """Return the reason for refusing the change, or an empty string if it is valid."""
     change = signed.change
@@ -310,6 +323,7 @@ def _check_change(
     if old_tenure is None:
         return "no-such-key"
 
+    heights = (height, height + 1 if is_renewal else height)
     match change:
         case RotateKey():
             # Only the newest key can be rotated, even if it is revoked.
@@ -321,17 +335,22 @@ def _check_change(
                 return "new-key-did-not-sign"
             if _is_signed_by_old_key(history, signed):
                 return ""
-            return "" if _is_signed_by_recovery_key(history, signed, height) else "not-authorised"
+            return "" if _is_signed_by_recovery_key(history, signed, heights) else "not-authorised"
         case RevokeKey():
             if old_tenure.is_revoked:
                 return "key-revoked-before"
-            if change.contested_after is not None and change.contested_after > height:
+            if not is_renewal and contests_future_entries(change, height):
                 return "contested-in-future"
-            if _is_signed_by_recovery_key(history, signed, height):
+            if _is_signed_by_recovery_key(history, signed, heights):
                 return ""
-            return "" if _is_signed_by_other_members(history, signed, height, members) else "not-authorised"
+            return "" if _is_signed_by_other_members(history, signed, heights, members) else "not-authorised"
         case _:
             assert_never(change)
+
+
+def contests_future_entries(change: KeyChange, height: Height) -> bool:
+    """Return whether this is a revocation for a theft after a block above `height`."""
+    return isinstance(change, RevokeKey) and change.contested_after is not None and change.contested_after > height
 
 
 def _is_signed_by_old_key(history: KeyHistory, signed: SignedKeyChange) -> bool:
@@ -343,22 +362,34 @@ def _is_signed_by_old_key(history: KeyHistory, signed: SignedKeyChange) -> bool:
     return not is_revoked and _is_signed_with(history, signed, change.office, change.old, signed.by_old)
 
 
-def _is_signed_by_recovery_key(history: KeyHistory, signed: SignedKeyChange, height: Height) -> bool:
-    key = history.key_at(signed.change.office, KeyRole.RECOVERY, height)
-    return key is not None and _is_signed_with(history, signed, signed.change.office, key, signed.by_recovery)
+def _is_signed_by_recovery_key(history: KeyHistory, signed: SignedKeyChange, heights: tuple[Height, Height]) -> bool:
+    office = signed.change.office
+    keys = _list_keys(history, office, KeyRole.RECOVERY, heights)
+    return any(_is_signed_with(history, signed, office, key, signed.by_recovery) for key in keys)
 
 
 def _is_signed_by_other_members(
-    history: KeyHistory, signed: SignedKeyChange, height: Height, members: Collection[OfficeId]
+    history: KeyHistory, signed: SignedKeyChange, heights: tuple[Height, Height], members: Collection[OfficeId]
 ) -> bool:
     """Return whether two thirds of the other members signed. A member without a key counts as not signing."""
     other_offices = set(members) - {signed.change.office}
-    keys = history.keys_at(KeyRole.EVENT, height)
-    signer_count = sum(
-        office in other_offices and office in keys and _is_signed_with(history, signed, office, keys[office], signature)
-        for office, signature in signed.by_others.items()
-    )
-    return bool(other_offices) and 3 * signer_count >= 2 * len(other_offices)
+    signers = {
+        office
+        for office in other_offices.intersection(signed.by_others)
+        for key in _list_keys(history, office, KeyRole.EVENT, heights)
+        if _is_signed_with(history, signed, office, key, signed.by_others[office])
+    }
+    return bool(other_offices) and 3 * len(signers) >= 2 * len(other_offices)
+
+
+def _list_keys(history: KeyHistory, office: OfficeId, role: KeyRole, heights: tuple[Height, Height]) -> list[bytes]:
+    """List the keys that the office has had from the first to the last of these heights."""
+    first, last = heights
+    return [
+        tenure.key
+        for tenure in history.tenures.get((office, role), ())
+        if tenure.from_height <= last and (tenure.until_height is None or tenure.until_height > first)
+    ]
 
 
 def _is_signed_with(

@@ -29,6 +29,7 @@ CORRECT_HEIGHT_ADVICE: Final = (
 def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
     """Raise ComputerError if a change has no effect on the ledger, or lies before a block that the old key signed."""
     reached = [renewal for renewal in keys.renewals if renewal.after_height <= office.height]
+    _check_recovered_block(office, keys.renewals)
     _check_revocations(office, reached)
     in_file = reduce(apply_renewal, reached, keys.initial_keys)
     on_ledger = office.keys
@@ -55,6 +56,19 @@ def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
                     f"block {height:,} is signed with a key that the consortium file ends "
                     f"after block {end_heights[-1]:,}; " + CORRECT_HEIGHT_ADVICE.format(office.height)
                 )
+
+
+def _check_recovered_block(office: Office, renewals: Sequence[KeyRenewal]) -> None:
+    """Raise ComputerError if the ledger has another block than that to which the network was last restored."""
+    recovery = next((renewal for renewal in reversed(renewals) if renewal.recovered_block), None)
+    if recovery is None or not 0 < recovery.after_height <= office.height:
+        return
+    height = recovery.after_height
+    if office.decisions.chain.get_block(height).header.digest != recovery.recovered_block:
+        raise ComputerError(
+            f"the consortium file restores the network to another block {height:,} than this ledger has; "
+            "take the file with which the network continued"
+        )
 
 
 def _check_revocations(office: Office, renewals: Sequence[KeyRenewal]) -> None:

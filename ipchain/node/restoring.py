@@ -21,9 +21,11 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import SEED_BYTES, Ed25519Signer
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.block import GENESIS
+from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.node.config import configure_for_deployment
 from ipchain.node.first_store import create_first_store
+from ipchain.node.keys.changes import state_members
 from ipchain.node.keys.consortium import ConsortiumFile, append_renewal, check_changes
 from ipchain.node.keys.event_keys import EventKeys
 from ipchain.node.storage import tables, vault
@@ -134,7 +136,7 @@ def add_ledger_changes(consortium: ConsortiumFile, backup: Backup) -> Consortium
     """Add the key changes that only the backup's ledger has. Raises UsageError if it does not replay."""
     history = consortium.key_history
     begins_epoch = MODELS[consortium.scenario.consensus.model].renewal_begins_epoch
-    ledger_renewals = _list_ledger_changes(consortium, backup)
+    ledger_renewals = _replay_keys(consortium, backup).ledger_changes
     ledger_changes = {renewal.signed_change.change for renewal in ledger_renewals}
 
     # After any one block, the ledger's changes precede those that only the file has.
@@ -155,8 +157,8 @@ def add_ledger_changes(consortium: ConsortiumFile, backup: Backup) -> Consortium
     return completed
 
 
-def _list_ledger_changes(consortium: ConsortiumFile, backup: Backup) -> list[KeyRenewal]:
-    """Replay the backup's blocks, and list the key changes that its entries made."""
+def _replay_keys(consortium: ConsortiumFile, backup: Backup) -> KeyRegistry:
+    """Replay the backup's blocks, and return the keys of its ledger."""
     scenario = consortium.scenario
     unused_signer = Ed25519Signer(backup.office, consortium.network, bytes(SEED_BYTES))
     signers = dict.fromkeys(consortium.members, unused_signer)
@@ -171,7 +173,7 @@ def _list_ledger_changes(consortium: ConsortiumFile, backup: Backup) -> list[Key
             f"block {error.height} of {backup.path} replays to another state under this consortium file; "
             "use the file with which the network last ran"
         ) from None
-    return office.state.keys.ledger_changes
+    return office.state.keys
 
 
 def recover_consortium(consortium: ConsortiumFile, signed: Sequence[SignedKeyChange], backup: Backup) -> ConsortiumFile:
@@ -179,6 +181,10 @@ def recover_consortium(consortium: ConsortiumFile, signed: Sequence[SignedKeyCha
 
     Every old consensus key may have signed later blocks, so the changes must replace or revoke them all.
     """
+    if any(signed_change.by_others for signed_change in signed):
+        members = _replay_keys(consortium, backup).revoking_members
+        signed = [state_members(signed_change, members) for signed_change in signed]
+
     recovered = append_renewal(consortium, signed, backup.height, backup.block_hashes[-1])
     offices_with_old_key = [
         office
@@ -237,7 +243,10 @@ def seed_store(backup: Backup, consortium: ConsortiumFile, office: OfficeId, key
     # An empty store is filled, too: an interrupted restore or an early start leaves one.
     with closing(open_store(data, identity, with_records=False).store) as store, open_backup(backup.path) as database:
         if store.record_count or not store.may_promise:
-            raise UsageError(f"there is a store in {data}, and {office} has used it; start the office as it is")
+            raise UsageError(
+                f"{office} has a store under its new key in {data} already; start the office as it is. If no office "
+                f"has block {store_height}, change every consensus key again, and repeat 'ipchain consortium recover'"
+            )
         is_own = backup.office == office
         if is_own:
             try:

@@ -9,16 +9,19 @@ import pytest
 import recoveries
 from recoveries import NETWORK, simulate
 
+from ipchain.cli.consortium import recover
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
-from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change, to_key_act
+from ipchain.governance.motions import Ballot, ExpelOffice, Motion
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.control_client import connect
-from ipchain.node.keys import renew_consortium, write_consortium
-from ipchain.node.keys.event_keys import create_event_key
+from ipchain.node.keys import read_consortium, renew_consortium, write_consortium
+from ipchain.node.keys.changes import format_change_file
+from ipchain.node.keys.event_keys import create_event_key, open_event_key
 from ipchain.node.keys.key_file import derive_public_key
-from ipchain.node.keys.key_store import create_next_key, open_key
-from ipchain.node.restoring import choose_longest, read_backup, recover_consortium, seed_store
+from ipchain.node.keys.key_store import create_next_key
+from ipchain.node.restoring import add_ledger_changes, choose_longest, read_backup, recover_consortium, seed_store
 from ipchain.node.status_page import describe_health_problem
 from ipchain.node.storage.opening import restore_store
 from ipchain.scenario.loader import parse
@@ -31,9 +34,16 @@ def _short_timeout(monkeypatch):
     monkeypatch.setattr(recoveries, "TIMEOUT_S", 40)
 
 
+def open_current_key(schedule, office, role):
+    public_key = schedule.consortium.get_public_key(office, role)
+    keys = schedule.folder / office / "keys"
+    return open_event_key(keys, NETWORK, office, public_key, None, test_keys=True, role=role)
+
+
 def sign_rotation(schedule, office, role, new_key):
-    recovery_key = open_key(schedule.folder / office / "keys", NETWORK, office, KeyRole.RECOVERY, None, test_keys=True)
-    change = RotateKey(office, role, schedule.consortium.get_public_key(office, role), derive_public_key(new_key))
+    recovery_key = open_current_key(schedule, office, KeyRole.RECOVERY)
+    old_key = schedule.consortium.key_history.tenures[office, role][-1].key
+    change = RotateKey(office, role, old_key, derive_public_key(new_key))
     by_new, by_recovery = (sign_key_change(change, NETWORK, office, key) for key in (new_key, recovery_key))
     return SignedKeyChange(change, by_new=by_new, by_recovery=by_recovery)
 
@@ -122,6 +132,122 @@ def test_a_filing_that_was_uncommitted_at_the_backup_is_entered(model):
     simulate(0, incidents, model)
 
 
+@pytest.mark.parametrize("is_change_lost", [False, True])
+def test_a_network_is_restored_with_a_recovery_key_from_the_last_block_or_a_lost_one(is_change_lost):
+    async def incidents(schedule):
+        earlier_path = await back_up(schedule, "EM")
+        await file_everywhere(schedule)
+        kept_filings = {} if is_change_lost else schedule.acknowledged
+        new_key = create_event_key(schedule.folder / "EM/keys", NETWORK, "EM", None, role=KeyRole.RECOVERY)
+        async with connect(schedule.data("EM")) as client:
+            change = sign_rotation(schedule, "EM", KeyRole.RECOVERY, new_key)
+            await client.hand_in(recoveries.DAY, "key", to_key_act(change))
+        await asyncio.sleep(2)
+        path = await back_up(schedule, "EM")
+        await lose_stores(schedule, *schedule.offices)
+
+        adopt(schedule, add_ledger_changes(schedule.consortium, read_backup(path, schedule.consortium)))
+        assert schedule.consortium.get_public_key("EM", KeyRole.RECOVERY) == derive_public_key(new_key)
+        restore_network(schedule, {"EM": earlier_path if is_change_lost else path})
+        schedule.acknowledged = kept_filings
+        await schedule.start_all()
+        await file_everywhere(schedule)
+
+    simulate(0, incidents, "raft")
+
+
+def test_a_network_is_restored_to_a_block_before_a_theft():
+    async def incidents(schedule):
+        path = await back_up(schedule, "EM")
+        await lose_stores(schedule, *schedule.offices)
+        change = RevokeKey("JP", KeyRole.EVENT, schedule.consortium.get_public_key("JP", KeyRole.EVENT), 50)
+        signature = sign_key_change(change, NETWORK, "JP", open_current_key(schedule, "JP", KeyRole.RECOVERY))
+        revocation = SignedKeyChange(change, by_recovery=signature)
+        with pytest.raises(UsageError, match="entries that nobody has made yet"):
+            renew_consortium(schedule.consortium, [revocation], 49)
+        adopt(schedule, renew_consortium(schedule.consortium, [revocation], 60))
+        adopt(schedule, renew_consortium(schedule.consortium, [replace_key(schedule, "JP", KeyRole.EVENT)], 70))
+
+        restore_network(schedule, {"EM": path})
+        await schedule.start_all()
+        await file_everywhere(schedule)
+
+    simulate(0, incidents, "raft")
+
+
+def test_a_recovery_is_not_repeated_once_the_network_has_continued():
+    async def incidents(schedule):
+        file = schedule.folder / "consortium.yaml"
+        short_path = await back_up(schedule, "EM")
+        kept_filings = dict(schedule.acknowledged)
+        await file_everywhere(schedule)
+        long_path = await back_up(schedule, "JP")
+        await lose_stores(schedule, *schedule.offices)
+        change_files = [schedule.folder / f"{office}.yaml" for office in schedule.offices]
+        for office, change_file in zip(schedule.offices, change_files, strict=True):
+            change_file.write_text(format_change_file(NETWORK, replace_key(schedule, office)))
+
+        recover(file, [short_path, *change_files])
+        schedule.consortium = read_consortium(file)
+        backup = read_backup(short_path, schedule.consortium)
+        seed_store(backup, schedule.consortium, "EM", schedule.folder / "EM/keys", schedule.data("EM"))
+        repeated_file = schedule.folder / "repeated.yaml"
+        recover(file, [long_path, *change_files], out=repeated_file)
+
+        schedule.acknowledged = kept_filings
+        await schedule.start_all()
+        for _ in range(2):
+            await file_everywhere(schedule)
+        await schedule.kill(*schedule.offices)
+        with pytest.raises(UsageError, match="under its new key"):
+            recover(file, [long_path, *change_files])
+
+        # On another computer, the command cannot see the stores.
+        used_consortium, schedule.consortium = schedule.consortium, read_consortium(repeated_file)
+        schedule.start("EM")
+        await asyncio.sleep(2)
+        assert "restores the network to another block" in schedule.log("EM")[-1].get("why", "")
+        await schedule.kill("EM")
+        schedule.consortium = used_consortium
+        await schedule.start_all()
+
+    simulate(0, incidents, "raft")
+
+
+def test_the_members_of_the_backup_revoke_the_key_of_an_absent_office(monkeypatch):
+    text = "ipchain: 1\ntitle: R\noffices: [AU, EM, GB, JP, RU]\nconsensus: raft\n"
+    monkeypatch.setattr(recoveries, "scenario_of", lambda _: parse(text, "r")[0])
+
+    async def incidents(schedule):
+        async with connect(schedule.data("EM")) as client:
+            await client.hand_in(recoveries.DAY, "motion", Motion("expulsion", ExpelOffice("GB")))
+        for office in schedule.offices:
+            await asyncio.sleep(1)
+            async with connect(schedule.data(office)) as client:
+                await client.hand_in(recoveries.DAY, "ballot", Ballot("expulsion", "yes"))
+        await asyncio.sleep(3)
+        path = await back_up(schedule, "EM")
+        await lose_stores(schedule, *schedule.offices)
+
+        change = RevokeKey("RU", KeyRole.CONSENSUS, schedule.consortium.get_public_key("RU", KeyRole.CONSENSUS))
+        signatures = {
+            office: sign_key_change(change, NETWORK, office, open_current_key(schedule, office, KeyRole.EVENT))
+            for office in ("AU", "EM")
+        }
+        schedule.offices.remove("RU")
+        changes = [SignedKeyChange(change, by_others=signatures)]
+        changes += [replace_key(schedule, office) for office in schedule.offices]
+        backup = read_backup(path, schedule.consortium)
+        adopt(schedule, recover_consortium(schedule.consortium, changes, backup))
+        seed_store(backup, schedule.consortium, "EM", schedule.folder / "EM/keys", schedule.data("EM"))
+        await schedule.start_all()
+        await asyncio.sleep(10)
+        schedule.file("AU")
+        assert (await schedule.settle())["AU"].height > backup.height
+
+    simulate(0, incidents, "raft")
+
+
 def test_pbft_continues_above_many_checkpoints(monkeypatch):
     text = "ipchain: 1\ntitle: R\noffices: [AU, EM, JP, RU]\nconsensus: {protocol: pbft, checkpoint_interval: 1}\n"
     monkeypatch.setattr(recoveries, "scenario_of", lambda _: parse(text, "r")[0])
@@ -167,6 +293,11 @@ def test_one_renewal_does_not_replace_a_quorum_of_stores():
         changes = [replace_key(schedule, office) for office in ("AU", "EM")]
         with pytest.raises(UsageError, match="consortium recover"):
             renew_consortium(schedule.consortium, changes, 2)
+
+        first_renewal = renew_consortium(schedule.consortium, changes[:1], 0)
+        for consortium, remaining in ((schedule.consortium, changes), (first_renewal, changes[1:])):
+            with pytest.raises(UsageError, match="a new first block"):
+                renew_consortium(consortium, remaining, 0)
 
     simulate(0, incidents, "raft")
 
