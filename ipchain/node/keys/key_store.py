@@ -173,17 +173,14 @@ def _open_current_key(
         return secret
 
     replacement = format_replacement_command(office, role, folder)
+    problem = f"the consortium file has {'no' if wanted is None else 'another'} {role.value} key for {office}"
+    update_advice = "use the newest of both, the same at every office"
     if wanted is None:
-        problem = f"the consortium file has no {role.value} key for {office}"
         remedy = f"it was revoked; replace it, and renew the file: {replacement}"
     elif derive_public_key(secret) in known_keys:
-        problem = f"the consortium file has another {role.value} key for {office}"
-        remedy = f"use the newest of both, the same at every office; if that key is lost: {replacement}"
+        remedy = f"{update_advice}; if that key is lost: {replacement}"
     else:
-        problem = f"the consortium file has another {role.value} key for {office}"
-        remedy = (
-            "keys and file are of two networks, or the file is older; use the newest of both, the same at every office"
-        )
+        remedy = f"keys and file are of two networks, or the file is older; {update_advice}"
     raise KeyRefused("stranger", folder / KEY_FILES[role], problem, remedy)
 
 
