@@ -8,6 +8,7 @@ from functools import partial
 from ipchain.answers.effects import is_assignment_undone
 from ipchain.answers.faults import describe_progress_since
 from ipchain.answers.model import TopicStatement
+from ipchain.answers.vote_clocks import describe_wrong_clock
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.amendment import amend_constitution, refound_constitution
 from ipchain.governance.constitution import build_electorate
@@ -143,6 +144,8 @@ def describe_motion(run: RunFacts, step: Step) -> TopicStatement | None:
         detail = answer_clause("motion-block-passed", block=motion.requested_height, height=motion.enacted.height)
     elif motion.enacted and run.find_ledger(step).is_future_height(motion.requested_height):
         detail = answer_clause("motion-block-ahead", block=motion.requested_height)
+    if wrong_clock := describe_wrong_clock(run, motion):
+        detail = wrong_clock if detail is None else join_clauses((detail, wrong_clock))
 
     source = f"BallotTaken and MotionDecided of {step.id}"
     return TopicStatement("motion", summary, detail, source, step.id, motion.decided_us)

@@ -134,6 +134,11 @@ class Auditor:
         raise NotImplementedError
 
     @property
+    def wall_time(self) -> Micros:
+        """The time of the current input, by the clock that dates blocks."""
+        return self.context.wall_clock.read(self.now)
+
+    @property
     def has_rejected_input(self) -> bool:
         """True if the core rejected a message during this input."""
         return any(type(effect) is Observe and type(effect.event) is Rejected for effect in self.effects)

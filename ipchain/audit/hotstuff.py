@@ -200,7 +200,7 @@ class HotStuffAuditor(Auditor):
         is_signed = self.is_signed(leader, ("vote", self._committee_digest, node.view, node.name), proposal.signature)
         require(is_signed and batch.proposer == leader, "hotstuff.proposal-is-the-leaders")
         is_sound = self.is_valid_batch(batch, node.batch, self._settings.block_size)
-        require(is_sound and batch.proposed_at <= self.now + AHEAD_US, "hotstuff.proposal-is-sound")
+        require(is_sound and batch.proposed_at <= self.wall_time + AHEAD_US, "hotstuff.proposal-is-sound")
 
         parent_height, parent_justify_view = self._nodes.get(node.parent, (node.height - 1, 0))
         is_child = justify.node == node.parent and node.height == parent_height + 1

@@ -182,7 +182,7 @@ class PbftAuditor(Auditor):
         is_signed = self.is_signed(self._primary, ("pre-prepare", view, sequence, proposal.digest), proposal.signature)
         require(is_signed and batch.proposer == self._primary, "pbft.proposal-is-the-primarys")
         is_sound = self.is_valid_batch(batch, proposal.digest, self._settings.block_size)
-        require(is_sound and batch.proposed_at <= self.now + AHEAD_US, "pbft.proposal-is-sound")
+        require(is_sound and batch.proposed_at <= self.wall_time + AHEAD_US, "pbft.proposal-is-sound")
 
     def _check_new_view(self, new_view: NewView) -> None:
         view = new_view.view

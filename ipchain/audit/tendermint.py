@@ -355,5 +355,5 @@ class TendermintAuditor(Auditor):
         return (
             any(self.is_valid_batch(body, proposal.digest, self._settings.block_size) for body in (batch, *bodies))
             and (batch.digest, batch.proposer) == (proposal.digest, proposer)
-            and self._previous_time < batch.proposed_at <= self.now + AHEAD_US
+            and self._previous_time < batch.proposed_at <= max(self.wall_time + AHEAD_US, self._previous_time + 1)
         )

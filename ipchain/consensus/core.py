@@ -17,11 +17,12 @@ Not here: blocks (`ledger`), hosts (`simulation`, `node`), the list of protocols
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final, Protocol, cast, runtime_checkable
 
 from msgspec import Struct
 
+from ipchain.consensus.wall_clock import WallClock
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.roster import Roster
 from ipchain.ledger.block import Batch
@@ -215,6 +216,8 @@ class CoreContext:
         dice: The replica's random stream, which must be its only source of randomness.
         recovered: The records that it persisted before this start, in write order. They are released once it has
             started.
+        wall_clock: `wall_clock.read(now)` is the time of day, for dating a batch and checking its date. `now` itself
+            is monotonic, and differs from it after a clock fault.
     """
 
     me: OfficeId
@@ -225,6 +228,7 @@ class CoreContext:
     verifier: Verifier
     dice: RandomStream
     recovered: Sequence[Record]
+    wall_clock: WallClock = field(default_factory=WallClock)
 
 
 Seat = CoreContext

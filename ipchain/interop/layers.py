@@ -84,7 +84,8 @@ _CODES_BY_LAYER: Final[Mapping[ReasonFamily, Mapping[Layer | None, tuple[str, ..
         ),
         # The offices or ledgers divide their competence differently, or did not cooperate in time.
         Layer.ORGANISATIONAL: (
-            "not-endorsed", "unknown-office", "unknown-link", "old-members", "members-unknown", "too-few-signatures",
+            "not-endorsed", "endorsement-outdated",
+            "unknown-office", "unknown-link", "old-members", "members-unknown", "too-few-signatures",
             "link-asleep", "link-stopped", "two-stories", "too-late", "released", "not-followed-here",
             "votes-not-enough-here", "impossible-here", "court-decides",
         ),

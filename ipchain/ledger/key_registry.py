@@ -28,9 +28,10 @@ KEY_UNKNOWN: Final = "key-unknown"
 KEY_TOO_EARLY: Final = "key-too-early"
 KEY_REPLACED: Final = "key-replaced"
 KEY_REVOKED: Final = "key-revoked"
+ENDORSEMENT_OUTDATED: Final = "endorsement-outdated"
 
-KEY_FAULTS: Final = frozenset({KEY_UNKNOWN, KEY_TOO_EARLY, KEY_REPLACED, KEY_REVOKED})
-"""The reasons for which an entry's key is invalid."""
+KEY_FAULTS: Final = frozenset({KEY_UNKNOWN, KEY_TOO_EARLY, KEY_REPLACED, KEY_REVOKED, ENDORSEMENT_OUTDATED})
+"""The reasons for which an entry's key, or that of an endorser, is invalid. Its office signs it again."""
 
 KEY_CHANGES_BY_FILE_ONLY: Final = "key-by-file"
 """The refusal if the consensus model has no epochs: a consensus key can then change only in the consortium file."""
@@ -179,6 +180,10 @@ class KeyRegistry:
             return verifier.verify(office, purpose, statement, signature)
         count_verification(verifier)
         return is_signed_with_key(key, self.history.network, office, purpose, statement, signature)
+
+    def list_event_key_starts(self, office: OfficeId) -> list[Height]:
+        """List the first height of each event key that the office has had."""
+        return [tenure.from_height for tenure in self.history.tenures.get((office, KeyRole.EVENT), ())]
 
     def is_signed_with(self, key: bytes, content: Transaction) -> bool:
         """Return whether the entry is signed with this event key. Only for offices whose key has changed."""

@@ -13,14 +13,14 @@ Not here: counting the signatures (`ipchain.office.endorsements`), and runs of a
 from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Final
 
 from ipchain.encoding import decode, digest
 from ipchain.errors import EncodingError
 from ipchain.names import Digest, OfficeId
 from ipchain.node.host import Port
-from ipchain.node.wire.node_messages import EndorsementGiven, EndorsementWanted
-from ipchain.office.endorsements import Endorsed, encode_endorsed_statement
+from ipchain.office.endorsements import Endorsed, EndorsementGiven, EndorsementWanted, encode_endorsed_statement
 from ipchain.office.mempool import MAX_BODY_BYTES
 from ipchain.office.office import Office
 from ipchain.office.request_queues import FILING, RequestQueues, list_rights
@@ -75,6 +75,18 @@ class PeerEndorsementCollector:
         gathering.callbacks.append(done)
         if self._lacks_endorsements(gathering):
             self._port.broadcast(wanted)
+
+    def renew_outdated(self, submit: Callable[[str, Endorsed], None]) -> None:
+        """Call periodically. Gather new endorsements for accepted requests whose endorser has changed its key."""
+
+        def on_gathered(reference: str, result: Endorsed | str) -> None:
+            if isinstance(result, Endorsed):
+                submit(reference, result)
+
+        gathering_references = {gathering.reference for gathering in self._pending_requests.values()}
+        for reference, request in self._office.list_outdated_requests():
+            if reference not in gathering_references:
+                self.gather(reference, request, partial(on_gathered, reference))
 
     def tick(self) -> None:
         """Call periodically. Asks again, or gives up."""

@@ -33,7 +33,7 @@ from ipchain.node.record_writer import RecordWriter
 from ipchain.office.office import Office
 from ipchain.office.state import Request
 from ipchain.office.timer_holding import RECHECK_US, TimerHolder
-from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
+from ipchain.scenario_driver.office_clock import TRUE_RATE_PPM, ClockError, OfficeClock, to_true_duration
 from ipchain.trace import Event
 
 
@@ -64,7 +64,17 @@ class Timers:
     On slow links, `holder` may make a due timer wait. It judges progress by `get_height`.
     """
 
-    __slots__ = ("_clock", "_fire", "_generation", "_get_height", "_holder", "_on_fired", "_running")
+    __slots__ = (
+        "_clock",
+        "_fire",
+        "_frozen_us",
+        "_generation",
+        "_get_height",
+        "_holder",
+        "_on_fired",
+        "_rate_ppm",
+        "_running",
+    )
 
     def __init__(
         self,
@@ -81,12 +91,23 @@ class Timers:
         self._on_fired = on_fired
         self._running: dict[str, _Timer] = {}
         self._generation = 0
+        self._rate_ppm = TRUE_RATE_PPM
+        self._frozen_us: dict[str, Micros] = {}
+        """While the office's clock stands still: the time that each timer has left."""
 
     def set(self, timer: str, now: Micros, after_us: Micros) -> None:
         """Fire `after_us` after `now`; replaces an earlier setting."""
         self._generation += 1
         if self._holder is not None:
             self._holder.reset(timer)
+        if self._rate_ppm != TRUE_RATE_PPM:
+            self.cancel(timer)
+            wait_us = to_true_duration(after_us, self._rate_ppm)
+            if wait_us is None:
+                self._frozen_us[timer] = after_us
+                return
+            after_us = wait_us
+
         due = now + after_us
         running = self._running.get(timer)
         if running is not None:
@@ -100,8 +121,21 @@ class Timers:
         if handle is None and not self._try_hold(now, timer, running):
             self._fire(timer, self._generation)
 
+    def set_rate(self, now: Micros, rate_ppm: int) -> None:
+        """Let all timers run at this rate from now on."""
+        if rate_ppm == self._rate_ppm:
+            return
+        remainders_us, self._frozen_us = self._frozen_us, {}
+        for timer, running in self._running.items():
+            if running.wakes_at is not None:
+                remainders_us[timer] = (running.due_at - now) * self._rate_ppm // TRUE_RATE_PPM
+        self._rate_ppm = rate_ppm
+        for timer, left_us in remainders_us.items():
+            self.set(timer, now, max(0, left_us))
+
     def cancel(self, timer: str) -> None:
         """Cancel the timer, even if it is already due."""
+        self._frozen_us.pop(timer, None)
         running = self._running.pop(timer, None)
         if running is not None:
             running.cancel()
@@ -119,6 +153,7 @@ class Timers:
         for running in self._running.values():
             running.cancel()
         self._running.clear()
+        self._frozen_us.clear()
 
     def _wake_after(self, timer: str, wait_us: Micros) -> asyncio.TimerHandle:
         return asyncio.get_running_loop().call_later(self._clock.real_s(wait_us), self._wake, timer)
@@ -170,7 +205,13 @@ class Submitted(Struct, frozen=True, tag="handed-in"):
     request: Request
 
 
-Input = Started | Heard | TimerFired | Submitted
+class WallClockSet(Struct, frozen=True, tag="wall-clock"):
+    """A clock fault of a scenario has begun or ended. The wall clock is now `offset_us` ahead of the monotonic one."""
+
+    offset_us: Micros
+
+
+Input = Started | Heard | TimerFired | Submitted | WallClockSet
 
 
 def deliver_input(office: Office, now: Micros, office_input: Input) -> Sequence[Effect]:
@@ -184,6 +225,9 @@ def deliver_input(office: Office, now: Micros, office_input: Input) -> Sequence[
             return office.submit(now, date.fromordinal(legal_day), reference, request)
         case Started():
             return office.start(now)
+        case WallClockSet(offset_us):
+            office.wall_clock.offset_us = offset_us
+            return ()
         case _:
             assert_never(office_input)
 
@@ -319,6 +363,9 @@ class AsyncOfficeHost:
         if self.faulty_clock is None:
             self.faulty_clock = OfficeClock(now)
         self.faulty_clock.set(now, errors)
+        self._timers.set_rate(now, self.faulty_clock.rate_ppm)
+        self._local_inputs.append((WallClockSet(self.faulty_clock.wall_offset_us), None))
+        self.wake()
 
     def pause(self) -> None:
         """Stop handling inputs. Inputs, fired timers and held outputs are kept."""

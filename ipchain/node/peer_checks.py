@@ -17,7 +17,6 @@ Not here: the bound that the registers put on dates (`ipchain.rights.calendar.co
 """
 
 import re
-from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Sequence
 from datetime import timedelta
 from statistics import median_low
@@ -26,7 +25,7 @@ from typing import Final
 from ipchain.consensus.core import Message
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.ledger.block import GENESIS
-from ipchain.names import MINUTE, SECOND, Digest, Height, Micros, OfficeId
+from ipchain.names import SECOND, Digest, Height, Micros, OfficeId
 from ipchain.node.freshness import FreshnessTracker
 from ipchain.node.host import Port
 from ipchain.node.log import Log
@@ -34,11 +33,11 @@ from ipchain.node.renewals import CORRECT_HEIGHT_ADVICE
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.last_heard import Recall
 from ipchain.node.wire.node_messages import Gone, PeerReport, VersionReport
+from ipchain.office.clock_check import CLOCK_BOUND_US, find_wrong_clocks
 from ipchain.office.office import Office
 from ipchain.rights.clauses import EDITION_2027_04, EDITIONS
 from ipchain.version import VERSION
 
-CLOCK_BOUND_US: Final[Micros] = MINUTE
 CHECK_EVERY_S: Final = 1
 RENEWAL_PATIENCE_S: Final = 30
 """How long an office waits for a peer that has the block of the last renewal."""
@@ -232,12 +231,9 @@ class PeerChecks:
         return f"{problem}. {_FORKED_HUB}" if self._has_hub else problem
 
     def _compare_clocks(self) -> None:
-        clocks = sorted(self._clock_offsets_us.values())
-        for office, ahead_us in self._clock_offsets_us.items():
-            agreeing_clocks = bisect_right(clocks, ahead_us + CLOCK_BOUND_US) - bisect_left(
-                clocks, ahead_us - CLOCK_BOUND_US
-            )
-            is_wrong = 2 * (len(clocks) - agreeing_clocks) > len(clocks) - 1
+        wrong_clocks = find_wrong_clocks(self._clock_offsets_us)
+        for office in self._clock_offsets_us:
+            is_wrong = office in wrong_clocks
             if is_wrong and office not in self._wrong_clocks:
                 self._wrong_clocks.add(office)
                 self._log.note("clock-differs", of=office, by=f"{self._format_skew(office)} the others")

@@ -29,7 +29,7 @@ from ipchain.governance import motions as governance
 from ipchain.identity import key_changes as key_entries
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.names import Height, Micros, OfficeId, Signature
-from ipchain.node.host import Heard, Input, Started, Submitted, TimerFired
+from ipchain.node.host import Heard, Input, Started, Submitted, TimerFired, WallClockSet
 from ipchain.node.wire.kinds import KINDS
 from ipchain.office.endorsements import Endorsed
 from ipchain.office.new_day import NewDay
@@ -253,6 +253,8 @@ def encode_input(office_input: Input) -> bytes:
             return encode(("rang", timer))
         case Started():
             return encode(("started",))
+        case WallClockSet(offset_us):
+            return encode(("wall-clock", offset_us))
 
 
 @cache
@@ -271,6 +273,8 @@ def decode_input(raw: bytes, plugin_messages: tuple[type[Message], ...] = ()) ->
             return TimerFired(timer)
         case ["started"]:
             return Started()
+        case ["wall-clock", int(offset_us)]:
+            return WallClockSet(offset_us)
         case other:
             raise MsgspecError(f"no input: {other!r}")
 

@@ -6,10 +6,13 @@ As in Hyperledger Fabric, the client gathers the signatures before the entry is 
 when it executes the block. An endorsement says that an office has seen the request; the law is applied at execution.
 It covers the submitting office, the reference and the act, and is valid for one entry only.
 
+A change of an endorser's key outdates its endorsement. From edition 2027-05, the entry is then void, and so is the rest
+of its sequence, which keeps their order. The office signs them all again once it has new endorsements.
+
 Not here: gathering them (`scenario_driver.endorsing`, `node.endorsing`, `simulation.refounding`).
 """
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection, Iterable
 from typing import Final
 
 from msgspec import Struct
@@ -54,6 +57,19 @@ class Endorsed(Struct, frozen=True, array_like=True, tag=442):
     signed_by = with_signature
 
 
+class EndorsementWanted(Struct, frozen=True, array_like=True, tag=247):
+    """Asks for a signature on a request that the sender will enter (`encode_endorsed_statement`)."""
+
+    statement: bytes
+
+
+class EndorsementGiven(Struct, frozen=True, array_like=True, tag=248):
+    """The sender's signature on the statement with this digest."""
+
+    statement: Digest
+    signature: bytes
+
+
 class Refounding(Struct, frozen=True, array_like=True, tag=443):
     """A request to continue the ledger with these `members`, after the block whose hash is `head`.
 
@@ -87,14 +103,33 @@ class EndorsementCounter:
         self, eligible: Collection[OfficeId], office: OfficeId, reference: str, request: Endorsed, height: Height
     ) -> int:
         """Count the eligible offices whose endorsement is valid at this height. The submitting `office` counts too."""
+        return self._count(eligible, office, reference, request, lambda _signer: (height,))
+
+    def count_with_earlier_keys(
+        self, eligible: Collection[OfficeId], office: OfficeId, reference: str, request: Endorsed
+    ) -> int:
+        """Count like `count`, but accept every event key that an endorser has had."""
+        return self._count(eligible, office, reference, request, self._keys.list_event_key_starts)
+
+    def _count(
+        self,
+        eligible: Collection[OfficeId],
+        office: OfficeId,
+        reference: str,
+        request: Endorsed,
+        list_heights: Callable[[OfficeId], Iterable[Height]],
+    ) -> int:
         signers = {office}
         message = encode_endorsed_statement(office, reference, request.verb, request.payload)
-        if self._verifier is not None and digest(message) not in self._spent:
-            verifier = self._verifier.about(height)
+        verifier = self._verifier
+        if verifier is not None and digest(message) not in self._spent:
             # Verify one signature per office, so that an entry cannot cause more work.
             for signer, signature in dict(request.endorsements).items():
-                if signer in eligible and self._keys.verify_at_height(
-                    height, verifier, signer, ENDORSEMENT_PURPOSE, message, signature
+                if signer in eligible and any(
+                    self._keys.verify_at_height(
+                        height, verifier.about(height), signer, ENDORSEMENT_PURPOSE, message, signature
+                    )
+                    for height in list_heights(signer)
                 ):
                     signers.add(signer)
         return len(signers.intersection(eligible))

@@ -69,6 +69,7 @@ CLAUSE_BY_REASON: Final = {
     "unknown-office": clauses.ENTRY,
     "office-suspended": clauses.ENTRY,
     "not-endorsed": clauses.SETTINGS,
+    "endorsement-outdated": clauses.OUTDATED_ENDORSEMENTS,
     "key-unknown": clauses.KEYS,
     "key-too-early": clauses.KEYS,
     "key-replaced": clauses.KEYS,

@@ -25,13 +25,12 @@ class ScenarioDriver:
         self.calendar: Final = calendar or RunCalendar(world.scenario.calendar)
         self._world = world
         self.saturation: Final = SaturationMonitor(world)
-        self._missed_faults = MissedFaultDetector(world, topology.offices)
+        self._missed_faults = MissedFaultDetector(world, topology)
         self._clients = Clients(world, self.calendar, self.restart_unless_faulted)
         self.certificates: Final = self._clients.certificates
         """The certificate that each `certify` step was issued. Read-only."""
-        self._faults = Faults(world, topology)
+        self._faults = Faults(world, topology, self._clients.exclude)
         self._clients.on_milestone = self._on_milestone
-        self._clients.on_endorsement_query = self._missed_faults.observe_endorsement_query
         self._milestone_listener: Callable[[Micros, str, str], None] = lambda *_: None
 
     def _on_milestone(self, now: Micros, step: str, milestone: str) -> None:

@@ -3,7 +3,7 @@
 A role such as `leader` is resolved when the fault begins. `office_faults` and `link_faults` apply the fault.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Final, assert_never
@@ -14,7 +14,8 @@ from ipchain.random_streams import RandomStream
 from ipchain.scenario.data.offices import is_real_office
 from ipchain.scenario.sections.faults import Byzantine, Fault, LinkFault, OfficeFault, Target, TargetRole
 from ipchain.scenario.tolerance import ValidatorHistory
-from ipchain.scenario_driver.host import FaultTarget
+from ipchain.scenario_driver.clock_faults import ClockFaults, OnExcluded
+from ipchain.scenario_driver.host import DriverHost, FaultTarget
 from ipchain.scenario_driver.link_faults import LinkFaults
 from ipchain.scenario_driver.office_faults import ActiveByzantineFaults, OfficeFaults
 from ipchain.scenario_driver.topology import Topology
@@ -91,10 +92,12 @@ class TargetResolver:
 class Faults:
     """Begins and ends the faults of one run. The driver calls `plan` and passes on the events named by `listeners`."""
 
-    def __init__(self, world: FaultTarget, topology: Topology) -> None:
+    def __init__(self, world: DriverHost, topology: Topology, on_excluded: OnExcluded) -> None:
         self._world = world
+        self._on_excluded = on_excluded
         self._resolver = TargetResolver(world, topology.offices)
-        self._office_faults = OfficeFaults(world, topology.offices)
+        clock_faults = ClockFaults(world, topology.offices, self._exclude)
+        self._office_faults = OfficeFaults(world, topology.offices, clock_faults)
         self._link_faults = LinkFaults(world, topology)
         self._byzantine_faults = ActiveByzantineFaults(world)
         self._faults_awaiting_steps = [fault for fault in world.scenario.faults if fault.after]
@@ -107,6 +110,7 @@ class Faults:
 
     def plan(self) -> None:
         """Schedule every fault that has a fixed start time."""
+        self._link_faults.plan()
         for fault in self._world.scenario.faults:
             if fault.from_us is not None:
                 self._world.at(fault.from_us, partial(self._begin, fault=fault))
@@ -131,6 +135,10 @@ class Faults:
     def restart_unless_faulted(self, now: Micros, office: OfficeId) -> None:
         """Restart an office that is down, unless an active fault keeps it down."""
         self._office_faults.restart_unless_faulted(now, office)
+
+    def _exclude(self, now: Micros, offices: Collection[OfficeId]) -> None:
+        self._link_faults.exclude(now, offices)
+        self._on_excluded(now, offices)
 
     def _begin(self, now: Micros, fault: Fault) -> None:
         if isinstance(fault.what, Byzantine):

@@ -1,6 +1,6 @@
 """Finds the faults that hit nothing, among those that do not count their own hits (`Fault.can_miss`).
 
-- A fault on links hits when it affects a message to a running office, an endorsement, or a restart.
+- A fault on links hits when it affects a message to a running office, or a restart.
 - A crash or a pause hits when it stops an office, or keeps it stopped after another fault has ended.
 - A full disk hits when it stops an office, and a wrong clock when its office runs.
 - A fault that waits for a step misses if it never begins.
@@ -16,8 +16,8 @@ from typing import Final, NamedTuple
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.faults import Broker, Fault, LinkFault, Partition
 from ipchain.scenario_driver.host import DriverHost
-from ipchain.scenario_driver.link_faults import find_affected_pairs
-from ipchain.scenario_driver.topology import Pair
+from ipchain.scenario_driver.link_faults import AffectedLinks, find_affected_links
+from ipchain.scenario_driver.topology import Topology
 from ipchain.trace import (
     NEVER,
     Event,
@@ -49,25 +49,21 @@ def _needs_running_office(fault: Fault) -> bool:
     return fault.effect == "pauses" or fault.component == "clock"
 
 
-def _holds_up_endorsements(fault: Fault) -> bool:
-    return fault.effect == "cuts-off" or fault.kind in {"partition", "slow", "broker"}
-
-
 def _drops_messages(fault: Fault) -> bool:
     return fault.kind in {"partition", "lose"}
 
 
 class _LinkWatch(NamedTuple):
     kind: str
-    pairs: frozenset[Pair]
+    links: AffectedLinks
 
 
 class MissedFaultDetector:
     """Watches each fault from its start until its first hit, and records a `FaultMissed` for those without one."""
 
-    def __init__(self, world: DriverHost, offices: tuple[OfficeId, ...]) -> None:
+    def __init__(self, world: DriverHost, topology: Topology) -> None:
         self._world = world
-        self._offices = offices
+        self._topology = topology
         self._faults = {fault.id: fault for fault in world.scenario.faults}
         self._without_hit = {fault.id for fault in self._faults.values() if fault.after or not fault.can_miss}
         self._targets: dict[str, frozenset[OfficeId]] = {}
@@ -89,12 +85,6 @@ class MissedFaultDetector:
         for fault in self._faults.values():
             if fault.id in self._without_hit and (fault.after or fault.id in self._targets):
                 self._world.record(now, FaultMissed(fault.id))
-
-    def observe_endorsement_query(self, office: OfficeId, endorser: OfficeId) -> None:
-        """Credit the faults that block or delay this query. It is never lost by chance, duplicated or reordered."""
-        if self._without_hit:
-            self._world.trace.flush()
-            self._credit_link_faults(office, endorser, _holds_up_endorsements)
 
     def _read(self, records: Sequence[tuple[Micros, Event]]) -> None:
         if not self._without_hit:
@@ -138,7 +128,7 @@ class MissedFaultDetector:
         return False
 
     def _is_watched(self, sender: OfficeId, receiver: OfficeId, watch: _LinkWatch) -> bool:
-        return (sender, receiver) in watch.pairs and receiver not in self._stopped
+        return receiver not in self._stopped and watch.links.includes(self._world.get_link(sender, receiver))
 
     def _observe_state(self, event: Event) -> None:
         match event:
@@ -166,7 +156,7 @@ class MissedFaultDetector:
                 skipped_senders = {sender for sender, *_ in event.sent}
                 for fault_id, watch in tuple(self._link_watches.items()):
                     is_random = watch.kind in {"lose", "duplicate"}
-                    if is_random and any(sender in skipped_senders for sender, _ in watch.pairs):
+                    if is_random and any(sender in skipped_senders for sender, _ in watch.links.pairs):
                         self._credit(fault_id)
 
     def _watch(self, fault: Fault, targets: tuple[OfficeId, ...]) -> None:
@@ -175,10 +165,11 @@ class MissedFaultDetector:
         if fault.can_miss or not targets or details == Broker("down"):
             self._credit(fault.id)
         elif isinstance(details, LinkFault):
-            pairs = find_affected_pairs(details, targets, self._offices)
-            if isinstance(details, Partition) and self._world.scenario.network.topology == "links":
-                pairs = find_affected_pairs(Broker("down"), self._offices, self._offices)  # any route may cross it
-            self._link_watches[fault.id] = _LinkWatch(fault.kind, pairs)
+            links = find_affected_links(details, targets, self._topology)
+            if isinstance(details, Partition) and self._topology.graph is not None:
+                # Routes avoid its links, and any of them may have changed.
+                links = find_affected_links(Broker("down"), self._topology.offices, self._topology)
+            self._link_watches[fault.id] = _LinkWatch(fault.kind, links)
         elif self._needs_later_hit(fault, frozenset(targets)):
             self._office_watches[fault.id] = fault
         else:
@@ -196,8 +187,9 @@ class MissedFaultDetector:
         """Credit such faults on either direction of a query, for which the trace has no `Sent`."""
         if peer in self._stopped:
             return
+        links = (self._world.get_link(office, peer), self._world.get_link(peer, office))
         for fault_id, watch in tuple(self._link_watches.items()):
-            if is_hit(self._faults[fault_id]) and not watch.pairs.isdisjoint({(office, peer), (peer, office)}):
+            if is_hit(self._faults[fault_id]) and any(map(watch.links.includes, links)):
                 self._credit(fault_id)
 
     def _credit_office_faults(self, offices: frozenset[OfficeId], is_hit: Callable[[Fault], bool]) -> None:

@@ -7,11 +7,11 @@ table look-up per receiver. The world delivers the message.
 
 from array import array
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from itertools import islice
-from math import isqrt
+from math import isqrt, prod
 from numbers import Integral
 from typing import Final, NamedTuple
 
@@ -86,6 +86,7 @@ class DirectedLink:
     - `is_open` is False during a partition, or if there is no route.
     - `mean_delay_us` caches `delay_us`. `is_simple` is True if it has only delay, jitter, single losses and duplicates.
     - `offsets_us` are measured differences from the delay. One is drawn in place of the jitter.
+    - `hops` are the listed links of its route, and empty in a mesh. With `bursts_on_hops`, each draws its own losses.
     """
 
     sender: OfficeId
@@ -111,6 +112,8 @@ class DirectedLink:
     mean_delay_us: Micros = 0
     offsets_us: tuple[Micros, ...] = ()
     is_simple: bool = False
+    hops: "tuple[DirectedLink, ...]" = ()
+    bursts_on_hops: bool = False
 
     def without_faults(self) -> "DirectedLink":
         """Return a copy with only the configured properties."""
@@ -125,6 +128,10 @@ class DirectedLink:
             bandwidth_bps=self.bandwidth_bps,
             offsets_us=self.offsets_us,
         )
+
+    def crosses(self, pairs: Container[tuple[OfficeId, OfficeId]]) -> bool:
+        """Return whether its messages pass over one of these direct links."""
+        return any((hop.sender, hop.receiver) in pairs for hop in self.hops or (self,))
 
     def hold_back(self, sent_at: Micros, arrival: Micros) -> Micros:
         """Return when a message arrives despite a clog, and count it if the link was clogged when it was sent."""
@@ -228,6 +235,12 @@ def _draw_delay(table: JitterTable, mean_us: Micros, spread_us: Micros, stream: 
 def scale_probability(share: Fraction) -> int:
     """Convert a probability into an integer out of 2**32, rounded down."""
     return share.numerator * PROBABILITY_SCALE // share.denominator
+
+
+def combine_probabilities(*probabilities: int) -> int:
+    """Return the probability that at least one of these independent events occurs, out of 2**32."""
+    none_occurs = prod(1 - Fraction(probability, PROBABILITY_SCALE) for probability in probabilities)
+    return scale_probability(Fraction(1 - none_occurs))
 
 
 class Network:
@@ -489,6 +502,9 @@ class Network:
     def _is_lost(self, now: Micros, link: DirectedLink) -> bool:
         if not link.burst_us:
             return self._stream.one32() < link.loss
+        if link.bursts_on_hops:
+            # A burst hits all routes over its hop at once.
+            return any(self._is_lost(now, hop) for hop in link.hops if hop.loss)
         if now >= link.burst_ends_at:
             link.burst_ends_at = now + link.burst_us
             link.is_in_burst = self._stream.one32() < link.loss

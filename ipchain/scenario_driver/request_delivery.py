@@ -1,7 +1,8 @@
 """Deliver the clients' requests to their offices in the order of submission, across restarts and refusals.
 
-An office cannot accept a request while it is down, lacks its key, fills a new store, or has a full mempool. Only the
-oldest such request is retried, and later ones wait behind it, or the phase of a retry timer would decide a title.
+An office cannot accept a request while it is down, lacks its key, fills a new store, has a full mempool, or is excluded
+for its clock. Only the oldest such request is retried, and later ones wait behind it, or the phase of a retry timer
+would decide a title.
 
 Not here: requests that wait for endorsements (`endorsing`).
 """
@@ -45,6 +46,7 @@ class RequestDelivery:
         self._unaccepted: dict[str, Request | ConfidentialRequest] = {}
         self._blocker: str | None = None
         """The reference that the office must accept before it is sent later requests."""
+        self.is_clock_wrong = False
         self._scheduled_retries: set[str] = set()
         self._has_stopped = False
         """Whether the office may have lost requests that are not resubmitted yet."""
@@ -96,7 +98,9 @@ class RequestDelivery:
         self._send(now, reference, request)
 
     def _send(self, now: Micros, reference: str, request: Request | ConfidentialRequest) -> None:
-        if self._world.is_up(self._office):
+        if self.is_clock_wrong:
+            self._handle_answer(reference, request, now, is_accepted=False)
+        elif self._world.is_up(self._office):
             calendar = self._find_calendar(self._office, reference)
             on_answer = partial(self._handle_answer, reference, request)
             # An office may get its key or fill its store between two requests in its inbox.

@@ -12,7 +12,7 @@ from typing import Final
 
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario_driver.host import DriverHost
-from ipchain.trace import NEVER, Event, FaultBegan, FaultEnded, Saturated, Sent
+from ipchain.trace import NEVER, Event, Saturated, Sent
 from ipchain.trace.events import Resource
 
 MIN_SATURATION_US: Final[Micros] = 2 * SECOND
@@ -137,10 +137,7 @@ class SaturationMonitor:
         network = self._world.scenario.network
         if not (network.uplink_bps or network.bandwidth_bps or any(link.bandwidth_bps for link in network.links)):
             return
-        trace = self._world.trace
-        trace.add_tap(self._read_messages)
-        if network.topology == "links":  # a fault may change the routes, and so their bandwidths
-            trace.listen(dict.fromkeys((FaultBegan, FaultEnded), (lambda _now, _event: trace.flush(),)))
+        self._world.trace.add_tap(self._read_messages)
 
     def _read_messages(self, records: Sequence[tuple[Micros, Event]]) -> None:
         """Occupy uplinks and links as the network model does: a lost message occupies only the uplink."""

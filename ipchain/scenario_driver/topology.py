@@ -1,12 +1,12 @@
 """The graph of offices and links, and the routes over it.
 
-In a mesh every pair has a direct link. Otherwise a message takes the route with the least delay: delays and jitter add
-up, losses compound, and the lowest bandwidth counts. A partition may leave a longer route, or none. networkx takes half
-a second to load, so it is imported only for routes.
+In a mesh every pair has a direct link. Otherwise a message takes the route with the least configured delay: delays and
+jitter add up, losses compound, and the lowest bandwidth counts. Routes avoid closed links and offices that do not run,
+but not links that are only slow or lossy. networkx takes half a second to load, so it is imported only for routes.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
-from fractions import Fraction
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import partial
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
@@ -17,7 +17,7 @@ from ipchain.random_streams import BufferedRandomStream, RandomStream
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.network import Jitter, Link, Network, compute_delays
 from ipchain.scenario_driver import network as model
-from ipchain.scenario_driver.network import DirectedLink, scale_probability
+from ipchain.scenario_driver.network import DirectedLink, combine_probabilities, scale_probability
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -29,7 +29,7 @@ Groups = tuple[tuple[OfficeId, ...], ...]
 class Topology(Struct, frozen=True):
     """The links of one scenario. `offices` is sorted by code.
 
-    A scenario with listed links has a `graph`. In a mesh, `direct_links` has one link for every ordered pair.
+    In a mesh, `direct_links` has one link for every ordered pair. Otherwise it has the listed links, as has `graph`.
     """
 
     offices: tuple[OfficeId, ...]
@@ -39,24 +39,33 @@ class Topology(Struct, frozen=True):
 
     def build_all_links(self) -> list[DirectedLink]:
         """Build one link for every ordered pair."""
-        return list(self.build_links(self.direct_links, frozenset()).values())
+        return list(self.connect(self.build_links(self.direct_links, frozenset())).values())
 
     def build_links(self, pairs: Iterable[Pair], severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
-        """Build new links for these pairs, with the `severed` ones closed.
+        """Build new direct links for these pairs, with the `severed` ones closed.
 
-        With a graph, build the links of all pairs, because any route may change.
+        With a graph, build all direct links, because any route may change.
         """
+        direct = self.direct_links
         if self.graph is not None:
-            links = build_route_links(self.graph, severed)
-        else:
-            direct = self.direct_links
-            links = {pair: direct[pair].without_faults() for pair in pairs if pair in direct}
-            for pair in severed.intersection(links):
-                links[pair].is_open = False
+            pairs = direct
+        links = {pair: direct[pair].without_faults() for pair in pairs if pair in direct}
+        for pair in severed.intersection(links):
+            links[pair].is_open = False
+        return links
+
+    def connect(self, links: dict[Pair, DirectedLink], down: Collection[OfficeId] = ()) -> dict[Pair, DirectedLink]:
+        """Turn the result of `build_links` into end-to-end links. Offices that are `down` forward nothing."""
+        if self.graph is not None:
+            links = build_route_links(self.graph, links, down)
         for link in links.values():
             # Handling time counts once per message, regardless of hops and distance.
             link.base_us += self.settings.handling_us
         return links
+
+    def has_direct_link(self, first: OfficeId, second: OfficeId) -> bool:
+        """Return whether a link joins these offices in at least one direction."""
+        return (first, second) in self.direct_links or (second, first) in self.direct_links
 
     def make_network(self, seed: int) -> model.Network:
         """Build the network for a run with this seed."""
@@ -79,7 +88,8 @@ def build_topology(scenario: Scenario) -> Topology:
     settings = scenario.network
     delays_us = compute_delays(scenario.offices, settings)
     if settings.topology == "links":
-        return Topology(offices, settings, graph=build_link_graph(offices, settings, delays_us))
+        graph = build_link_graph(offices, settings, delays_us)
+        return Topology(offices, settings, {pair: graph.edges[pair]["link"] for pair in graph.edges}, graph)
     direct = {(link.sender, link.receiver): link for link in build_mesh_links(offices, settings, delays_us)}
     return Topology(offices, settings, direct)
 
@@ -113,26 +123,30 @@ def build_link_graph(
     return graph
 
 
-def build_route_links(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
-    """Build for every ordered pair one link that is equivalent to its best route without the `severed` links.
+def build_route_links(
+    graph: "nx.DiGraph[OfficeId]", hops: Mapping[Pair, DirectedLink], down: Collection[OfficeId] = ()
+) -> dict[Pair, DirectedLink]:
+    """Build for every ordered pair one link that is equivalent to its best route over the open `hops`.
 
-    A pair without a route gets a closed link.
+    A route may begin or end at an office that is `down`, but not pass it. A pair without a route gets a closed link.
     """
     import networkx as nx  # noqa: PLC0415 - see above
 
-    intact_graph = nx.subgraph_view(graph, filter_edge=lambda first, second: (first, second) not in severed)
-    routes = dict(nx.all_pairs_dijkstra_path(intact_graph, weight="delay_us"))
+    def is_usable(sender: OfficeId, first: OfficeId, second: OfficeId) -> bool:
+        return hops[first, second].is_open and (first == sender or first not in down)
+
     links: dict[Pair, DirectedLink] = {}
     for sender in graph:
+        usable_graph = nx.subgraph_view(graph, filter_edge=partial(is_usable, sender))
+        routes = nx.single_source_dijkstra_path(usable_graph, sender, weight="delay_us")
         for receiver in graph:
             if sender == receiver:
                 continue
-            path = routes[sender].get(receiver)
+            path = routes.get(receiver)
             if path is None:
                 links[sender, receiver] = DirectedLink(sender, receiver, 0, 0, is_open=False)
             else:
-                hops = [graph.edges[hop]["link"] for hop in pairwise(path)]
-                links[sender, receiver] = _combine_hops(sender, receiver, hops)
+                links[sender, receiver] = _combine_hops(sender, receiver, [hops[hop] for hop in pairwise(path)])
     return links
 
 
@@ -179,19 +193,25 @@ def _build_direct_link(
 
 
 def _combine_hops(sender: OfficeId, receiver: OfficeId, hops: Sequence[DirectedLink]) -> DirectedLink:
-    delivery_probability = Fraction(1)
-    for hop in hops:
-        delivery_probability *= 1 - Fraction(hop.loss, 1 << 32)
     bandwidths = [hop.bandwidth_bps for hop in hops if hop.bandwidth_bps is not None]
+    burst_us = max(hop.burst_us for hop in hops)
     return DirectedLink(
         sender,
         receiver,
         base_us=sum(hop.base_us for hop in hops),
         spread_us=sum(hop.spread_us for hop in hops),
-        loss=scale_probability(1 - delivery_probability),
-        duplicate=max(hop.duplicate for hop in hops),
+        loss=combine_probabilities(*(hop.loss for hop in hops)),
+        duplicate=combine_probabilities(*(hop.duplicate for hop in hops)),
+        reorder=combine_probabilities(*(hop.reorder for hop in hops)),
+        garble=combine_probabilities(*(hop.garble for hop in hops)),
         disorder_us=max(hop.disorder_us for hop in hops),
         bandwidth_bps=min(bandwidths, default=None),
+        extra_delay_us=sum(hop.delay_us - hop.base_us for hop in hops),
+        tail_delay_us=sum(hop.tail_delay_us for hop in hops),
+        held_until=max(hop.held_until for hop in hops),
+        burst_us=burst_us,
+        hops=tuple(hops),
+        bursts_on_hops=burst_us > 0,
     )
 
 

@@ -39,7 +39,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import CrashBoundary
 from ipchain.scenario_driver.flow_control import FlowControl, PacedSender
 from ipchain.scenario_driver.network import Network
-from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
+from ipchain.scenario_driver.office_clock import TRUE_RATE_PPM, ClockError, OfficeClock, to_true_duration
 from ipchain.scenario_driver.office_setup import (
     InputHandler,
     build_start_config,
@@ -226,7 +226,7 @@ class OfficeHost:
             StoreGrowthTracker(self._trace.stored, self.office_id).add_all(self._written_at, self._written_bytes)
 
     def local_time(self, now: Micros) -> Micros:
-        """Return the time that the office's clock shows."""
+        """Return the time of the office's monotonic clock."""
         return now if self.clock is None else self.clock.read(now)
 
     @property
@@ -248,6 +248,7 @@ class OfficeHost:
         self.clock = OfficeClock(now, self.clock.errors) if self.clock is not None and self.clock.errors else None
         config = build_start_config(self.config, self._scenario.seed, self.start_number, self.records)
         office = self.office = make_office(config)
+        self._set_wall_clock()
         self.input_handler = None if office is None else with_equivocation_detector(self._scenario, config, office)
         self.update_receiver()
 
@@ -316,7 +317,13 @@ class OfficeHost:
         if self.clock is None:
             self.clock = OfficeClock(now)
         self.clock.set(now, errors)
+        self.timers.set_rate(now, self.clock.rate_ppm)
+        self._set_wall_clock()
         self.update_receiver()
+
+    def _set_wall_clock(self) -> None:
+        if self.office is not None and self.clock is not None:
+            self.office.wall_clock.offset_us = self.clock.wall_offset_us
 
     def set_behaviours(self, now: Micros, behaviours: tuple[str, ...]) -> None:
         """Set the office's Byzantine behaviours. With none it is honest."""
@@ -537,18 +544,46 @@ class _WaitReceiver:
 class Timers:
     """The timers of one host. The scheduler delivers an expiry like a message, which saves a closure per timer."""
 
-    __slots__ = ("_scheduler", "host", "running")
+    __slots__ = ("_frozen", "_rate_ppm", "_scheduler", "host", "running")
 
     def __init__(self, host: OfficeHost, scheduler: Scheduler) -> None:
         self.host = host
         self._scheduler = scheduler
         self.running: dict[str, int] = {}
         """The serial number of each timer's latest setting. An expiry with another number is ignored."""
+        self._rate_ppm = TRUE_RATE_PPM
+        self._frozen: dict[str, tuple[int, Micros]] = {}
+        """While the clock stands still: the serial number of each timer, and the time that it has left."""
 
     def set(self, timer: str, now: Micros, after_us: Micros) -> None:
         """Set a timer, or set it again."""
         serial = self.running[timer] = self._scheduler.serial
-        self._scheduler.put(now + after_us, self, timer, serial)
+        if self._rate_ppm == TRUE_RATE_PPM:
+            self._scheduler.put(now + after_us, self, timer, serial)
+        else:
+            self._schedule_at_rate(now, timer, serial, after_us)
+
+    def set_rate(self, now: Micros, rate_ppm: int) -> None:
+        """Let all timers run at this rate from now on. Only an action of the scheduler may call this."""
+        if rate_ppm == self._rate_ppm:
+            return
+        remainders = [(timer, serial, left_us) for timer, (serial, left_us) in self._frozen.items()]
+        for due_at, _, timer, serial in self._scheduler.remove(lambda entry: entry[1] is self):
+            remainders.append((timer, serial, (due_at - now) * self._rate_ppm // TRUE_RATE_PPM))
+
+        self._frozen.clear()
+        self._rate_ppm = rate_ppm
+        for timer, serial, left_us in remainders:
+            if self.running.get(timer) == serial:
+                self._schedule_at_rate(now, timer, serial, left_us)
+
+    def _schedule_at_rate(self, now: Micros, timer: str, serial: int, left_us: Micros) -> None:
+        wait_us = to_true_duration(left_us, self._rate_ppm)
+        if wait_us is None:
+            self._frozen[timer] = (serial, left_us)
+        else:
+            self._frozen.pop(timer, None)
+            self._scheduler.put(now + wait_us, self, timer, serial)
 
     def receive(self, now: Micros, timer: str, serial: int) -> None:
         """A timer expires."""

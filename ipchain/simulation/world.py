@@ -66,6 +66,7 @@ from ipchain.trace import (
     Lost,
     RunEnded,
     RunStarted,
+    Sent,
     Trace,
     Watcher,
 )
@@ -322,6 +323,10 @@ class SimulatedWorld:
             if type(action) is RecurringAction
             else unless_ended,
         )
+
+    def record_message(self, now: Micros, event: Sent | Lost) -> None:
+        """Add a message to the trace."""
+        self.trace.record_message(now, event)
 
     def is_up(self, office: OfficeId) -> bool:
         """False between a crash and the restart."""

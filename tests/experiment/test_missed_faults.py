@@ -177,11 +177,12 @@ def test_a_fault_that_is_too_rare_or_too_short_misses(fault):
 @pytest.mark.parametrize(
     ("fault", "missed"),
     [
-        ("partition: {from: KR, to: [JP]}", ()),
+        ("partition: {from: JP, to: [KR]}", ()),
+        ("partition: {from: KR, to: [JP]}", ("cut",)),  # over before KR answers
         ("slow: {link: [JP, KR], delay: +200 ms}", ()),
         ("clog: {link: [JP, KR]}", ()),
         ("lose: {link: [JP, KR], share: 100 %}", ()),
-        ("lose: {link: [JP, KR], share: 50 %}", ("cut",)),
+        ("lose: {link: [JP, KR], share: 0.0001 %}", ("cut",)),
     ],
 )
 def test_a_fault_hits_if_it_holds_up_an_endorsement(fault, missed):

@@ -66,6 +66,27 @@ def test_the_closing_is_submitted_when_the_time_is_over_and_looked_after():
     assert timers(effects) == [(TIMER, CLOSE_TURN_US)]
 
 
+def test_closings_that_come_too_early_are_repeated_ever_more_rarely():
+    harness = OfficeHarness()
+    propose(harness)
+    waits_s = []
+    for attempt in range(6):
+        effects = list(harness.office.timeout((21 + attempt) * SECOND, TIMER))
+        waits_s += [after_us // SECOND for _, after_us in timers(effects)]
+        harness.decide(batch(*handed_in(effects), at=41 + attempt))
+
+    assert waits_s == [5, 10, 20, 40, 60, 60]
+
+
+def test_a_vote_that_opened_while_ledger_time_was_ahead_is_not_closed_before_its_deadline():
+    harness = OfficeHarness()
+    propose(harness, at=100 * SECOND)
+    effects = list(harness.office.timeout(21 * SECOND, TIMER))
+
+    assert handed_in(effects) == []
+    assert timers(effects) == [(TIMER, 99 * SECOND)]
+
+
 def test_a_closing_that_is_on_its_way_is_not_submitted_again():
     harness = OfficeHarness()
     propose(harness)

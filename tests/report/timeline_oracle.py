@@ -27,6 +27,7 @@ from ipchain.trace import (
     StepDecided,
     SteppedDown,
 )
+from ipchain.trace.events import ClocksCompared
 
 ROW = re.compile(r"  +(\d+(?::\d\d)+)  (.*)")
 SECOND = 1_000_000
@@ -110,7 +111,11 @@ def list_signs_at(ledger, moment):
     last_pause_event = {
         event.office: type(event) for event in _events_until(ledger, moment, OfficePaused, OfficeResumed)
     }
-    cut_off = _cut_off(scenario, offices, active)
+    down = {office for office, kind in last_event.items() if kind is not OfficeStarted}
+    down |= {office for office, kind in last_pause_event.items() if kind is OfficePaused}
+    cut_off = _cut_off(scenario, offices, active, down)
+    for comparison in list(_events_until(ledger, moment, ClocksCompared))[-1:]:
+        cut_off.update(comparison.excluded)
     outside = _outside(ledger, moment)
     leaders = _leaders(ledger, moment)
 
@@ -130,7 +135,7 @@ def list_signs_at(ledger, moment):
         yield sign + "*" * (office in leaders) or "o"
 
 
-def _cut_off(scenario, offices, active):
+def _cut_off(scenario, offices, active, down):
     graph = nx.Graph()
     graph.add_nodes_from(offices)
     is_mesh = scenario.network.topology == "mesh"
@@ -144,7 +149,8 @@ def _cut_off(scenario, offices, active):
             graph.remove_edges_from(list_cut_links(details, began.targets, offices))
         elif isinstance(details, Broker) and details.state == "down":
             graph.clear_edges()
-    small_groups = (group for group in nx.connected_components(graph) if 2 * len(group) <= len(offices))
+    groups = nx.connected_components(graph if is_mesh else graph.subgraph(set(offices) - down))
+    small_groups = (group for group in groups if 2 * len(group | nx.node_boundary(graph, group)) <= len(offices))
     return set().union(*small_groups)
 
 

@@ -195,6 +195,7 @@ CASES = [
     ("number-used", number_used),
     ("reference-used", lambda: under_a_wrong_key("reference-used")),
     ("not-endorsed", lambda: under_a_wrong_key("not-endorsed")),
+    ("endorsement-outdated", lambda: under_a_wrong_key("endorsement-outdated")),
     ("unknown-office", unknown_office),
     ("office-suspended", suspended),
     ("key-unknown", lambda: under_a_wrong_key("key-unknown")),

@@ -176,9 +176,16 @@ def links_only(links=LINKS):
     return settings, build_link_graph(OFFICES, settings, delays)
 
 
+def build_routes(graph, cut=frozenset()):
+    hops = {pair: graph.edges[pair]["link"].without_faults() for pair in graph.edges}
+    for pair in cut:
+        hops[pair].is_open = False
+    return build_route_links(graph, hops)
+
+
 def test_messages_take_the_quickest_route_and_its_delays_add_up():
     _, graph = links_only()
-    links = build_route_links(graph, frozenset())
+    links = build_routes(graph)
 
     assert links[EM, RU].base_us == 100_000
     assert links[EM, AU].base_us == 200_000, "over RU, not over the slow direct link"
@@ -189,11 +196,11 @@ def test_messages_take_the_quickest_route_and_its_delays_add_up():
 def test_a_cut_leaves_the_longer_route_or_none():
     _, graph = links_only()
     cut = frozenset({(RU, AU), (AU, RU)})
-    assert build_route_links(graph, cut)[EM, AU].base_us == 900_000
+    assert build_routes(graph, cut)[EM, AU].base_us == 900_000
     assert find_connected_groups(graph, cut) == (tuple(sorted((EM, RU, AU))),)
 
     cut |= {(EM, AU), (AU, EM)}
-    assert not build_route_links(graph, cut)[EM, AU].is_open
+    assert not build_routes(graph, cut)[EM, AU].is_open
     assert find_connected_groups(graph, cut) == ((EM, RU), (AU,))
 
 

@@ -102,16 +102,3 @@ def test_a_clog_lets_nothing_arrive_before_its_end_and_everything_then():
 
     assert held
     assert min(held) == 15 * SECOND
-
-
-def test_a_clock_that_stood_still_goes_on_and_never_back():
-    from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
-
-    clock = OfficeClock(0)
-    assert clock.read(5 * SECOND) == 5 * SECOND
-    clock.set(6 * SECOND, [ClockError(6 * SECOND, 0, 0, is_frozen=True)])
-    assert [clock.read(at * SECOND) for at in (7, 8, 9)] == [6 * SECOND] * 3
-    clock.set(10 * SECOND, [ClockError(10 * SECOND, 0, 0, resolution_us=SECOND)])
-    assert clock.read(10 * SECOND + 700 * MILLISECOND) == 10 * SECOND
-    clock.set(12 * SECOND, [])
-    assert clock.read(12 * SECOND) == 12 * SECOND

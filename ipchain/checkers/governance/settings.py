@@ -16,8 +16,8 @@ from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.governance.settings import SettingsChange, parse_settings_change
 from ipchain.identity.keys import Verifier, is_signed_with_key
-from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.ledger.transaction import Transaction, decode_transaction, get_endorsements
+from ipchain.ledger.key_registry import ENDORSEMENT_OUTDATED, KEY_FAULTS
+from ipchain.ledger.transaction import SequenceId, SignedTransaction, Transaction, decode_transaction, get_endorsements
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.endorsements import (
     ENDORSEMENT_PURPOSE,
@@ -227,6 +227,7 @@ class EndorsementGuarantee:
         self._keys: dict[OfficeId, tuple[str, ...]] = {}
         self._key_changes: set[tuple[object, ...]] = set()
         self._used_statements: set[bytes] = set()
+        self._void_sequences: set[SequenceId | None] = set()
         self._last_position = -1
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -259,6 +260,11 @@ class EndorsementGuarantee:
             self._settings.apply_refounding(decode(transaction.payload, Refounding).members)
         act = find_endorsable_act(transaction.kind, transaction.payload)
         needs_endorsements = act in self._acts and event.reason not in {*KEY_FAULTS, "reference-used"}
+        if event.reason == ENDORSEMENT_OUTDATED:
+            # Only the first such entry of a sequence must have too few valid signatures.
+            sequence = SignedTransaction(event.body, b"").sequence
+            needs_endorsements = sequence not in self._void_sequences
+            self._void_sequences.add(sequence)
         if needs_endorsements or event.reason == NOT_ENDORSED:
             self._check_signatures(now, event, transaction, act)
 
@@ -269,14 +275,14 @@ class EndorsementGuarantee:
             signers = {event.signer}
         else:
             signers = find_valid_signers(transaction, self._verifier, self._network, self._keys)
-        if get_endorsements(transaction) and event.reason != "number-used":
+        if get_endorsements(transaction) and event.reason not in {"number-used", ENDORSEMENT_OUTDATED}:
             self._used_statements.add(message)
 
         eligible_offices = self._settings.eligible_endorsers
         signed = len(signers & eligible_offices)
         needed, _ = self._settings.get_required_signatures(act, event.height)
         has_too_few = signed < needed
-        was_refused = event.reason == NOT_ENDORSED
+        was_refused = event.reason in {NOT_ENDORSED, ENDORSEMENT_OUTDATED}
         if event.signer in eligible_offices and has_too_few != was_refused:
             self.tally.record_violation(
                 now,

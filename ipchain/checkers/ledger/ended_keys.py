@@ -19,7 +19,7 @@ from ipchain.identity.key_changes import VERBS, KeyRotation, decode_key_act
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.packets import KeyNotice
 from ipchain.interop.proofs import extract_notice
-from ipchain.ledger.key_registry import KEY_FAULTS
+from ipchain.ledger.key_registry import ENDORSEMENT_OUTDATED, KEY_FAULTS
 from ipchain.ledger.transaction import KeyedTransaction, Transaction, decode_transaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import EntryExecuted, Event, KeyChanged, VotesCounted
@@ -95,7 +95,7 @@ class KeyValidityGuarantee:
         used_key = transaction.key if isinstance(transaction, KeyedTransaction) else None
         is_key_valid = used_key == key_history.find_signing_key(event.signer, event.height)
         takes_effect = event.outcome in _TOOK_EFFECT
-        is_refused_for_key = event.reason in KEY_FAULTS
+        is_refused_for_key = event.reason in KEY_FAULTS and event.reason != ENDORSEMENT_OUTDATED
         is_wrongly_refused = is_refused_for_key and is_key_valid
         is_wrongly_accepted = not is_refused_for_key and takes_effect and not is_key_valid
         if is_wrongly_refused or is_wrongly_accepted:

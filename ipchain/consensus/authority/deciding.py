@@ -16,6 +16,7 @@ from ipchain.consensus.authority.messages import LARGEST, Built, Header, Signed
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, lap_of, last_of
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, statement_of
+from ipchain.consensus.block_timing import has_begun
 from ipchain.consensus.core import Commit, Effect, Observe, SetTimer
 from ipchain.encoding import hexadecimal
 from ipchain.ledger.block import Batch
@@ -24,6 +25,9 @@ from ipchain.trace import TURN_OVER, Contradicted, QuorumReached
 from ipchain.trace.events import NEW_EPOCH
 
 _header: Final[Callable[[Signed], Header]] = attrgetter("header")
+
+_MAX_FAILURES_FOR_TIME: Final = 4
+"""A signer with a wrong clock makes fewer laps in a row fail, because it is then skipped."""
 
 
 class Finalizer:
@@ -52,7 +56,7 @@ class Finalizer:
             return
         if header.height <= replica.executed or chain.holds(header.name):
             return
-        reason = self._refusal(message)
+        reason = self._refusal(now, sender, message)
         if reason:
             replica.refuse(sender, message, reason, out)
             return
@@ -71,17 +75,16 @@ class Finalizer:
         if header.turn > chain.turn:
             replica.wants_help_of = sender
 
-    def _refusal(self, message: Signed) -> str:
-        """Return the reason to reject a block regardless of its position, or an empty string.
-
-        The timestamp is not checked: the next lap may have to build on a block of an office with a wrong clock.
-        """
+    def _refusal(self, now: Micros, sender: OfficeId, message: Signed) -> str:
+        """Return the reason to reject a block regardless of its position, or an empty string."""
         replica = self._replica
         header, batch = message.header, message.batch
         if batch.proposer != header.signer or not 0 <= batch.proposed_at <= LARGEST or batch.digest != header.batch:
             return refusals.WRONG_DIGEST
         if len(batch.entries) > replica.settings.block_size:
             return refusals.WRONG_SIZE
+        if self._is_too_early(now, sender, message):
+            return refusals.WRONG_TIME
         keys = replica.seat.verifier.about(header.height)
         statement = statement_of(replica.committee.name, header)
         if header.signer not in replica.committee.membership.seat_of or not keys.verify(
@@ -89,6 +92,19 @@ class Finalizer:
         ):
             return refusals.BAD_SIGNATURE
         return "" if replica.seat.pending.acceptable(batch, header.height) else refusals.UNACCEPTABLE
+
+    def _is_too_early(self, now: Micros, sender: OfficeId, message: Signed) -> bool:
+        """True if the block is dated in the future, and the chain can do without it.
+
+        A later lap may have to build on it: if another office has accepted it, or there is no majority without its
+        signer, so that lap after lap fails.
+        """
+        replica, header = self._replica, message.header
+        if has_begun(message.batch.proposed_at, replica.seat.wall_clock.read(now)):
+            return False
+        if lap_of(header.turn) >= replica.lap:
+            return True
+        return sender == header.signer and replica.failures < _MAX_FAILURES_FOR_TIME
 
     # ---- the branch -----------------------------------------------------------------------------
 

@@ -14,6 +14,8 @@ WRONG_DIGEST: Final = "wrong-digest"
 """The header's digest is not that of the batch, or the batch's proposer is not the signer."""
 WRONG_SIZE: Final = "wrong-size"
 """The batch has more entries than the limit."""
+WRONG_TIME: Final = "wrong-time"
+"""The block is dated too far ahead of this office's clock."""
 BAD_SIGNATURE: Final = "bad-signature"
 """The header is not signed by the office it names."""
 UNACCEPTABLE: Final = "unacceptable"
@@ -35,6 +37,7 @@ ALL: Final = frozenset(
         OTHER_EPOCH,
         WRONG_DIGEST,
         WRONG_SIZE,
+        WRONG_TIME,
         BAD_SIGNATURE,
         UNACCEPTABLE,
         OUT_OF_TURN,

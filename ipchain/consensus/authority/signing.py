@@ -49,7 +49,7 @@ class BlockSigner:
         if batch is None:
             if not chain.loaded or self._would_repeat_itself(turn) or self._lacks_majority(turn):
                 return False
-            batch = Batch(replica.me, now, ())
+            batch = Batch(replica.me, replica.seat.wall_clock.read(now), ())
         block = self._safety.sign(replica.committee, chain, turn, batch, self._away(turn), out)
         chain.add(block)
         chain.follow((*chain.blocks, block))

@@ -54,7 +54,7 @@ class Voting:
         if batch is None:
             if not any(proposal.batch.entries for proposal in chain):
                 return False
-            batch = Batch(replica.me, now, ())
+            batch = Batch(replica.me, replica.seat.wall_clock.read(now), ())
         committee, view = replica.committee, replica.view
         node = Node(committee.epoch, parent.height + 1, view, parent.name, batch.digest)
         signature = replica.safety.sign_vote(committee, view, node.name).signature
@@ -205,7 +205,8 @@ class Voting:
     def _refusal(self, now: Micros, message: Proposal, out: list[Effect]) -> str | None:
         """Return the reason to reject a proposal. Its valid certificates are applied in any case."""
         replica, node = self._replica, message.node
-        refusal = proposal_refusal(message, now, replica.committee, replica.settings.block_size)
+        wall_time = replica.seat.wall_clock.read(now)
+        refusal = proposal_refusal(message, wall_time, replica.committee, replica.settings.block_size)
         if refusal is not None:
             return refusal
         leader = message.batch.proposer  # `proposal_refusal` has checked that
@@ -236,7 +237,7 @@ class Voting:
             if batch.entries:
                 replica.loaded_at = now
             # Others may build on an old proposal, so it joins the tree. A vote would endorse its timestamp.
-            if is_recent(batch.proposed_at, now):
+            if is_recent(batch.proposed_at, replica.seat.wall_clock.read(now)):
                 self._vote(branch, message, out)
             return True
         replica.refuse(sender, message, refusal, out)

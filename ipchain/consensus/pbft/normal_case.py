@@ -90,7 +90,7 @@ class NormalCase:
         refusal = pre_prepare_refusal(
             message,
             sender=sender,
-            now=now,
+            now=replica.seat.wall_clock.read(now),
             primary=replica.primary,
             accepted=slot.digest,
             block_size=replica.settings.block_size,

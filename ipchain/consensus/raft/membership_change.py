@@ -40,5 +40,5 @@ def advance_membership_change(r: Replica, leadership: Leadership, now: Micros, e
     step = rules.next_voters(voters, r.commit, r.log.term_at(r.commit), r.term, members, caught_up)
     if step is None:
         return
-    batch = Batch(proposer=r.me, proposed_at=now, entries=())
+    batch = Batch(proposer=r.me, proposed_at=r.context.wall_clock.read(now), entries=())
     replication.append(r, leadership, now, ChangeEntry(r.term, batch, *step), effects)

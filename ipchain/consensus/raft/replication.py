@@ -41,7 +41,8 @@ def append_no_op(r: Replica, leadership: Leadership, now: Micros, effects: list[
         r.log.last == leadership.matches[leadership.my_index], "raft.leader-begins-with-whole-log", last=r.log.last
     )
     previous_last = r.log.last
-    r.log.extend(previous_last, (Entry(r.term, Batch(proposer=r.me, proposed_at=now, entries=())),), r.commit)
+    no_op = Batch(proposer=r.me, proposed_at=r.context.wall_clock.read(now), entries=())
+    r.log.extend(previous_last, (Entry(r.term, no_op),), r.commit)
     _take_batches(r, leadership, now, effects)
     # The followers' logs are unknown, so this message is the first probe.
     _publish_to_each(r, leadership, previous_last, now, effects)

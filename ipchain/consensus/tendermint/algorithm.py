@@ -159,10 +159,10 @@ class Algorithm:
         pending = state.seat.pending
         if state.offered is not None:
             pending.take_back()  # entries proposed in an earlier round are available again
-        made_at = max(now, state.previous_time + 1)
+        made_at = max(now, state.previous_block_at + 1)
         batch = pending.next_batch(made_at, state.settings.block_size)
         if batch is None and state.round > 0:
-            batch = Batch(state.me, made_at, ())
+            batch = Batch(state.me, state.seat.wall_clock.read(made_at), ())
         state.offered = None if batch is None else batch.digest
         return batch
 

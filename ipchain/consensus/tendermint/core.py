@@ -208,7 +208,9 @@ class TendermintCore:
             self._is_timed_early = is_untouched
             waiting_since = now if waiting_since is None else waiting_since
             wait_us = timeouts.propose_wait_us(0, state.settings)
-            left_us = max(waiting_since, state.previous_time + state.settings.block_interval_us) + wait_us - now
+            if state.previous_block_at <= now:  # otherwise a clock was wrong, and the block's time tells nothing
+                waiting_since = max(waiting_since, state.previous_block_at + state.settings.block_interval_us)
+            left_us = waiting_since + wait_us - now
             if left_us > 0:
                 state.timeouts.schedule(timeouts.PROPOSE, now, min(left_us, wait_us), out)
                 return

@@ -153,10 +153,11 @@ class MessageLog:
             state.accuse(sender, PROPOSAL, message.height, message.round, (first_proposal.digest, message.digest), out)
         else:
             round_.proposal = message
-            round_.took_us = now - message.batch.proposed_at
+            wall_time = state.seat.wall_clock.read(now)
+            round_.took_us = wall_time - message.batch.proposed_at
             round_.fault = value_fault(
                 message,
-                now=now,
+                now=wall_time,
                 usual_us=state.usual_us,
                 proposer=sender,
                 previous_time=state.previous_time,

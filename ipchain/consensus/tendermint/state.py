@@ -170,10 +170,15 @@ class State:
             round_state = self.rounds[round_] = Round(round_, self.validators.size)
         return round_state
 
+    @property
+    def previous_block_at(self) -> Micros:
+        """The previous block's timestamp on the monotonic clock."""
+        return self.seat.wall_clock.to_monotonic(self.previous_time)
+
     def pause_us(self, now: Micros) -> Micros:
         """The rest of the block interval, assuming roughly synchronised clocks."""
         interval_us = self.settings.block_interval_us
-        left_us = self.previous_time + interval_us - now
+        left_us = self.previous_block_at + interval_us - now
         if left_us <= 0 or self.height == 1 or self.round > 0 or self.has_paused:
             return 0
         return min(interval_us, left_us)

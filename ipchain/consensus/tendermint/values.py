@@ -53,6 +53,8 @@ def value_fault(
     if proposal.polka is None:
         if batch.proposer != proposer:
             return refusals.WRONG_PROPOSER
-        if not is_timely(batch.proposed_at, now, proposal.round, usual_us):
+        # While ledger time is ahead of the clocks, no later time is timely. The least one moves it no further.
+        is_least_time = batch.proposed_at == previous_time + 1 > now
+        if not is_least_time and not is_timely(batch.proposed_at, now, proposal.round, usual_us):
             return refusals.WRONG_TIME
     return ""

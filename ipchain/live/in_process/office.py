@@ -17,7 +17,7 @@ from ipchain.node.record_writer import MemoryWriter
 from ipchain.node.recording import Recorder
 from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
-from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
+from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import Event
 
 BuildSubmission = Callable[[Micros], tuple[Submitted, Callable[[Micros], None]]]
@@ -101,7 +101,7 @@ class LiveOffice:
             timer_holder=self._links.connect(self.office_id, office.is_committed),
         )
         if self._clock_errors:
-            self._host.faulty_clock = OfficeClock(self._clock.now(), self._clock_errors)
+            self._host.set_clock_errors(self._clock.now(), self._clock_errors)
         if self.is_paused:
             self._host.pause()
         return office

@@ -60,6 +60,7 @@ from ipchain.trace import (
     OfficeStopped,
     RunEnded,
     RunStarted,
+    Sent,
     Trace,
     Watcher,
 )
@@ -102,7 +103,7 @@ class InProcessWorld:
         trace_watchers = watchers(self.verifier) if callable(watchers) else watchers
         self.driver = ScenarioDriver(self, topology, calendar)
         self.trace = Trace(trace_watchers, listeners=self.driver.listeners, keep_messages=keep_messages)
-        self._network = topology.make_network(scenario.seed)
+        self.network = topology.make_network(scenario.seed)
         self.ciphers = create_run_ciphers(scenario.name, self._offices)
         configs = build_office_configs(scenario, signers, self.verifier, None)
         self._configs = {office: replace(config, links=links) for office, config in configs.items()}
@@ -133,7 +134,7 @@ class InProcessWorld:
     def start(self, clock: RunClock) -> None:
         """Start the offices."""
         self.clock = clock
-        network = self._network
+        network = self.network
         flow_control = FlowControl(self.scenario, network, self.at) if network.has_bandwidth_limit else None
         self.links = InProcessLinks(
             self._offices, network, self._run.schedule, clock, self.trace, self._deliver, flow_control
@@ -201,13 +202,17 @@ class InProcessWorld:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
         self._run.at(moment, action)
 
+    def record_message(self, now: Micros, event: Sent | Lost) -> None:
+        """Add a message to the trace."""
+        self.trace.record_message(now, event)
+
     def is_up(self, office: OfficeId) -> bool:
         """Return False between a crash and the restart."""
         return self.hosts[office].office is not None
 
     def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the current state of the link between two offices."""
-        return self._network.get_link(sender, receiver)
+        return self.network.get_link(sender, receiver)
 
     def is_paused(self, office: OfficeId) -> bool:
         """Return whether the office is paused."""

@@ -58,6 +58,7 @@ from ipchain.trace import (
     LedgerShown,
     LifeShown,
     Listeners,
+    Lost,
     NamesShown,
     OfficePaused,
     OfficeResumed,
@@ -65,6 +66,7 @@ from ipchain.trace import (
     RegisterShown,
     RunEnded,
     RunStarted,
+    Sent,
     Trace,
     Watcher,
 )
@@ -112,7 +114,7 @@ class ProcessWorld:
         self._spawn = self._run.spawn
         self._lateness = self._run.lateness_meter
         self.merger = self._run.create_merger(self.trace, self.driver.listeners)
-        self._network = topology.make_network(scenario.seed)
+        self.network = topology.make_network(scenario.seed)
         self._on_frame = on_frame
         self._paced_frames: PacedFrames | None = None
         """None if no link has a bandwidth limit."""
@@ -171,7 +173,7 @@ class ProcessWorld:
         )
         self.emulator = LinkEmulator(
             self._offices,
-            self._network,
+            self.network,
             {kind.code: kind.message.__name__ for kind in list_message_kinds(self.scenario.consensus.name)},
             self._run.now,
             at=self._run.at,
@@ -197,7 +199,7 @@ class ProcessWorld:
                 ledger=self.scenario.ledger,
             )
 
-        if self._network.has_bandwidth_limit:
+        if self.network.has_bandwidth_limit:
             self._paced_frames = PacedFrames(self.scenario, self._run, self.emulator, self.remote_offices)
             self.emulator.try_queue = self._paced_frames.try_queue
             self.listen(self._paced_frames.listeners)
@@ -246,13 +248,17 @@ class ProcessWorld:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
         self._run.at(moment, action)
 
+    def record_message(self, now: Micros, event: Sent | Lost) -> None:
+        """Add a message to the trace."""
+        self.merger.add(now, event)
+
     def is_up(self, office: OfficeId) -> bool:
         """Return False between a crash and the restart."""
         return self.remote_offices[office].status is not None
 
     def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the current state of the link between two offices."""
-        return self._network.get_link(sender, receiver)
+        return self.network.get_link(sender, receiver)
 
     def is_paused(self, office: OfficeId) -> bool:
         """Return whether the office is paused."""

@@ -25,8 +25,6 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.node.wire.last_heard import FRAME_PROOF_BYTES, Recall, Recalled
 from ipchain.node.wire.limits import MAX_ENTRIES, MAX_ITEMS, MAX_MEMBERS, MAX_STRING_BYTES
 from ipchain.node.wire.node_messages import (
-    EndorsementGiven,
-    EndorsementWanted,
     Gone,
     PeerReport,
     RecordGiven,
@@ -34,6 +32,7 @@ from ipchain.node.wire.node_messages import (
     StartHints,
     VersionReport,
 )
+from ipchain.office.endorsements import EndorsementGiven, EndorsementWanted
 from ipchain.office.messages import Relay
 
 

@@ -25,8 +25,6 @@ from ipchain.consensus.tendermint import messages as tendermint
 from ipchain.errors import invariant
 from ipchain.node.wire.last_heard import Recall, Recalled
 from ipchain.node.wire.node_messages import (
-    EndorsementGiven,
-    EndorsementWanted,
     Gone,
     PeerReport,
     RecordGiven,
@@ -34,6 +32,7 @@ from ipchain.node.wire.node_messages import (
     StartHints,
     VersionReport,
 )
+from ipchain.office.endorsements import EndorsementGiven, EndorsementWanted
 from ipchain.office.messages import Relay
 from ipchain.office.send_queue import Traffic
 from ipchain.plugins.plugin import Plugin, build_catalogue

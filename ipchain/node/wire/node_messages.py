@@ -10,8 +10,8 @@ from typing import Final, get_args
 
 from msgspec import Struct
 
-from ipchain.names import Digest
 from ipchain.node.wire.last_heard import Recall, Recalled
+from ipchain.office.endorsements import EndorsementGiven, EndorsementWanted
 
 
 class RecordWanted(Struct, frozen=True, array_like=True, tag=243):
@@ -43,19 +43,6 @@ class StartHints(Struct, frozen=True, array_like=True, tag=246):
 
     height: int
     voter: int
-
-
-class EndorsementWanted(Struct, frozen=True, array_like=True, tag=247):
-    """Asks for a signature on a request that the sender will enter (`office.endorsements.statement`)."""
-
-    statement: bytes
-
-
-class EndorsementGiven(Struct, frozen=True, array_like=True, tag=248):
-    """The sender's signature on the statement with this digest."""
-
-    statement: Digest
-    signature: bytes
 
 
 class PeerReport(Struct, frozen=True, array_like=True, tag=249):

@@ -19,6 +19,7 @@ from ipchain.trace import (
     OfficeStarted,
     OfficeStopped,
 )
+from ipchain.trace.events import ClocksCompared
 
 Pair = tuple[str, str]
 """Two offices in the order of their codes."""
@@ -40,13 +41,15 @@ _NOT_A_TROUBLE: Final = frozenset(
 )
 """A partition shows as `cut-off`, a crash or pause when the office stops, and a key fault leaves the node working."""
 
+_PROCESS_EVENTS: Final = frozenset({OfficeStopped, OfficeStarted, OfficePaused, OfficeResumed})
+
 
 class OfficeConditions:
     """The condition of each office after the events observed so far."""
 
     watches: Final[tuple[type[Event], ...]] = (
         OfficeStopped, OfficeHalted, OfficePaused, OfficeStarted, OfficeResumed,
-        DecisionEnacted, FaultBegan, FaultEnded,
+        DecisionEnacted, FaultBegan, FaultEnded, ClocksCompared,
     )  # fmt: skip
 
     def __init__(self, scenario: Scenario) -> None:
@@ -61,6 +64,7 @@ class OfficeConditions:
         self._active_faults: dict[str, FaultBegan] = {}
         self._severed_by_fault: dict[str, tuple[Pair, ...]] = {}
         self._cut_off: set[str] = set()
+        self._wrong_clocks: tuple[OfficeId, ...] = ()
 
     def observe(self, event: Event) -> None:
         """Apply one event. Kinds that it does not watch are ignored."""
@@ -84,6 +88,10 @@ class OfficeConditions:
                 self._active_faults.pop(event.fault, None)
                 if self._severed_by_fault.pop(event.fault, None):
                     self._update_cut_off()
+            case ClocksCompared():
+                self._wrong_clocks = event.excluded
+        if self._links is not None and type(event) in _PROCESS_EVENTS:
+            self._update_cut_off()
 
     def find_condition(self, office: OfficeId) -> str:
         """Return the first of `CONDITIONS` that applies; empty if nothing is wrong with the office."""
@@ -93,7 +101,7 @@ class OfficeConditions:
             return "paused"
 
         applicable = {self._membership.get(office)}
-        if office in self._cut_off:
+        if office in self._cut_off or office in self._wrong_clocks:
             applicable.add("cut-off")
         for fault in self._active_faults.values():
             if office in fault.targets and fault.kind not in _NOT_A_TROUBLE:
@@ -111,7 +119,9 @@ class OfficeConditions:
 
     def _update_cut_off(self) -> None:
         severed = {pair for pairs in self._severed_by_fault.values() for pair in pairs}
-        self._cut_off = _find_offices_without_majority(self._offices, self._links, severed)
+        self._cut_off = _find_offices_without_majority(
+            self._offices, self._links, severed, self._stopped | self._paused
+        )
 
 
 def list_links(scenario: Scenario) -> tuple[Pair, ...] | None:
@@ -145,14 +155,26 @@ def find_affected_links(
 
 
 def _find_offices_without_majority(
-    offices: Sequence[str], links: Sequence[Pair] | None, severed: set[Pair]
+    offices: Sequence[str], links: Sequence[Pair] | None, severed: set[Pair], down: set[str]
 ) -> set[str]:
-    """Find the offices whose remaining links reach no more than half of all offices."""
-    if not severed:
-        return set()
+    """Find the offices whose remaining links reach no more than half of all offices.
+
+    A route over listed links may end at an office that is `down`, but not pass it.
+    """
+    if links is None:
+        if not severed:
+            return set()
+        links = tuple(combinations(sorted(offices), 2))
+        down = set()
+
+    intact_links = [pair for pair in links if pair not in severed]
     groups = {office: {office} for office in offices}
-    for first, second in combinations(sorted(offices), 2) if links is None else links:
-        if (first, second) not in severed and groups[first] is not groups[second]:
+    for first, second in intact_links:
+        if groups[first] is not groups[second] and down.isdisjoint((first, second)):
             joined = groups[first] | groups[second]
             groups.update(dict.fromkeys(joined, joined))
+    for pair in intact_links:
+        for office, neighbour in (pair, pair[::-1]):
+            if neighbour in down and office not in down:
+                groups[office].add(neighbour)
     return {office for office in offices if 2 * len(groups[office]) <= len(offices)}

@@ -49,7 +49,7 @@ from ipchain.trace import (
     StoreOpened,
     VoteCast,
 )
-from ipchain.trace.events import NEW_STORE, EvidenceHeld, Lied
+from ipchain.trace.events import NEW_STORE, ClocksCompared, EvidenceHeld, Lied
 
 _FAILED_OUTCOMES: Final = ("refused", "invalid", "outdated")
 _CONSEQUENCES: Final = ("membership", "fork", "agreement")
@@ -147,6 +147,8 @@ class TimelineRecorder:
                 self._note_fault_end(event.fault)
             case OfficeStopped() | OfficeStarted() | OfficeResumed() if ledger in self.ledgers:
                 self._note_process(event, ledger)
+            case ClocksCompared():
+                self._note_clocks(event, ledger)
             case OfficeHalted() | SchemaUnread() | StoreOpened():
                 self._note_trouble(event)
             case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
@@ -281,6 +283,13 @@ class TimelineRecorder:
             if (fault.what, fault.ledger, targets) == (ended.what, ended.ledger, ended_targets):
                 return True
         return False
+
+    def _note_clocks(self, event: ClocksCompared, ledger: str) -> None:
+        if event.excluded:
+            clause = say("clocks-differ", offices=self.names.offices(event.excluded))
+            self._note("outage", self.prefix_ledger_name(ledger, clause), "doubt")
+        elif self._now < self.scenario.duration_us:
+            self._note("recovery", self.prefix_ledger_name(ledger, say("clocks-agree")))
 
     def _note_key_change(self, event: KeyChanged, ledger: str) -> None:
         """Report what the ledger does about a key fault. Any other change of a key has the row of its step."""

@@ -145,10 +145,7 @@ def _draw_crash(rng: RandomStream, fault_targets: FaultTargets) -> FaultDetails:
 
 
 def _draw_skew(rng: RandomStream, fault_targets: FaultTargets) -> FaultDetails:
-    """Draw a frozen, coarse or offset clock.
-
-    A fast clock needs twice its offset to recover, so the offset is small enough to end soon after the storm.
-    """
+    """Draw a frozen, coarse or offset clock."""
     roll = rng.below(4)
     target = _draw_target(rng, fault_targets)
     if roll == 0:

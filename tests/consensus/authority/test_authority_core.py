@@ -527,6 +527,7 @@ def bad_blocks(made):
         refusals.OTHER_EPOCH: block(good, epoch=1),
         refusals.WRONG_DIGEST: Signed(sound, large),
         refusals.WRONG_SIZE: block(large),
+        refusals.WRONG_TIME: block(Batch("AA", 3_600_000_000, ())),
         refusals.BAD_SIGNATURE: Signed(forged, good),
         refusals.UNACCEPTABLE: block(unsigned),
         refusals.OUT_OF_TURN: block(Batch("AB", 0, ()), signer="AB"),
