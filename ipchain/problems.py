@@ -42,6 +42,9 @@ COST_ADVICE_CODE: Final = "W627"
 SPELLING_CODE: Final = "W607"
 """The code of the advice on another accepted spelling. The file is valid, so `--strict` lets it pass."""
 
+SHORT_TIMEOUT_CODE: Final = "W652"
+"""The code of the warning about a short timeout. Released scenarios may get it, so `--strict` lets it pass."""
+
 REFUSED_LOAD_CODE: Final = "W632"
 """The code of the warning that an office will refuse a load. A scenario may intend that, so `--strict` lets it pass."""
 

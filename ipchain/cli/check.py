@@ -18,6 +18,7 @@ from ipchain.problems import (
     COST_ADVICE_CODE,
     IGNORED_OPTION_CODE,
     REFUSED_LOAD_CODE,
+    SHORT_TIMEOUT_CODE,
     SPELLING_CODE,
     Problem,
     has_errors,
@@ -81,7 +82,7 @@ def check(
 
     if has_errors(problems):
         return Exit.USAGE_ERROR
-    tolerated_codes = {COST_ADVICE_CODE, IGNORED_OPTION_CODE, REFUSED_LOAD_CODE, SPELLING_CODE}
+    tolerated_codes = {COST_ADVICE_CODE, IGNORED_OPTION_CODE, REFUSED_LOAD_CODE, SHORT_TIMEOUT_CODE, SPELLING_CODE}
     if strict and any(problem.code not in tolerated_codes for problem in problems):
         return Exit.USAGE_ERROR
     return Exit.SUCCESS

@@ -28,13 +28,21 @@ def backoff_us(first_us: Micros, cap_us: Micros, failures: int) -> Micros:
     return min(wait_us, cap_us)
 
 
-def next_step(waited_us: Micros, wait_us: Micros, *, asked: bool) -> tuple[TimeoutStep, Micros]:
-    """Return the action after `waited_us` without progress, and the time until the next check.
+def compute_ask_time(wait_us: Micros, healthy_wait_us: Micros) -> Micros:
+    """Return how long into a timeout an office asks its peers to retransmit, so that one loss causes no leader change.
 
-    At half the timeout the office asks its peers to retransmit, so that one lost message causes no leader change.
+    That is half the timeout, or later if healthy messages take longer, but always before the timeout ends.
     """
+    return max(wait_us // 2, min(healthy_wait_us, wait_us - wait_us // 16 - 1))
+
+
+def next_step(
+    waited_us: Micros, wait_us: Micros, *, asked: bool, healthy_wait_us: Micros = 0
+) -> tuple[TimeoutStep, Micros]:
+    """Return the action after `waited_us` without progress, and the time until the next check."""
     if waited_us >= wait_us:
         return TimeoutStep.GIVE_UP, 0
-    if waited_us >= wait_us // 2:
+    ask_us = compute_ask_time(wait_us, healthy_wait_us)
+    if waited_us >= ask_us:
         return (TimeoutStep.WAIT if asked else TimeoutStep.ASK), wait_us - waited_us
-    return TimeoutStep.WAIT, wait_us // 2 - waited_us
+    return TimeoutStep.WAIT, ask_us - waited_us

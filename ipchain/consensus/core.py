@@ -215,6 +215,8 @@ class CoreContext:
         dice: The replica's random stream, which must be its only source of randomness.
         recovered: The records that it persisted before this start, in write order. They are released once it has
             started.
+        healthy_wait_us: The longest that a replica waits for its leader while no message is lost, as estimated from
+            the scenario's network; 0 if unknown. A retransmission before that would repeat messages in flight.
     """
 
     me: OfficeId
@@ -225,6 +227,7 @@ class CoreContext:
     verifier: Verifier
     dice: RandomStream
     recovered: Sequence[Record]
+    healthy_wait_us: Micros = 0
 
 
 Seat = CoreContext

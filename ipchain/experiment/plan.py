@@ -15,6 +15,7 @@ from ipchain.folder_search import find_files, is_foreign_folder, is_skipped_fold
 from ipchain.problems import (
     IGNORED_OPTION_CODE,
     REFUSED_LOAD_CODE,
+    SHORT_TIMEOUT_CODE,
     SPELLING_CODE,
     InvalidValue,
     Problem,
@@ -257,11 +258,13 @@ def _is_exclusion(file: Path) -> bool:
     return file.parent.name == EXCLUSIONS_FOLDER and is_stored_run(file.parent.parent)
 
 
-_TOLERATED_UNDER_STRICT: Final = frozenset({"W601", "W660", IGNORED_OPTION_CODE, REFUSED_LOAD_CODE, SPELLING_CODE})
+_TOLERATED_UNDER_STRICT: Final = frozenset(
+    {"W601", "W660", IGNORED_OPTION_CODE, REFUSED_LOAD_CODE, SHORT_TIMEOUT_CODE, SPELLING_CODE}
+)
 """Warnings that do not stop a run under `strict`.
 
-Guarantees are then enforced anyway, the run itself shows whether its budget holds and what was refused, and neither an
-accepted spelling nor a setting without effect changes a verdict.
+Guarantees are then enforced anyway, the run itself shows whether its budget and its leaders hold and what was refused,
+and neither an accepted spelling nor a setting without effect changes a verdict.
 """
 
 

@@ -42,6 +42,7 @@ from ipchain.scenario.completing.guarantees import (
     is_audited,
 )
 from ipchain.scenario.data.law_editions import InvalidLaw, get_edition, load_profiles_under
+from ipchain.scenario.message_delays import estimate_healthy_wait
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.costs import SignatureSizes
 from ipchain.scenario.sections.faults import Byzantine
@@ -137,6 +138,7 @@ def build_office_configs(
     )
     key_history = derive_initial_keys(scenario) if changes_keys(scenario) else None
     start = _find_start_date(scenario, scenario.law)
+    healthy_wait_us = estimate_healthy_wait(scenario)
 
     return {
         office.code: OfficeConfig(
@@ -166,6 +168,7 @@ def build_office_configs(
             schema=schemas.get(office.code),
             clock=scenario.clock,
             voting_days=find_voting_days(scenario),
+            healthy_wait_us=healthy_wait_us,
         )
         for office in scenario.offices
     }

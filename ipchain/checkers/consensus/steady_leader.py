@@ -12,6 +12,7 @@ The guarantee presumes links that are fast compared with the timeouts, so it is 
 from typing import Final
 
 from ipchain.checkers.verdict import CheckTally
+from ipchain.consensus.authority.rotation import lap_of
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
@@ -20,6 +21,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Partition
 from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.trace import (
+    TURN_OVER,
     BlockCommitted,
     DecisionEnacted,
     Event,
@@ -50,6 +52,7 @@ class SteadyLeaderGuarantee:
         "_local_faults",
         "_offices",
         "_rotates_leaders",
+        "_skipped_lap",
         "_timeout_us",
         "_tolerated_fault_count",
         "_view_heights",
@@ -84,6 +87,8 @@ class SteadyLeaderGuarantee:
         self._height: Height = 0
         self._view_heights: dict[int, Height] = {}
         """PBFT: the height of the ledger when each view was first requested."""
+        self._skipped_lap = -1
+        """Authority: the last lap that was skipped after a complete lap, because its first signer was barred."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Track faults and leaders, and check an office that gives up on its leader."""
@@ -92,6 +97,8 @@ class SteadyLeaderGuarantee:
                 self._report_if_calm(now, event)
             case RoundEntered(why="no decision"):
                 self._report_if_calm(now, event)
+            case RoundEntered(leader=None) if event.why == TURN_OVER:
+                self._skipped_lap = max(self._skipped_lap, lap_of(event.round))
             # A leader that has only just won may still meet a later candidate.
             case SteppedDown() if self._is_raft and now - self._leader_chosen_at > self._timeout_us:
                 self._report_if_calm(now, event)
@@ -116,7 +123,9 @@ class SteadyLeaderGuarantee:
         """Do nothing: there is no final check."""
 
     def _is_rotation(self, vote: VoteCast) -> bool:
-        """Return whether the vote is a regular rotation: primaries take turns, and the last one has added a block."""
+        """Return whether the vote is a regular rotation: of a skipped lap, or after a primary's turn with a block."""
+        if vote.phase == "give-up":
+            return lap_of(vote.round) <= self._skipped_lap
         if not self._rotates_leaders:
             return False
         height_at_request = self._view_heights.setdefault(vote.round, self._height)

@@ -69,6 +69,7 @@ class CatchUpSession:
             or message.awaited != replica.next_turn
             or message.gave_up >= message.awaited
             or sender not in replica.committee.membership
+            or self._laps.is_backing_off
         ):
             return False
         self._claims.pop(sender, None)
@@ -82,9 +83,9 @@ class CatchUpSession:
             replica.refuse(sender, message, refusals.MALFORMED, out)
             return
         self._laps.on_status(sender, message)
-        if message.asks:
-            if message.committed < replica.executed or message.turn < replica.chain.turn:
-                out.append(Send(sender, self.status(asks=False)))
+        if message.asks and (message.committed < replica.executed or message.turn < replica.chain.turn):
+            out.append(Send(sender, self.status(asks=False)))
+        if message.asks or self._laps.is_backing_off:  # the sender may have been unreachable until now
             self._laps.tell(sender, message.turn, out)
         if not self._is_ahead(message):
             self._claims.pop(sender, None)

@@ -23,7 +23,7 @@ from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.signing import BlockSigner
 from ipchain.consensus.backoff import TimeoutStep, next_step
-from ipchain.consensus.block_timing import BATCH
+from ipchain.consensus.block_timing import BATCH, find_last_block_time
 from ipchain.consensus.core import NOTHING, Broadcast, CoreContext, CoreStatus, Effect, Message, SetTimer
 from ipchain.consensus.safety_kernel import drop_effects_after_halt
 from ipchain.names import Micros, OfficeId
@@ -73,6 +73,7 @@ class AuthorityCore:
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = now
+        replica.loaded_at = find_last_block_time(replica.seat.history, now, replica.settings.block_interval_us)
         is_restart = bool(replica.seat.recovered) or replica.executed > 0
         replica.trace_turn("restart" if is_restart else "start", out)
         if is_restart:
@@ -231,7 +232,9 @@ class AuthorityCore:
             waiting_since = max(waiting_since, min(oldest, now), min(pause_ends, now))
         wait_us = self._timeout_us
         has_asked = self._asked_at is not None and waiting_since <= self._asked_at <= now
-        step, next_check_us = next_step(now - waiting_since, wait_us, asked=has_asked)
+        step, next_check_us = next_step(
+            now - waiting_since, wait_us, asked=has_asked, healthy_wait_us=replica.seat.healthy_wait_us
+        )
         if step is TimeoutStep.GIVE_UP:
             self._laps.give_up(out)
             return

@@ -3,6 +3,7 @@
 After a timeout, an office broadcasts GiveUp with its head, and signs no more blocks in this lap. The next lap begins
 once a majority has done so. Its first signer builds on a block at least as late as the heads of a majority, which
 resolves forks. It skips the offices that it has not heard; they rejoin with the next block after their return.
+A lap that has run to its end is followed at once by the next whose first signer is not barred, by the same messages.
 Source: our design. In Clique another office signs out of turn and the heavier branch wins; that is faster, but can lose
 a final block.
 Bounded: one GiveUp per member.
@@ -17,20 +18,23 @@ from ipchain.consensus.authority.messages import GiveUp, Status
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, first_of, lap_of, last_of
 from ipchain.consensus.authority.safety import SafetyRecord
+from ipchain.consensus.backoff import compute_ask_time
 from ipchain.consensus.core import Broadcast, Effect, Send, SetTimer
 from ipchain.names import Micros, OfficeId
+from ipchain.trace import TURN_OVER
 
 
 class LapChange:
     """The latest GiveUp of each member."""
 
-    __slots__ = ("_begun", "_replica", "_safety", "_said", "resend_timer_runs")
+    __slots__ = ("_begun", "_is_resent", "_replica", "_safety", "_said", "resend_timer_runs")
 
     def __init__(self, replica: Replica, safety: SafetyRecord) -> None:
         self._replica = replica
         self._safety = safety
         self._said: dict[OfficeId, GiveUp] = {}
         self._begun = 0
+        self._is_resent = False
         self.resend_timer_runs = False
 
     def begin_epoch(self) -> None:
@@ -45,11 +49,17 @@ class LapChange:
         """True while this office signs nothing more in its lap."""
         return self._safety.gave_up >= last_of(self._replica.lap)
 
+    @property
+    def is_backing_off(self) -> bool:
+        """True while a GiveUp has had no effect although it was resent, so the next copy may be far off."""
+        return self._is_resent and self.has_given_up
+
     def give_up(self, out: list[Effect]) -> None:
         """Abandon this lap: sign nothing more in it, and broadcast a GiveUp."""
         replica = self._replica
         give_up = self._safety.give_up(replica.committee, replica.chain, last_of(replica.lap), out)
         self._said[replica.me] = give_up
+        self._is_resent = False
         replica.ready[replica.me] = replica.lap + 1
         out.append(Broadcast(give_up))
         self.watch(out)
@@ -59,11 +69,13 @@ class LapChange:
         if not self.resend_timer_runs:
             self.resend_timer_runs = True
             replica = self._replica
-            out.append(SetTimer(timing.RESEND, timing.progress_timeout_us(replica.failures, replica.settings) // 2))
+            timeout_us = timing.progress_timeout_us(replica.failures, replica.settings)
+            out.append(SetTimer(timing.RESEND, compute_ask_time(timeout_us, replica.seat.healthy_wait_us)))
 
     def resend(self, out: list[Effect]) -> None:
         """Broadcast the last GiveUp again."""
         if self._safety.said is not None:
+            self._is_resent = True
             out.append(Broadcast(self._safety.said))
 
     def remember_own(self) -> None:
@@ -168,9 +180,17 @@ class LapChange:
             self._begin(now, self._begun, out)
         while self._said and len(self.gone()) >= replica.committee.majority:
             self._begin(now, replica.lap + 1, out)
-        if self._cannot_progress() and replica.is_member and not self.has_given_up:
+        is_lap_skipped = replica.in_turn is None and self._is_before_planned_lap()
+        if (is_lap_skipped or self._cannot_progress()) and replica.is_member and not self.has_given_up:
+            if is_lap_skipped:
+                replica.trace_turn(TURN_OVER, out)
+                self.resend_timer_runs = False  # the timer of an earlier lap would repeat this GiveUp too soon
             self.give_up(out)
             self.review(now, out)
+
+    def _is_before_planned_lap(self) -> bool:
+        planned_lap = self._replica.planned_lap
+        return planned_lap is not None and self._replica.lap < planned_lap
 
     def _begin(self, now: Micros, lap: int, out: list[Effect]) -> None:
         awaited = self._replica.in_turn
@@ -178,7 +198,9 @@ class LapChange:
             self._replica.failures += 1
             if awaited not in self.gone():
                 self._replica.penalise(awaited)
-        self._replica.enter(now, lap, "given up", out)
+        planned_lap = self._replica.planned_lap
+        is_planned = planned_lap is not None and lap <= planned_lap
+        self._replica.enter(now, lap, TURN_OVER if is_planned else "given up", out)
 
     def _cannot_progress(self) -> bool:
         """Return whether too few members remain in this lap to finalise a block, or its next signer will never sign."""

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.consensus.authority.fork_choice import ForkChoice
 from ipchain.consensus.authority.messages import Header, Signed
-from ipchain.consensus.authority.rotation import Committee, first_of, lap_of, turn_after
+from ipchain.consensus.authority.rotation import Committee, first_of, lap_of, last_of, turn_after
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.core import CoreContext, Effect, Message, Observe
 from ipchain.encoding import digest_of
@@ -106,6 +106,18 @@ class Replica:
         if position != self._position:
             self._position, self._in_turn = position, self.signer_of(self.chain.blocks, self.next_turn)
         return self._in_turn
+
+    @property
+    def planned_lap(self) -> int | None:
+        """After the last turn of a lap, the next lap whose first signer is not barred; otherwise None."""
+        lap = lap_of(self.chain.turn)
+        if self.chain.turn != last_of(lap):
+            return None
+        barred = self.committee.barred(self.signers(self.chain.blocks))
+        lap += 1
+        while self.committee.first_signer(lap) in barred:
+            lap += 1
+        return lap
 
     def signer_of(self, blocks: Sequence[Signed], turn: int) -> OfficeId | None:
         """The signer of a turn, given the blocks after the last decided one."""

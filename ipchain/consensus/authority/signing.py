@@ -42,7 +42,7 @@ class BlockSigner:
             return False
         if turn > self._shown:
             self._shown = turn
-            if replica.chain.turn == turn - 1 > 0:
+            if turn > 1 and (chain.turn == turn - 1 or lap_of(turn) == replica.planned_lap):
                 out.append(Observe(RoundEntered(replica.me, turn, replica.me, TURN_OVER)))
             out.append(Observe(LeaderChosen(replica.me, turn)))
         batch = self._entries(now, out)

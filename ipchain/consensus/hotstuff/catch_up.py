@@ -106,6 +106,7 @@ class CatchUpSession:
             or message.certified != replica.high.view
             or message.view != replica.view
             or sender not in replica.committee.everyone
+            or self._pacemaker.is_backing_off
         ):
             return False
         self._claims.pop(sender, None)
@@ -120,6 +121,8 @@ class CatchUpSession:
         self._claims[sender] = message
         if message.asks:
             self._help(now, sender, message, out)
+        elif self._pacemaker.is_backing_off and message.view <= replica.view:
+            self._pacemaker.show(sender, out)  # the sender may have been unreachable until now
         if self.asked is None and is_ahead(message, replica):
             if self._has_restarted or now - replica.progress_at >= timing.catch_up_wait_us(replica.settings) // 2:
                 self.fetch(now, sender, out)

@@ -62,11 +62,14 @@ class Chaining:
         if final is not None and final.height > (self.final[0] if self.final else replica.executed):
             self.final = (final.height, branch, certificate)
 
-    def grow(self, proposal: Proposal, parent: Branch) -> Branch:
+    def grow(self, now: Micros, proposal: Proposal, parent: Branch) -> Branch:
         """Add a verified node with a verified certificate to the tree."""
         replica = self._replica
         if parent.certificate is None:
             self._certify(parent, proposal.justify)
+        if proposal.batch.entries and replica.tree.loaded == 0 and proposal.node.view == replica.view:
+            # The view may have begun long ago, before an idle period or the block interval.
+            replica.progress_at = now
         branch = replica.tree.add(proposal, parent)
         if replica.high.node == branch.name:
             self._certify(branch, replica.high)
@@ -86,6 +89,9 @@ class Chaining:
         replica = self._replica
         node = proof.nodes[0]
         height = replica.executed = node.height
+        if batch.entries and node.name not in replica.tree.nodes:
+            # The block was fetched, and its leader may still be pausing.
+            replica.loaded_at = max(replica.loaded_at or 0, min(batch.proposed_at, now))
         replica.tree.move_root(node)
         replica.progress_at = now
         self.unexecuted = batch

@@ -16,7 +16,7 @@ from collections.abc import Callable, Sequence
 
 from ipchain.consensus.anti_entropy import STATUS, next_status
 from ipchain.consensus.backoff import TimeoutStep, next_step
-from ipchain.consensus.block_timing import BATCH
+from ipchain.consensus.block_timing import BATCH, find_last_block_time
 from ipchain.consensus.core import NOTHING, Broadcast, CoreContext, CoreStatus, Effect, Message, Receive, SetTimer
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff import settings as timing
@@ -135,6 +135,7 @@ class HotStuffCore:
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = now
+        replica.loaded_at = find_last_block_time(replica.seat.history, now, replica.settings.block_interval_us)
         is_restart = bool(replica.seat.recovered) or replica.executed > 0
         replica.trace_leader("restart" if is_restart else "start", out)
         if is_restart:
@@ -309,7 +310,9 @@ class HotStuffCore:
             waiting_since = max(waiting_since, oldest, min(pause_ends, now))
         wait_us = timing.progress_timeout_us(replica.failures, replica.settings)
         has_asked = self._asked_at is not None and self._asked_at >= waiting_since
-        step, next_check_us = next_step(now - waiting_since, wait_us, asked=has_asked)
+        step, next_check_us = next_step(
+            now - waiting_since, wait_us, asked=has_asked, healthy_wait_us=replica.seat.healthy_wait_us
+        )
         if step is TimeoutStep.GIVE_UP:
             self._pacemaker.give_up(now, replica.committee.last_of_window(replica.view), out)
             return

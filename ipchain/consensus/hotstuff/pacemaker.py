@@ -90,6 +90,11 @@ class Pacemaker:
         if timeout is not None and self.has_given_up:
             out.append(Send(to, timeout))
 
+    @property
+    def is_backing_off(self) -> bool:
+        """True while a TIMEOUT has had no effect although it was resent, so the next copy may be far off."""
+        return self._repeats > 0 and self.has_given_up
+
     def remember_own(self, now: Micros, out: list[Effect]) -> None:
         """After a restart, count this office's own TIMEOUT again."""
         replica = self._replica

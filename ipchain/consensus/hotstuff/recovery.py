@@ -76,6 +76,6 @@ def _restore_proposal(replica: Replica, chaining: Chaining, proposal: Proposal) 
         replica.restore_view(proposal.node.view, proposal.entry_certificate)
     parent = replica.tree.nodes.get(proposal.node.parent)
     if parent is not None:
-        chaining.grow(proposal, parent)
+        chaining.grow(0, proposal, parent)
     elif proposal.node.height > replica.executed:
         replica.tree.wait(proposal.batch.proposer, proposal)

@@ -25,7 +25,8 @@ class Replica:
     - `entry_certificate` is the TC that started the view, None after a QC.
     - `high` is the highest known certificate, even if its node is missing.
     - `executed` is the committed height. `failures` counts the leaders that failed since, seen here or not.
-    - `progress_at` is the time of the last new view or commit, `loaded_at` that of the last proposal with entries.
+    - `progress_at` is the time of the last new view or commit, or of the proposal that ended a pause.
+    - `loaded_at` is the time of the last proposal with entries.
     - `beginning` is the unsigned certificate at the start of the epoch; None afterwards.
     - `wants_help_of` tells `core` which peer has data that this replica lacks.
     """

@@ -62,7 +62,7 @@ class Voting:
             node, replica.high, (replica.entry_certificate,) if replica.entry_certificate else (), signature, batch
         )
         self._handed_out = node.name
-        self._chaining.grow(proposal, parent)
+        self._chaining.grow(now, proposal, parent)
         replica.safety.bind(committee, proposal, out)
         out.append(Broadcast(proposal))
         self._collect(now, proposal, out)
@@ -232,7 +232,7 @@ class Voting:
         elif not replica.seat.pending.acceptable(batch, node.height):
             refusal = refusals.UNACCEPTABLE
         else:
-            branch = self._chaining.grow(message, parent)
+            branch = self._chaining.grow(now, message, parent)
             if batch.entries:
                 replica.loaded_at = now
             # Others may build on an old proposal, so it joins the tree. A vote would endorse its timestamp.

@@ -166,7 +166,7 @@ class HubFollower:
             out.append(Send(self._hub, Held(committed)))
         elif not self._ask_timer_runs:
             self._ask_timer_runs = True
-            out.append(SetTimer(ASK, self._settings.reminder_us // 4))
+            out.append(SetTimer(ASK, max(self._settings.reminder_us // 4, self._seat.healthy_wait_us // 2)))
 
     def _ask(self, committed: Height, out: list[Effect]) -> None:
         """Request a page of decisions: from the hub first, and from the next office after each unanswered request."""
@@ -178,4 +178,4 @@ class HubFollower:
         self._asked_up_to = committed + PAGE
         self._ask_timer_runs = True
         out.append(Send(member, Missed(committed + 1)))
-        out.append(SetTimer(ASK, self._settings.reminder_us))
+        out.append(SetTimer(ASK, max(self._settings.reminder_us, self._seat.healthy_wait_us)))

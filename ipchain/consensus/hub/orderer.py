@@ -58,7 +58,16 @@ ROUND: Final = 0
 class Orderer:
     """The core of the hub. Raises InvariantViolation if its ledger is shorter than its records require."""
 
-    __slots__ = ("_batch_timer_runs", "_held", "_me", "_ordered_at", "_reminder_runs", "_seat", "_settings")
+    __slots__ = (
+        "_awaited_height",
+        "_batch_timer_runs",
+        "_held",
+        "_me",
+        "_ordered_at",
+        "_reminder_runs",
+        "_seat",
+        "_settings",
+    )
 
     def __init__(self, seat: CoreContext, settings: HubSettings) -> None:
         self._seat = seat
@@ -68,6 +77,8 @@ class Orderer:
         self._ordered_at: Micros | None = None
         self._batch_timer_runs = False
         self._reminder_runs = False
+        self._awaited_height: Height = 0
+        """The height when the reminder was set. Later blocks and their acknowledgements may be in flight."""
         if seat.recovered:
             self._compare_with_ledger(seat.recovered[-1])
 
@@ -115,7 +126,7 @@ class Orderer:
             self._order(now, out)
         else:
             self._reminder_runs = False
-            self._remind(self._seat.history.height, out)
+            self._remind(self._awaited_height, out)
         return out or NOTHING
 
     # ---- ordering -------------------------------------------------------------------------------
@@ -138,7 +149,7 @@ class Orderer:
             self._ordered_at = now
             due = now + interval_us
         if height > self._seat.history.height:
-            self._will_remind(out)
+            self._will_remind(height, out)
         if due > now and self._seat.pending.oldest_since() is not None:
             # Ordered entries leave the mempool only after execution, so this check may be unnecessary, but it is cheap.
             self._batch_timer_runs = True
@@ -166,15 +177,16 @@ class Orderer:
         self._held[sender] = max(message.height, self._held.get(sender, 0))
         return NOTHING
 
-    def _remind(self, height: Height, out: list[Effect]) -> None:
-        """Send the current height to every office that has not acknowledged it."""
+    def _remind(self, awaited_height: Height, out: list[Effect]) -> None:
+        """Send the current height to every office that has not acknowledged the awaited one."""
+        height = self._seat.history.height
         peers = self._seat.roster.at(height).peers_of(self._me)
-        behind = [peer for peer in peers if self._held.get(peer, 0) < height]
-        out.extend(Send(peer, Standing(height)) for peer in behind)
-        if behind:
-            self._will_remind(out)
+        out.extend(Send(peer, Standing(height)) for peer in peers if self._held.get(peer, 0) < awaited_height)
+        if any(self._held.get(peer, 0) < height for peer in peers):
+            self._will_remind(height, out)
 
-    def _will_remind(self, out: list[Effect]) -> None:
+    def _will_remind(self, height: Height, out: list[Effect]) -> None:
         if not self._reminder_runs:
             self._reminder_runs = True
-            out.append(SetTimer(REMIND, self._settings.reminder_us))
+            self._awaited_height = height
+            out.append(SetTimer(REMIND, max(self._settings.reminder_us, self._seat.healthy_wait_us)))

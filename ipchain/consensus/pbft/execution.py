@@ -75,13 +75,15 @@ OVERRULED = "a quorum decided otherwise than this ledger says"
 class Execution:
     """Buffers decisions and executes them in order. `state_digest` covers everything executed."""
 
-    __slots__ = ("_replica", "checkpoints", "state_digest", "waiting")
+    __slots__ = ("_replica", "announced_at", "checkpoints", "state_digest", "waiting")
 
     def __init__(self, replica: Replica) -> None:
         self._replica = replica
         self.checkpoints = Checkpoints(replica.committee)
         self.waiting: dict[int, tuple[Batch, CommitCertificate]] = {}
         self.state_digest: Digest = replica.committee.beginning.digest
+        self.announced_at: Micros | None = None
+        """When this office last sent a new CHECKPOINT."""
 
     def resume(self, base: CheckpointCertificate) -> None:
         """Recompute the state digest from the ledger after a restart.
@@ -141,27 +143,16 @@ class Execution:
             replica.progress_at = now
             if batch.entries and replica.active:
                 replica.changes_since_progress = 0
-        if self._rotates_after(certificate):
+        if batch.entries:
+            slot = replica.slots.by_sequence.get(sequence)
+            # The arrival of a fetched or recovered block is unknown.
+            arrived_at = slot.accepted_at if slot and slot.accepted_at else min(batch.proposed_at, now)
+            replica.pause_ends_at = arrived_at + replica.settings.block_interval_us
+        if replica.active and certificate.view == replica.view and replica.ends_turn(replica.view, sequence):
             replica.leave_why = "rotation"
         if sequence > replica.low and sequence in self.checkpoints.own:
+            self.announced_at = now
             self.announce(sequence, out)
-
-    def _rotates_after(self, certificate: CommitCertificate) -> bool:
-        """True if this decision ends its primary's turn.
-
-        A decision carried over from an earlier view ends no turn, and a sole member never rotates.
-        """
-        replica, rotation_interval = self._replica, self._replica.settings.rotate_after
-        if (
-            rotation_interval is None
-            or replica.committee.size == 1
-            or certificate.sequence % rotation_interval
-            or not replica.active
-            or certificate.view != replica.view
-        ):
-            return False
-        carried = replica.new_view.carried if replica.new_view is not None else ()
-        return not carried or certificate.sequence > carried[-1].sequence
 
     def _step(self, sequence: int, batch: Batch) -> None:
         self.state_digest = next_state_digest(self.state_digest, sequence, batch.digest)
@@ -180,8 +171,10 @@ class Execution:
         if certificate is not None:
             self.stabilise(certificate, out)
 
-    def announce_again(self, out: list[Effect]) -> None:
+    def announce_again(self, now: Micros, out: list[Effect]) -> None:
         """Repeat unstable CHECKPOINTs. If too many are lost, the window stays full in every view."""
+        if self.announced_at is not None and 0 <= now - self.announced_at < self._replica.seat.healthy_wait_us:
+            return  # the peers' votes may be in flight
         for sequence in sorted(self.checkpoints.own):
             if sequence > self._replica.low:
                 self.announce(sequence, out)

@@ -18,7 +18,7 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from ipchain.consensus.anti_entropy import STATUS, next_status
-from ipchain.consensus.block_timing import BATCH
+from ipchain.consensus.block_timing import BATCH, find_last_block_time
 from ipchain.consensus.core import (
     NOTHING,
     Broadcast,
@@ -163,6 +163,8 @@ class PbftMember:
         ):
             self._normal.on_non_member(sender, message, out)
         else:
+            if not replica.active:
+                self._changer.on_heard(now, sender, message, out)
             handler(now, sender, message, out)
             # Every change that needs further action shows in one of these.
             if out or replica.wants_help or self._changer.has_news or self._execution.waiting:
@@ -194,6 +196,10 @@ class PbftMember:
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = replica.entered_at = now
+        interval_us = replica.settings.block_interval_us
+        replica.loaded_at = find_last_block_time(replica.seat.history, now, interval_us)
+        if replica.loaded_at is not None:
+            replica.pause_ends_at = replica.loaded_at + interval_us
         is_restart = bool(replica.seat.recovered) or replica.executed > 0
         if replica.active:
             self._show_view("restart" if is_restart else "start", out)
@@ -202,7 +208,7 @@ class PbftMember:
             self._changer.remember_own()
             self._changer.resend(now, out)
         if is_restart:
-            self._execution.announce_again(out)
+            self._execution.announce_again(now, out)
             self._catch_up.ask(now, out)
         return self._settled(now, out)
 
@@ -221,7 +227,7 @@ class PbftMember:
             replica.wants_help = not replica.active
         elif timer == STATUS:
             out.append(Broadcast(self._catch_up.status(asks=not replica.active)))
-            self._execution.announce_again(out)
+            self._execution.announce_again(now, out)
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(out)

@@ -31,13 +31,12 @@ EarlyMessage = PrePrepare | Prepare | CommitVote
 class NormalCase:
     """Pre-prepare, prepare and commit at one replica."""
 
-    __slots__ = ("_early", "_last_proposal", "_new_view_contents", "_replica", "_voting", "pause")
+    __slots__ = ("_early", "_new_view_contents", "_replica", "_voting", "pause")
 
     def __init__(self, replica: Replica, voting: Voting, new_view_contents: NewViewContents) -> None:
         self._replica = replica
         self._voting = voting
         self._new_view_contents = new_view_contents
-        self._last_proposal: Micros | None = None
         self.pause = BlockPacer()
         self._early: dict[OfficeId, list[EarlyMessage]] = {}
 
@@ -54,7 +53,7 @@ class NormalCase:
             return False
         epoch_ends = replica.last is not None
         interval_us = replica.settings.block_interval_us
-        if not (epoch_ends or self.pause.is_over(now, self._last_proposal, interval_us, out)):
+        if not (epoch_ends or self.pause.is_over(now, replica.loaded_at, interval_us, out)):
             return False
         batch = replica.seat.pending.next_batch(now, replica.settings.block_size)
         if batch is None:
@@ -62,7 +61,6 @@ class NormalCase:
                 return False
             # Other members wait for this epoch to end: fill what is left of it, without a pause.
             batch = null_request(replica.me)
-        self._last_proposal = now
         view, sequence, digest = replica.view, replica.next_sequence, batch.digest
         replica.next_sequence = sequence + 1
         statement = vote_statement(PRE_PREPARE, view, sequence, digest)

@@ -30,6 +30,8 @@ class Replica:
     - `last` is the last sequence of the epoch, if known. `settled` is the last sequence whose members are known; the
       replica never votes above it. `held_back` is True if the window reaches further.
     - `entered_at` is when this replica entered the view or started in it.
+    - `loaded_at` is when it last accepted a proposal. `pause_ends_at` is the end of the block interval after the last
+      executed block, until which the primary may be silent.
     - `changes_since_progress` counts view changes since a request was executed in an active view.
     - `shown` is when each office was last sent the VIEW-CHANGE or NEW-VIEW, and the number of repeats.
     - `wants_help`, `view_changed` and `leave_why` are flags for `member`, set while an input is handled.
@@ -52,12 +54,14 @@ class Replica:
         "last",
         "leads",
         "leave_why",
+        "loaded_at",
         "low",
         "me",
         "my_seat",
         "new_view",
         "newest",
         "next_sequence",
+        "pause_ends_at",
         "prepared",
         "primary",
         "progress_at",
@@ -104,6 +108,8 @@ class Replica:
         self.highest_accepted = 0
         self.progress_at: Micros = 0
         self.entered_at: Micros = 0
+        self.loaded_at: Micros | None = None
+        self.pause_ends_at: Micros = 0
         self.changes_since_progress = 0
         self.wants_help = False
         self.view_changed = False
@@ -139,6 +145,17 @@ class Replica:
     def is_past(self, view: int) -> bool:
         """True if this view has already started or ended here."""
         return view < self.view or (view == self.view and self.active)
+
+    def ends_turn(self, view: int, sequence: int) -> bool:
+        """True if the primaries rotate after this proposal of this view.
+
+        A proposal carried over from an earlier view ends no turn, and a sole member never rotates.
+        """
+        rotation_interval = self.settings.rotate_after
+        if rotation_interval is None or self.committee.size == 1 or sequence % rotation_interval:
+            return False
+        carried = self.new_view.carried if self.new_view is not None and self.new_view.view == view else ()
+        return not carried or sequence > carried[-1].sequence
 
     def broadcast_view_message(self, now: Micros, message: ViewChange | NewView, out: list[Effect]) -> None:
         """Broadcast the current VIEW-CHANGE or NEW-VIEW."""

@@ -8,7 +8,7 @@ Not here: the rules themselves (`view_change`), which are pure; epochs.
 
 from typing import Final
 
-from ipchain.consensus.core import CancelTimer, Effect, Observe, Send, SetTimer
+from ipchain.consensus.core import CancelTimer, Effect, Message, Observe, Send, SetTimer
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft import settings as timing
 from ipchain.consensus.pbft.execution import Execution
@@ -35,7 +35,7 @@ from ipchain.consensus.pbft.view_change import (
 )
 from ipchain.consensus.safety_kernel import WHOLE_TERM
 from ipchain.names import Micros, OfficeId
-from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown
+from ipchain.trace import TURN_OVER, LeaderChosen, RoundEntered, SteppedDown
 
 FAR: Final = 64
 """A VIEW-CHANGE further ahead than this is not kept; only its view is remembered, for joining."""
@@ -54,6 +54,7 @@ class ViewChanger:
         "_reminded",
         "_repeats",
         "_replica",
+        "_silent",
         "has_news",
         "waits_for_new_view",
     )
@@ -67,6 +68,8 @@ class ViewChanger:
         self._repeats = 0
         self._reminded: set[OfficeId] = set()
         """The members that were resent a message of an earlier view since this office's last VIEW-CHANGE."""
+        self._silent: set[OfficeId] = set()
+        """The members that have not been heard since the last resend."""
         self.has_news = False
         """True if a new VIEW-CHANGE has not been acted on yet."""
         self.waits_for_new_view = False
@@ -106,13 +109,29 @@ class ViewChanger:
         assert replica.view_change is not None, replica.view
         self._repeats += 1
         self._reminded.clear()
+        self._silent = set(replica.committee.offices)
         replica.broadcast_view_message(now, replica.view_change, out)
         self._resend_later(out)
 
     def _resend_later(self, out: list[Effect]) -> None:
         replica = self._replica
         wait_us = timing.resend_wait_us(self._repeats, replica.changes_since_progress, replica.settings)
-        out.append(SetTimer(timing.RESEND, wait_us))
+        out.append(SetTimer(timing.RESEND, max(wait_us, replica.seat.healthy_wait_us)))
+
+    def on_heard(self, now: Micros, sender: OfficeId, message: Message, out: list[Effect]) -> None:
+        """Between views, send the pending VIEW-CHANGE at once to a member that may have missed every copy.
+
+        That is a member that was silent since the last resend, or one that still repeats its own VIEW-CHANGE.
+        """
+        replica = self._replica
+        if not self._repeats or replica.view_change is None or sender not in replica.shown:
+            return
+        sent_at, repeats = replica.shown[sender]
+        is_repeating = type(message) is ViewChange and now - sent_at >= replica.settings.status_interval_us
+        if sender in self._silent or is_repeating:
+            self._silent.discard(sender)
+            replica.shown[sender] = (now, repeats)
+            out.append(Send(sender, abbreviate_if_large(replica.view_change)))
 
     def remember_own(self) -> None:
         """Restore this office's own VIEW-CHANGEs, including those for earlier views, after a restart between views."""
@@ -240,9 +259,19 @@ class ViewChanger:
             return
         self._enter(now, message, out)
 
+    def _is_rotation(self, message: NewView) -> bool:
+        """True if the previous view prepared the last proposal of its turn, whether or not it was executed here."""
+        previous_view = message.view - 1
+        return any(
+            certificate.view == previous_view and self._replica.ends_turn(previous_view, certificate.sequence)
+            for view_change in message.view_changes
+            for certificate in view_change.prepared
+        )
+
     def _enter(self, now: Micros, message: NewView, out: list[Effect]) -> None:
         replica = self._replica
         view = message.view
+        is_rotation = self._is_rotation(message)
         # V and O must be durable before the NEW-VIEW or any vote in the view is sent.
         replica.safety.persist(ViewEntered(message), out)
         replica.move_to(view, active=True)
@@ -250,6 +279,10 @@ class ViewChanger:
         replica.new_view = message
         replica.view_change = None
         replica.progress_at = replica.entered_at = now
+        if not is_rotation:
+            # The replicas may disagree about the failed primary's last proposal, so its successor does not pause.
+            replica.loaded_at = None
+            replica.pause_ends_at = 0
         replica.highest_accepted = 0
         replica.slots.open(view, replica.committee.primary_seat(view))
         self.waits_for_new_view = False
@@ -257,7 +290,7 @@ class ViewChanger:
             for past_view in [stored_view for stored_view in by_view if stored_view <= view]:
                 del by_view[past_view]
         out.extend((CancelTimer(timing.RESEND), CancelTimer(timing.VIEW_CHANGE)))
-        out.append(Observe(RoundEntered(replica.me, view, replica.primary, "new view")))
+        out.append(Observe(RoundEntered(replica.me, view, replica.primary, TURN_OVER if is_rotation else "new view")))
         if replica.leads:
             for carried in message.carried:
                 replica.bind(PRE_PREPARE, view, carried.sequence, carried.digest.hex(), out)

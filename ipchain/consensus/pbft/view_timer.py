@@ -54,12 +54,14 @@ class ViewTimer:
         wait_start = max(waiting_since, replica.progress_at)
         wait_us = timing.view_change_wait_us(replica.changes_since_progress, replica.settings)
         has_asked = self._asked_at is not None and self._asked_at >= wait_start
-        step, next_check_us = next_step(now - wait_start, wait_us, asked=has_asked)
+        step, next_check_us = next_step(
+            now - wait_start, wait_us, asked=has_asked, healthy_wait_us=replica.seat.healthy_wait_us
+        )
         if step is TimeoutStep.GIVE_UP:
             self._changer.leave(now, replica.view + 1, "no progress", out)
             return
         oldest = replica.seat.pending.oldest_since()
-        age_limit_us = max(replica.settings.request_age_limit_us, wait_us)
+        age_limit_us = max(replica.settings.request_age_limit_us, replica.settings.block_interval_us + wait_us)
         if oldest is not None and now - max(oldest, replica.entered_at) >= age_limit_us:
             # The primary executes other entries but not this one, so it may be censoring.
             self._changer.leave(now, replica.view + 1, "an entry waits too long", out)
@@ -69,16 +71,19 @@ class ViewTimer:
             self._catch_up.ask(now, out)
         self.runs = True
         self.changes = replica.changes_since_progress
-        out.append(SetTimer(timing.VIEW_CHANGE, next_check_us))
+        out.append(SetTimer(timing.VIEW_CHANGE, min(next_check_us, wait_us)))
 
     def _waiting_since(self) -> Micros | None:
-        """Return when the oldest unexecuted entry or accepted proposal began to wait; None if none waits."""
+        """Return when the oldest unexecuted entry or accepted proposal began to wait; None if none waits.
+
+        An entry begins to wait when the block interval is over, which may be in the future.
+        """
         replica = self._replica
         slots = map(replica.slots.by_sequence.get, range(replica.executed + 1, replica.highest_accepted + 1))
         start_times = [slot.accepted_at for slot in slots if slot is not None and slot.digest is not None]
         oldest = replica.seat.pending.oldest_since()
         if oldest is not None:
-            start_times.append(oldest)
+            start_times.append(max(oldest, replica.pause_ends_at))
         if replica.last is not None:
             start_times.append(replica.progress_at)  # the rest of the epoch must still be filled
         return min(start_times, default=None)

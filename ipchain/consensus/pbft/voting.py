@@ -33,6 +33,7 @@ class Voting:
         self.keep_body(message.sequence, message.batch)
         slot.accept(now, message.digest, message.signature)
         slot.batch = message.batch
+        replica.loaded_at = now
         replica.highest_accepted = max(replica.highest_accepted, message.sequence)
         replica.safety.persist(Accepted(message), out)
 

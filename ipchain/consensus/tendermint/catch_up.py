@@ -52,6 +52,7 @@ class CatchUpSession:
         "_claims",
         "_early",
         "_mark",
+        "_may_have_idled",
         "_message_log",
         "_repeats",
         "_state",
@@ -72,6 +73,8 @@ class CatchUpSession:
         self._asked_from: Height = 0
         self._mark: tuple[Height, int, Step] | None = None
         self._repeats = 0
+        self._may_have_idled = False
+        """True if the repair timer may have been set before there was anything to wait for."""
 
     # ---- noticing that nothing changes ----------------------------------------------------------
 
@@ -82,21 +85,37 @@ class CatchUpSession:
         if position != self._mark:
             self._mark = position
             self._repeats = 0
+            self._may_have_idled = state.round == 0 and state.step in {Step.PROPOSE, Step.OBSERVE}
         elif state.timeouts.is_set(timeouts.REPAIR) or (state.is_idle and not self._is_behind()):
             return
-        state.timeouts.schedule(
-            timeouts.REPAIR, now, state.pause_us(now) + timeouts.repair_wait_us(self._repeats, state.settings), out
-        )
+        state.timeouts.schedule(timeouts.REPAIR, now, state.pause_us(now) + self._repair_wait_us, out)
+
+    @property
+    def _repair_wait_us(self) -> Micros:
+        state = self._state
+        return max(timeouts.repair_wait_us(self._repeats, state.settings), state.seat.healthy_wait_us)
 
     def on_repair_timer(self, now: Micros, out: list[Effect]) -> None:
         """Ask all peers for help after a period without progress, unless there is nothing to decide."""
         state = self._state
         if state.is_idle and not self._is_behind():
             return
+        if self._may_have_idled:
+            self._may_have_idled = False
+            oldest = state.seat.pending.oldest_since()
+            waited_us = 0 if oldest is None else max(0, now - oldest)
+            if waited_us < self._repair_wait_us:
+                state.timeouts.schedule(timeouts.REPAIR, now, self._repair_wait_us - waited_us, out)
+                return
         self._repeats += 1
         self.ask(out)
         if self.asked is None:
             self._fetch_from_next(state.me, now, out)
+
+    @property
+    def _is_backing_off(self) -> bool:
+        """True while repeated requests for help have had no effect, so the next one may be far off."""
+        return self._repeats > 1
 
     def ask(self, out: list[Effect]) -> None:
         """Broadcast a status that asks for help."""
@@ -119,6 +138,7 @@ class CatchUpSession:
             or message.round > state.highest
             or sender not in state.validators.seat_of
             or sender in self._claims
+            or self._is_backing_off
         )
 
     def on_status(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
@@ -144,6 +164,9 @@ class CatchUpSession:
                             Send(sender, own_message)
                             for own_message in self.own_messages(round_, with_proposal=not has_proposal)
                         )
+            elif self._is_backing_off:
+                # The sender may have been unreachable until now.
+                out.extend(Send(sender, vote) for vote in self.own_messages(state.current_round, with_proposal=False))
 
     def own_messages(self, round_: Round, *, with_proposal: bool) -> list[Proposal | Vote]:
         """This office's messages of a round, in order."""

@@ -33,6 +33,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W642": True,
     "W650": True,
     "W651": True,
+    "W652": True,
     "W660": True,
 }
 """By code. `error_pages.toml` explains each."""
