@@ -217,6 +217,8 @@ class CoreContext:
             started.
         healthy_wait_us: The longest that a replica waits for its leader while no message is lost, as estimated from
             the scenario's network; 0 if unknown. A retransmission before that would repeat messages in flight.
+        reordering_us: The longest by which jitter lets a message overtake an earlier one; 0 if unknown. A gap that is
+            younger than this need not be a loss.
     """
 
     me: OfficeId
@@ -228,6 +230,7 @@ class CoreContext:
     dice: RandomStream
     recovered: Sequence[Record]
     healthy_wait_us: Micros = 0
+    reordering_us: Micros = 0
 
 
 Seat = CoreContext

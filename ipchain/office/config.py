@@ -92,7 +92,7 @@ class OfficeConfig(Struct, frozen=True):
     - `reports_blocks`: one `BlockExecuted` takes the place of the events for the entries of a block.
     - `clock`: converts the time of a block to ledger time, which includes the time that a dated run omits.
     - `voting_days`: the jumps of the legal calendar whose days the council adds to its time.
-    - `healthy_wait_us`: the longest wait for the leader while no message is lost (`CoreContext`).
+    - `healthy_wait_us`, `reordering_us`: how long to wait before a message counts as lost (`CoreContext`).
     """
 
     me: OfficeId
@@ -129,6 +129,7 @@ class OfficeConfig(Struct, frozen=True):
     clock: RunClock = CONTINUOUS
     voting_days: VotingDays = NO_VOTING_DAYS
     healthy_wait_us: Micros = 0
+    reordering_us: Micros = 0
 
     def get_ring(self, role: KeyRole) -> KeyRing:
         """Return the ring of event or consensus keys. The office's keys must be changeable."""

@@ -26,9 +26,6 @@ _VOTE_BYTES: Final = 250
 _DEVIATIONS: Final = 4
 """How many standard deviations of the jitter a wait allows for."""
 
-_WRITES_PER_DELAY: Final = 2
-"""A message may wait for a write in progress, and its answer waits for its own."""
-
 _PICOS_PER_US: Final = 1_000_000
 
 _PER_BYTE_OPERATIONS: Final = frozenset(("send_byte", "receive_byte"))
@@ -58,24 +55,32 @@ def estimate_healthy_wait(scenario: Scenario) -> Micros:
     slowest_us = max(round_trips[-1] for round_trips in round_trips_by_member)
     quorum_us = median_high(round_trips[:peer_count][-1] for round_trips in round_trips_by_member)
     delay_count = count_awaited_delays(scenario)
-    overhead_us = delay_count * _estimate_overhead(scenario, peer_count)
+    overhead_us = delay_count * _estimate_overhead(scenario, peer_count) + 1  # a timer wins a tie with a message
 
     settings = scenario.consensus.settings
     if isinstance(settings, RaftSettings):
-        # The leader waits for a majority's replies, and a follower for the next heartbeat.
+        # The leader waits for a majority's replies, and a follower for the next heartbeat. One late message does no
+        # harm, because heartbeats repeat.
         jitter_us = _estimate_jitter(scenario, quorum_us // 2, delay_count)
-        return max(quorum_us + overhead_us, settings.heartbeat_us) + jitter_us
+        return max(quorum_us + overhead_us + jitter_us // 4, settings.heartbeat_us + jitter_us // 2)
 
     path_us = slowest_us + (quorum_us if isinstance(settings, PbftSettings) else 0)
     relay_us = estimate_transmission(scenario, estimate_message_size(scenario))
-    return path_us + _estimate_jitter(scenario, slowest_us // 2, delay_count) + overhead_us + relay_us
+    # A message may also wait for a write that is in progress.
+    queueing_us = delay_count * scenario.network.disk_us
+    return path_us + _estimate_jitter(scenario, slowest_us // 2, delay_count) + overhead_us + queueing_us + relay_us
+
+
+def estimate_reordering(scenario: Scenario) -> Micros:
+    """Estimate the longest by which a message overtakes an earlier one: the jitter of both."""
+    return _estimate_jitter(scenario, max(compute_route_delays(scenario).values(), default=0), 2)
 
 
 def _estimate_overhead(scenario: Scenario, vote_count: int) -> Micros:
     """Estimate what one message delay costs besides the link's delay: transmission, processing and disk."""
     network = scenario.network
     processing_us = vote_count * (network.processing_us + estimate_cpu_time(scenario))
-    fixed_us = network.handling_us + _WRITES_PER_DELAY * network.disk_us
+    fixed_us = network.handling_us + network.disk_us
     return estimate_transmission(scenario, _VOTE_BYTES) + processing_us + fixed_us
 
 

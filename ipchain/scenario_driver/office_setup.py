@@ -42,7 +42,7 @@ from ipchain.scenario.completing.guarantees import (
     is_audited,
 )
 from ipchain.scenario.data.law_editions import InvalidLaw, get_edition, load_profiles_under
-from ipchain.scenario.message_delays import estimate_healthy_wait
+from ipchain.scenario.message_delays import estimate_healthy_wait, estimate_reordering
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.costs import SignatureSizes
 from ipchain.scenario.sections.faults import Byzantine
@@ -139,6 +139,7 @@ def build_office_configs(
     key_history = derive_initial_keys(scenario) if changes_keys(scenario) else None
     start = _find_start_date(scenario, scenario.law)
     healthy_wait_us = estimate_healthy_wait(scenario)
+    reordering_us = estimate_reordering(scenario)
 
     return {
         office.code: OfficeConfig(
@@ -169,6 +170,7 @@ def build_office_configs(
             clock=scenario.clock,
             voting_days=find_voting_days(scenario),
             healthy_wait_us=healthy_wait_us,
+            reordering_us=reordering_us,
         )
         for office in scenario.offices
     }

@@ -6,13 +6,14 @@
 
 The cases vary one setting at a time, then link two ledgers, then draw 300 combinations of settings. The flags are:
 
-LEADER   an unplanned leader change, or a vote for one
+LEADER   an unplanned leader change, or on lossless links a vote for one
 STALL    a request was not committed, or an invariant does not hold
 RESEND   an entry, a block or a protocol message was sent twice to one office over reliable links
 AMPLE    the timeout got a warning, although half of it never expires
 ADVICE   the timeout that the warning suggests does not suffice
 
-A warning or a named bottleneck excuses LEADER and STALL. Only the warning about the timeout excuses RESEND.
+A warning about a timeout, or a saturated link, disk or processor, excuses the first three. An overload of the blocks
+excuses LEADER and STALL.
 """
 
 import json
@@ -111,7 +112,12 @@ LEADER_TIMEOUTS = {
 }
 """The key and the default of each protocol's timeout."""
 
-REPEATING_KINDS = frozenset(("Status", "Heartbeat", "HeartbeatReply", "AppendAccepted", "Held", "PreVote", "PreVoteReply"))
+EXCUSING_CODES = frozenset(("W603", "W610", "W614", SHORT_TIMEOUT_CODE))
+"""The warnings about timeouts and overload."""
+
+REPEATING_KINDS = frozenset(
+    ("Status", "Heartbeat", "HeartbeatReply", "AppendAccepted", "Held", "PreVote", "PreVoteReply")
+)
 """Messages that report a state, and so may equal an earlier one."""
 
 
@@ -136,7 +142,7 @@ class Observation(NamedTuple):
     """What one run showed. `resends` counts by the kind of message."""
 
     warnings: dict
-    has_bottleneck: bool
+    bottlenecks: set
     has_leader_change: bool
     has_timeout: bool
     has_stall: bool
@@ -272,12 +278,15 @@ def observe(case):
 
     ledgers = result.parts.values() or [result]
     failed_checks = {verdict.id for verdict in result.verdicts if verdict.finding.name == "DOES_NOT_HOLD"}
-    has_leader_change = "steady" in failed_checks or any(ledger.metrics["leader_changes"].total for ledger in ledgers)
+    has_vote_for_change = "steady" in failed_checks
+    has_leader_change = any(ledger.metrics["leader_changes"].total for ledger in ledgers)
+    if "network.loss" not in case.settings:  # an office that loses a message may time out alone
+        has_leader_change |= has_vote_for_change
     return Observation(
         warnings={problem.code: problem for problem in problems if problem.code != SPELLING_CODE},
-        has_bottleneck=any(ledger.bottlenecks for ledger in ledgers),
+        bottlenecks={bottleneck.resource for ledger in ledgers for bottleneck in ledger.bottlenecks},
         has_leader_change=has_leader_change,
-        has_timeout=has_leader_change or propose_timeout.called,
+        has_timeout=has_leader_change or has_vote_for_change or propose_timeout.called,
         has_stall=bool(failed_checks - {"steady"}) or result.request_counts.pending > 0,
         resends=resends,
     )
@@ -304,13 +313,19 @@ def judge_warning(case, observation):
     advice = " ".join(observation.warnings[SHORT_TIMEOUT_CODE].advice)
     suggestion = re.search(rf"'{key}: (.*)'", advice)[1]
     advised = observe(case.change(setting, suggestion.strip("[]").split(", ") if "[" in suggestion else suggestion))
-    if SHORT_TIMEOUT_CODE in advised.warnings or (advised.has_leader_change and not is_excused(advised)):
+    # No timeout prevents every leader change if messages are lost.
+    is_unsteady = advised.has_leader_change and not is_excused(advised) and "network.loss" not in case.settings
+    if SHORT_TIMEOUT_CODE in advised.warnings or is_unsteady:
         flags.append("ADVICE")
     return flags
 
 
+def is_saturated(observation):
+    return bool(observation.bottlenecks - {"blocks"})
+
+
 def is_excused(observation):
-    return bool(observation.warnings) or observation.has_bottleneck
+    return is_saturated(observation) or not EXCUSING_CODES.isdisjoint(observation.warnings)
 
 
 def judge(case):
@@ -327,9 +342,11 @@ def judge(case):
     if SHORT_TIMEOUT_CODE in observation.warnings:
         flags += judge_warning(case, observation)
     # A duplicate looks like a retransmission to its receiver, which then answers again.
-    elif not {"network.loss", "network.duplicate"} & case.settings.keys():
+    elif not is_saturated(observation) and not {"network.loss", "network.duplicate"} & case.settings.keys():
         flags += [f"RESEND:{kind}*{count}" for kind, count in sorted(observation.resends.items())]
-    return flags, sorted(observation.warnings) + ["bottleneck"] * observation.has_bottleneck
+    return flags, sorted(observation.warnings) + [
+        f"bottleneck:{resource}" for resource in sorted(observation.bottlenecks)
+    ]
 
 
 def main(arguments):

@@ -91,7 +91,13 @@ class CatchUpSession:
             self._claims.pop(sender, None)
             return
         self._claims[sender] = message
-        if self.asked is None and now - replica.progress_at >= timing.answer_wait_us(replica.settings):
+        is_stalled = now - replica.progress_at >= max(
+            timing.answer_wait_us(replica.settings), replica.seat.healthy_wait_us
+        )
+        # Within one round of turns, the others may have signed without waiting for this office.
+        is_close = 0 < message.turn - replica.chain.turn < len(replica.committee.offices)
+        may_have_overtaken = is_close and replica.seat.reordering_us > 0
+        if self.asked is None and is_stalled and not may_have_overtaken:
             self.fetch(sender, out)
         else:
             # The missing blocks are probably in flight, so check again later.

@@ -38,6 +38,7 @@ class AuthorityCore:
         "_asked_at",
         "_catch_up",
         "_finalizer",
+        "_gap_at",
         "_handlers",
         "_laps",
         "_replica",
@@ -57,6 +58,8 @@ class AuthorityCore:
         self._catch_up = CatchUpSession(replica, self._safety, self._laps, self._finalizer)
         self._turn_timer_runs = False
         self._asked_at: Micros | None = None
+        self._gap_at: Micros = 0
+        """When a block was first found missing after the last progress."""
         self._reported: Header | None = None
         self._handlers: dict[type, Callable[..., None]] = {
             Signed: self._finalizer.on_signed,
@@ -108,6 +111,8 @@ class AuthorityCore:
             replica.refuse(sender, message, refusals.STRANGER, out)
         else:
             handler(now, sender, message, out)
+            if type(message) is Status and message.turn > replica.chain.turn:
+                self._note_gap(now)
         return self._settled(now, out)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
@@ -130,6 +135,8 @@ class AuthorityCore:
         elif timer == STATUS:
             out.append(Broadcast(self._catch_up.status(asks=False)))
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
+        elif timer == timing.CATCH_UP and (grace_us := self._compute_grace(now)) > 0:
+            out.append(SetTimer(timing.CATCH_UP, grace_us))
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(out)
         return self._settled(now, out)
@@ -182,6 +189,7 @@ class AuthorityCore:
         self._report_back(out)
         if replica.wants_help_of is not None:
             member, replica.wants_help_of = replica.wants_help_of, None
+            self._note_gap(now)
             self._catch_up.missing(member, out)
         if not self._turn_timer_runs:
             self._watch_progress(out)
@@ -211,6 +219,17 @@ class AuthorityCore:
         """The progress timeout. An office that was silent before is probably down, and gets a quarter of it."""
         wait_us = timing.progress_timeout_us(self._replica.failures, self._replica.settings)
         return wait_us // 4 if self._laps.awaits_silent_signer else wait_us
+
+    def _note_gap(self, now: Micros) -> None:
+        if self._gap_at <= self._replica.progress_at:
+            self._gap_at = now
+
+    def _compute_grace(self, now: Micros) -> Micros:
+        """Compute for how much longer a missing block may be in flight. An open request gets no more time."""
+        if self._catch_up.asked is not None or self._gap_at > now:
+            return 0
+        replica = self._replica
+        return max(replica.progress_at + replica.seat.healthy_wait_us, self._gap_at + replica.seat.reordering_us) - now
 
     def _watch_progress(self, out: list[Effect]) -> None:
         """Run the timer while work is pending. The elapsed time is checked only when it fires."""

@@ -124,7 +124,8 @@ class CatchUpSession:
         elif self._pacemaker.is_backing_off and message.view <= replica.view:
             self._pacemaker.show(sender, out)  # the sender may have been unreachable until now
         if self.asked is None and is_ahead(message, replica):
-            if self._has_restarted or now - replica.progress_at >= timing.catch_up_wait_us(replica.settings) // 2:
+            stall_us = max(timing.catch_up_wait_us(replica.settings) // 2, replica.seat.healthy_wait_us)
+            if self._has_restarted or now - replica.progress_at >= stall_us:
                 self.fetch(now, sender, out)
             else:
                 # The missing messages are probably in flight, so check again later.

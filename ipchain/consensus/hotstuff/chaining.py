@@ -67,8 +67,8 @@ class Chaining:
         replica = self._replica
         if parent.certificate is None:
             self._certify(parent, proposal.justify)
-        if proposal.batch.entries and replica.tree.loaded == 0 and proposal.node.view == replica.view:
-            # The view may have begun long ago, before an idle period or the block interval.
+        if proposal.node.view == replica.view:
+            # The view may have begun long ago: before an idle period, the block interval or a handover.
             replica.progress_at = now
         branch = replica.tree.add(proposal, parent)
         if replica.high.node == branch.name:

@@ -17,7 +17,17 @@ from collections.abc import Callable, Sequence
 from ipchain.consensus.anti_entropy import STATUS, next_status
 from ipchain.consensus.backoff import TimeoutStep, next_step
 from ipchain.consensus.block_timing import BATCH, find_last_block_time
-from ipchain.consensus.core import NOTHING, Broadcast, CoreContext, CoreStatus, Effect, Message, Receive, SetTimer
+from ipchain.consensus.core import (
+    NOTHING,
+    Broadcast,
+    CancelTimer,
+    CoreContext,
+    CoreStatus,
+    Effect,
+    Message,
+    Receive,
+    SetTimer,
+)
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff import settings as timing
 from ipchain.consensus.hotstuff.catch_up import CatchUpSession, lacks_nodes
@@ -43,7 +53,7 @@ from ipchain.names import Micros, OfficeId
 REPAIR = frozenset((Status, CatchUp, Decided))
 """Messages that observers may send too, because they also have to catch up."""
 
-TIMERS = (BATCH, timing.VIEW, timing.RESEND, STATUS, timing.CATCH_UP, timing.GO_ON)
+TIMERS = (BATCH, timing.VIEW, timing.RESEND, STATUS, timing.CATCH_UP, timing.GO_ON, timing.GAP)
 
 
 class HotStuffCore:
@@ -55,6 +65,7 @@ class HotStuffCore:
         "_catch_up",
         "_chaining",
         "_handlers",
+        "_is_gap_overdue",
         "_pacemaker",
         "_replica",
         "_view_timer_runs",
@@ -71,6 +82,8 @@ class HotStuffCore:
         self._catch_up = CatchUpSession(replica, self._chaining, self._voting, self._pacemaker)
         self._view_timer_runs = False
         self._asked_at: Micros | None = None
+        self._is_gap_overdue: bool | None = None
+        """Whether a missing proposal is later than jitter explains; None if none is awaited."""
         self._absorbers: dict[type, Callable[..., bool]] = {
             Vote: self._voting.collector.absorbs,
             Status: self._catch_up.absorbs,
@@ -160,13 +173,15 @@ class HotStuffCore:
             self._check_progress(now, out)
         elif timer == timing.RESEND:
             self._pacemaker.resend_timer_runs = False
-            if self._has_pending_work:
+            if replica.has_pending_work:
                 self._pacemaker.resend(out)
         elif timer == STATUS:
             out.append(Broadcast(self._catch_up.status(asks=False)))
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(now, out)
+        elif timer == timing.GAP:
+            self._is_gap_overdue = True
         if self._chaining.unexecuted is not None:
             self._follow_execution(now, out)
         self._settle(now, out)
@@ -241,9 +256,7 @@ class HotStuffCore:
         if self._voting.unannounced or self._pacemaker.unannounced:
             self._voting.tell(out)
         if replica.wants_help_of is not None:
-            member, replica.wants_help_of = replica.wants_help_of, None
-            if catch_up.asked is None and lacks_nodes(replica):
-                catch_up.fetch(now, member, out)
+            self._fetch_missing_nodes(now, replica.wants_help_of, out)
         has_more_work = (
             may_propose
             or chaining.final is not None
@@ -257,6 +270,21 @@ class HotStuffCore:
         if not self._view_timer_runs or replica.safety.gave_up >= replica.view:
             self._watch_progress(now, out)
         self._voting.collector.leader_waits = replica.leads and not has_more_work and self._waits_for_votes()
+
+    def _fetch_missing_nodes(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
+        """Fetch the proposals that this member has shown to be missing, unless they may merely have been overtaken."""
+        replica = self._replica
+        if self._catch_up.asked is None and lacks_nodes(replica):
+            if replica.seat.reordering_us and not self._is_gap_overdue:
+                if self._is_gap_overdue is None:
+                    self._is_gap_overdue = False
+                    out.append(SetTimer(timing.GAP, replica.seat.reordering_us))
+                return
+            self._catch_up.fetch(now, member, out)
+        if self._is_gap_overdue is False:
+            out.append(CancelTimer(timing.GAP))
+        self._is_gap_overdue = None
+        replica.wants_help_of = None
 
     def _waits_for_votes(self) -> bool:
         """True if this view's proposal lacks votes, and no timeout, catch-up or renewed key needs a further step."""
@@ -280,16 +308,10 @@ class HotStuffCore:
 
     # ---- progress -------------------------------------------------------------------------------
 
-    @property
-    def _has_pending_work(self) -> bool:
-        """True while an entry or a proposal with entries is uncommitted. Otherwise the leader may be silent."""
-        replica = self._replica
-        return replica.tree.loaded > 0 or replica.seat.pending.oldest_since() is not None
-
     def _watch_progress(self, now: Micros, out: list[Effect]) -> None:
         """Run the timer while work is pending. The elapsed time is checked only when it fires."""
         replica = self._replica
-        if replica.me not in replica.committee.seat_of or not self._has_pending_work:
+        if replica.me not in replica.committee.seat_of or not replica.has_pending_work:
             return
         if self._pacemaker.has_given_up:
             self._pacemaker.watch(out)
@@ -300,7 +322,7 @@ class HotStuffCore:
     def _check_progress(self, now: Micros, out: list[Effect]) -> None:
         """Wait, ask for help or time out, depending on the time since the last progress."""
         replica = self._replica
-        if self._pacemaker.has_given_up or not self._has_pending_work:
+        if self._pacemaker.has_given_up or not replica.has_pending_work:
             return
         waiting_since = replica.progress_at
         oldest = replica.seat.pending.oldest_since()

@@ -93,7 +93,7 @@ class Pacemaker:
     @property
     def is_backing_off(self) -> bool:
         """True while a TIMEOUT has had no effect although it was resent, so the next copy may be far off."""
-        return self._repeats > 0 and self.has_given_up
+        return self._repeats > 0 and self.has_given_up and self._replica.has_pending_work
 
     def remember_own(self, now: Micros, out: list[Effect]) -> None:
         """After a restart, count this office's own TIMEOUT again."""

@@ -25,7 +25,7 @@ class Replica:
     - `entry_certificate` is the TC that started the view, None after a QC.
     - `high` is the highest known certificate, even if its node is missing.
     - `executed` is the committed height. `failures` counts the leaders that failed since, seen here or not.
-    - `progress_at` is the time of the last new view or commit, or of the proposal that ended a pause.
+    - `progress_at` is the time of the last new view, proposal of the current view, or commit.
     - `loaded_at` is the time of the last proposal with entries.
     - `beginning` is the unsigned certificate at the start of the epoch; None afterwards.
     - `wants_help_of` tells `core` which peer has data that this replica lacks.
@@ -86,6 +86,11 @@ class Replica:
             settings.leader_window,
             settings.first_leader,
         )
+
+    @property
+    def has_pending_work(self) -> bool:
+        """True while an entry or a proposal with entries is uncommitted. Otherwise the leader may be silent."""
+        return self.tree.loaded > 0 or self.seat.pending.oldest_since() is not None
 
     def holds(self, certificate: QuorumCertificate) -> bool:
         """True if the certificate is valid, or is the one that starts the epoch."""

@@ -126,6 +126,8 @@ class RaftCore:
                 leading.check_quorum(r, leadership, now, effects)
             case "handover" if leadership is not None:
                 leadership_transfer.abort(r, leadership, now, effects)
+            case "gap":
+                following.report_gap(r, effects)
             case "read":
                 read_index.request_indices(r, effects)
             case _ if timer.startswith(SKIPPED):

@@ -10,7 +10,7 @@ Until its log has matched the leader's once, the follower refuses every mismatch
 
 from collections.abc import Sequence
 
-from ipchain.consensus.core import Effect, Send
+from ipchain.consensus.core import Effect, Send, SetTimer
 from ipchain.consensus.raft import read_index, reasons, roles, rules
 from ipchain.consensus.raft.messages import (
     AppendAccepted,
@@ -20,7 +20,7 @@ from ipchain.consensus.raft.messages import (
     Heartbeat,
     HeartbeatReply,
 )
-from ipchain.consensus.raft.state import Replica
+from ipchain.consensus.raft.state import GAP, Replica
 from ipchain.names import Micros, OfficeId
 
 
@@ -123,7 +123,16 @@ def _buffer_early(r: Replica, effects: list[Effect], leader: OfficeId, message: 
 
     if r.reported_gap != r.leader_match_index and len(r.out_of_order_appends) >= r.gap_threshold:
         r.reported_gap = r.leader_match_index
-        _refuse(r, effects, leader, message)
+        if r.context.reordering_us:
+            effects.append(SetTimer(GAP, r.context.reordering_us))  # the missing append may have been overtaken
+        else:
+            _refuse(r, effects, leader, message)
+
+
+def report_gap(r: Replica, effects: list[Effect]) -> None:
+    """Tell the leader of a gap that has stayed open for longer than jitter explains."""
+    if r.leader is not None and r.out_of_order_appends and r.reported_gap == r.leader_match_index:
+        _refuse(r, effects, r.leader, r.out_of_order_appends[min(r.out_of_order_appends)])
 
 
 def _accept_early(r: Replica, effects: list[Effect], leader: OfficeId) -> None:

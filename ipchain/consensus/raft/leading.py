@@ -113,11 +113,14 @@ def send_heartbeats(r: Replica, leadership: Leadership, now: Micros, effects: li
     """
     leadership.beat += 1
     read_index.begin_round(r, leadership)
+    # Heartbeats that check for a loss lie so far apart that none overtakes the entries that it asks about.
+    checks_for_loss = leadership.beat % (r.context.reordering_us // r.settings.heartbeat_us + 1) == 0
     beats: list[tuple[int, int]] = []
     for follower in leadership.progress.values():
         commit = rules.heartbeat_commit(leadership.matches[follower.office_index], r.commit)
-        beats.append((commit, follower.sent_at_last_heartbeat))
-        follower.sent_at_last_heartbeat = follower.sent
+        beats.append((commit, follower.sent_at_last_heartbeat if checks_for_loss else 0))
+        if checks_for_loss:
+            follower.sent_at_last_heartbeat = follower.sent
     if beats.count(beats[0]) == len(beats):
         commit, expected = beats[0]
         effects.append(Broadcast(Heartbeat(r.term, leadership.beat, commit, expected)))

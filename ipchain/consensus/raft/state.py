@@ -24,6 +24,7 @@ from ipchain.trace import Rejected, RoundEntered, VotersChanged
 Role = Literal["follower", "pre-candidate", "candidate", "leader"]
 
 HEARTBEAT: Final = "heartbeat"
+GAP: Final = "gap"
 QUORUM: Final = "quorum"
 HANDOVER: Final = "handover"
 READ: Final = "read"

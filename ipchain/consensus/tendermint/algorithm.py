@@ -244,7 +244,7 @@ class Algorithm:
         if polka is None or round_.polka_used:
             return False
         assert type(polka) is Polka, "prevotes make a polka"
-        batch = self._body_of(polka, out)
+        batch = self._body_of(now, polka, out)
         if batch is None:
             return False
         round_.polka_used = True
@@ -273,7 +273,7 @@ class Algorithm:
         self._send_vote(PRECOMMIT, vote, record, out)
         self._state.step = Step.PRECOMMIT
 
-    def _body_of(self, certificate: Polka | CommitCertificate, out: list[Effect]) -> Batch | None:
+    def _body_of(self, now: Micros, certificate: Polka | CommitCertificate, out: list[Effect]) -> Batch | None:
         """Return the value that a quorum voted for, or request its body; `catch_up` repeats the request.
 
         It asks voters with a third of the power, one of which is correct. If this office was the only voter and lost
@@ -282,7 +282,7 @@ class Algorithm:
         state = self._state
         digest = certificate.digest
         batch = state.bodies.get(digest)
-        if batch is None and digest not in state.wanted:
+        if batch is None and digest not in state.wanted and self._is_body_overdue(now, out):
             state.wanted.add(digest)
             state.asks += 1
             voters = certificate.signers if certificate.signers != (state.me,) else state.validators.offices
@@ -294,6 +294,14 @@ class Algorithm:
                 asked_power += state.validators.power[state.validators.seat_of[office]]
                 out.append(Send(office, BodyWanted(state.height, digest)))
         return batch
+
+    def _is_body_overdue(self, now: Micros, out: list[Effect]) -> bool:
+        """Return whether a body has been missing for longer than jitter explains. Start that wait if necessary."""
+        state = self._state
+        if state.seat.reordering_us and not state.has_awaited_body:
+            state.has_awaited_body = True
+            state.timeouts.schedule(timeouts.BODY, now, state.seat.reordering_us, out)
+        return not state.timeouts.is_set(timeouts.BODY)
 
     # ---- lines 47 to 56: the end of a round -----------------------------------------------------
 
@@ -316,7 +324,7 @@ class Algorithm:
         if not state.knows_next_members:
             state.timeouts.schedule(timeouts.NEXT, now, 0, out)  # when the office has carried out this one
             return False
-        batch = self._body_of(certificate, out)
+        batch = self._body_of(now, certificate, out)
         if batch is None:
             return False
         digest_hex = hexadecimal(certificate.digest)

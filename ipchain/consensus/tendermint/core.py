@@ -151,7 +151,7 @@ class TendermintCore:
             state.refuse(sender, message, refusals.STRANGER, out)
 
     def _due(self, now: Micros, timer: str, out: list[Effect]) -> None:
-        """Handle a due timeout. NEXT needs no action, because the rules run afterwards."""
+        """Handle a due timeout. NEXT and BODY need no action, because the rules run afterwards."""
         if timer == timeouts.BLOCK:
             self._state.has_paused = True
         elif timer == timeouts.PROPOSE:

@@ -61,6 +61,7 @@ class State:
     - `accused` are the equivocations already reported.
     - `decision` is the commit certificate of this height; its body may still be missing.
     - `wanted` are the digests of requested bodies; `asks` counts the requests.
+    - `has_awaited_body` is True once votes of this height have arrived before their proposal.
     - `previous_time` is the previous block's timestamp. `has_paused` is True after the block interval.
     - `usual_us` is the apparent delay of the last decided new value (`values`).
     """
@@ -73,6 +74,7 @@ class State:
         "current_round",
         "decision",
         "halted",
+        "has_awaited_body",
         "has_paused",
         "height",
         "highest",
@@ -134,6 +136,7 @@ class State:
         self.bodies: dict[Digest, Batch] = {}
         self.accused: set[tuple[OfficeId, str, Height, int]] = set()
         self.wanted: set[Digest] = set()
+        self.has_awaited_body = False
         self.latest: list[int] = [0] * self.validators.size
         self.highest = 0
         self.has_paused = False

@@ -19,6 +19,7 @@ BLOCK: Final = "block"
 REPAIR: Final = "repair"
 CATCH_UP: Final = "catch-up"
 NEXT: Final = "next"
+BODY: Final = "body"
 
 
 class Timeouts:
