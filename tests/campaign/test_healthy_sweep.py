@@ -31,9 +31,10 @@ def test_the_sweep_notices_a_timer_that_ignores_the_block_interval(monkeypatch):
 
 
 def test_the_sweep_notices_a_retransmission_of_messages_in_flight(monkeypatch):
-    assert list_flags(SLOW_PBFT) == []
+    assert "Prepare" not in healthy_sweep.observe(SLOW_PBFT).resends
     monkeypatch.setattr(office_setup, "estimate_healthy_wait", lambda _scenario: 0)
-    assert "RESEND" in list_flags(SLOW_PBFT)
+    flags, _ = healthy_sweep.judge(SLOW_PBFT)
+    assert any(flag.startswith("RESEND:Prepare") for flag in flags)
 
 
 def test_the_sweep_notices_a_primary_that_never_proposes(monkeypatch):

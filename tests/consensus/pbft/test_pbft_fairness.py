@@ -51,6 +51,13 @@ def test_a_primary_that_keeps_one_entry_back_is_replaced_although_it_serves_all_
     assert 1_200 * MS <= moment <= 1_700 * MS
 
 
+def test_a_censoring_primary_is_replaced_one_timeout_after_a_block_interval_above_the_age_limit():
+    net = censored_run(replace(PATIENT, block_interval_us=2_000 * MS, block_size=100), 4_000 * MS)
+    assert net.all_done(1)
+    moment = next(now for now, _, event in net.events if isinstance(event, RoundEntered) and event.round == 1)
+    assert 2_400 * MS <= moment <= 2_900 * MS
+
+
 def test_without_an_age_limit_it_would_censor_for_ever():
     """Progress restarts the timer of section 4.4: the paper leaves this open."""
     net = censored_run(replace(QUICK, request_age_limit_us=3_600_000 * MS), 6_000 * MS)
