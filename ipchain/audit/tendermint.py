@@ -25,7 +25,7 @@ from ipchain.consensus.tendermint.messages import (
 from ipchain.consensus.tendermint.proposer_rotation import ProposerRotation
 from ipchain.consensus.tendermint.records import Abstained, Locked, Prevoted, Proposed
 from ipchain.consensus.tendermint.settings import TendermintSettings
-from ipchain.consensus.tendermint.timeouts import NEXT, PRECOMMIT, PREVOTE, PROPOSE
+from ipchain.consensus.tendermint.timeouts import BODY, NEXT, PRECOMMIT, PREVOTE, PROPOSE
 from ipchain.consensus.tendermint.votes import ROUNDS_KEPT
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.trace import Event, RoundEntered
@@ -261,6 +261,10 @@ class TendermintAuditor(Auditor):
 
     # ---- duties ----------------------------------------------------------------------------------
 
+    def _awaits_body(self, digest: Digest) -> bool:
+        """Return whether the core has requested this body, or waits for a proposal that the votes have overtaken."""
+        return digest in self._requested_bodies or (digest != NIL and BODY in self.running_timers)
+
     def check_obligations(self, status: CoreStatus) -> None:
         """Check that no rule of the algorithm is left that could fire."""
         message = self.message
@@ -271,7 +275,7 @@ class TendermintAuditor(Auditor):
         if type(message) is Precommit and message.height == self.height + 1 and message.digest != NIL:
             is_decided = self._is_quorum(retained.votes[Precommit, message.round, message.digest])
             require(
-                not is_decided or message.digest in self._requested_bodies or NEXT in self.running_timers,
+                not is_decided or self._awaits_body(message.digest) or NEXT in self.running_timers,
                 "tendermint.quorum-decides",
             )
         if retained.highest_round_by_sender and self._has_third_reached(retained, round_ + 1):
@@ -290,7 +294,7 @@ class TendermintAuditor(Auditor):
                 PROPOSE in self.running_timers or message is not None or not self.has_pending_entries,
                 "tendermint.propose-timer-runs",
             )
-        elif polka_digest is not None and polka_digest not in self._requested_bodies:
+        elif polka_digest is not None and not self._awaits_body(polka_digest):
             require(self._step == 2, "tendermint.polka-gets-a-precommit")  # lines 36, 44
             if polka_digest != NIL:
                 self._valid_round = round_  # line 43

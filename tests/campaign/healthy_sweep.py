@@ -363,7 +363,9 @@ def main(arguments):
             counts["refused"] += 1
             continue
         flags, warnings = judgement
-        counts.update(runs=1, flagged=bool(flags), warned=bool(warnings), timeout=SHORT_TIMEOUT_CODE in warnings)
+        counts.update(
+            runs=1, flagged=int(bool(flags)), warned=int(bool(warnings)), timeout=warnings.count(SHORT_TIMEOUT_CODE)
+        )
         if flags or warnings:
             print(f"{number} {case.label}:", *flags, *warnings, flush=True)
     print(

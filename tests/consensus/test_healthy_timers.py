@@ -81,7 +81,7 @@ HEALTHY_SCENARIOS = {
 @pytest.mark.slow
 @pytest.mark.parametrize("name", HEALTHY_SCENARIOS)
 def test_a_healthy_network_keeps_its_leaders(name):
-    result = run(**HEALTHY_SCENARIOS[name], expect=NO_LEADER_CHANGE)
+    result = run(**HEALTHY_SCENARIOS[name], expect=[*NO_LEADER_CHANGE, {"always": "messages-keep-rules"}])
     result.assert_holds()
     assert result.request_counts.pending == 0
 

@@ -38,7 +38,7 @@ class AuthorityCore:
         "_asked_at",
         "_catch_up",
         "_finalizer",
-        "_gap_at",
+        "_gap",
         "_handlers",
         "_laps",
         "_replica",
@@ -58,8 +58,8 @@ class AuthorityCore:
         self._catch_up = CatchUpSession(replica, self._safety, self._laps, self._finalizer)
         self._turn_timer_runs = False
         self._asked_at: Micros | None = None
-        self._gap_at: Micros = 0
-        """When a block was first found missing after the last progress."""
+        self._gap: tuple[int, Micros] | None = None
+        """The turn after which a block was last found missing, and when that was first noticed."""
         self._reported: Header | None = None
         self._handlers: dict[type, Callable[..., None]] = {
             Signed: self._finalizer.on_signed,
@@ -221,15 +221,18 @@ class AuthorityCore:
         return wait_us // 4 if self._laps.awaits_silent_signer else wait_us
 
     def _note_gap(self, now: Micros) -> None:
-        if self._gap_at <= self._replica.progress_at:
-            self._gap_at = now
+        turn = self._replica.chain.turn
+        if self._gap is None or self._gap[0] != turn:
+            self._gap = (turn, now)
 
     def _compute_grace(self, now: Micros) -> Micros:
-        """Compute for how much longer a missing block may be in flight. An open request gets no more time."""
-        if self._catch_up.asked is not None or self._gap_at > now:
+        """Compute for how much longer the next block may merely have been overtaken. An open request gets no grace."""
+        if self._catch_up.asked is not None or self._gap is None:
             return 0
-        replica = self._replica
-        return max(replica.progress_at + replica.seat.healthy_wait_us, self._gap_at + replica.seat.reordering_us) - now
+        turn, noticed_at = self._gap
+        if turn != self._replica.chain.turn or noticed_at > now:
+            return 0
+        return noticed_at + self._replica.seat.reordering_us - now
 
     def _watch_progress(self, out: list[Effect]) -> None:
         """Run the timer while work is pending. The elapsed time is checked only when it fires."""

@@ -53,7 +53,10 @@ from ipchain.names import Micros, OfficeId
 REPAIR = frozenset((Status, CatchUp, Decided))
 """Messages that observers may send too, because they also have to catch up."""
 
-TIMERS = (BATCH, timing.VIEW, timing.RESEND, STATUS, timing.CATCH_UP, timing.GO_ON, timing.GAP)
+GAP = "gap"
+"""Name of the timer for a proposal that may have been overtaken."""
+
+TIMERS = (BATCH, timing.VIEW, timing.RESEND, STATUS, timing.CATCH_UP, timing.GO_ON, GAP)
 
 
 class HotStuffCore:
@@ -180,7 +183,7 @@ class HotStuffCore:
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(now, out)
-        elif timer == timing.GAP:
+        elif timer == GAP:
             self._is_gap_overdue = True
         if self._chaining.unexecuted is not None:
             self._follow_execution(now, out)
@@ -278,11 +281,11 @@ class HotStuffCore:
             if replica.seat.reordering_us and not self._is_gap_overdue:
                 if self._is_gap_overdue is None:
                     self._is_gap_overdue = False
-                    out.append(SetTimer(timing.GAP, replica.seat.reordering_us))
+                    out.append(SetTimer(GAP, replica.seat.reordering_us))
                 return
             self._catch_up.fetch(now, member, out)
         if self._is_gap_overdue is False:
-            out.append(CancelTimer(timing.GAP))
+            out.append(CancelTimer(GAP))
         self._is_gap_overdue = None
         replica.wants_help_of = None
 

@@ -56,7 +56,6 @@ VIEW: Final = "view"
 RESEND: Final = "resend"
 CATCH_UP: Final = "catch-up"
 GO_ON: Final = "go-on"
-GAP: Final = "gap"
 
 
 def progress_timeout_us(failures: int, settings: HotStuffSettings) -> Micros:

@@ -16,7 +16,7 @@ class PbftSettings:
 
     - `view_change_timeout_us`: how long a replica waits for progress before it leaves a view (section 4.4). It doubles
       with every failed view, up to `view_change_timeout_cap_us` (section 4.5.2).
-    - `block_interval_us`: the minimum time between two proposals, unless a primary fails in between; 0 for none.
+    - `block_interval_us`: the minimum time between two proposals of one primary; 0 for none.
     - `block_size`: the maximum number of entries in one proposal.
     - `checkpoint_interval`: K of section 4.3, in sequences. The window is 2K.
     - `status_interval_us`: the mean time between two STATUS messages.
