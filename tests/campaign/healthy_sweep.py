@@ -112,7 +112,8 @@ LEADER_TIMEOUTS = {
 }
 """The key and the default of each protocol's timeout."""
 
-EXCUSING_CODES = frozenset(("W603", "W610", "W614", SHORT_TIMEOUT_CODE))
+TIMEOUT_CODES = frozenset(("W603", SHORT_TIMEOUT_CODE))
+EXCUSING_CODES = TIMEOUT_CODES | {"W610", "W614"}
 """The warnings about timeouts and overload."""
 
 REPEATING_KINDS = frozenset(
@@ -295,7 +296,7 @@ def observe(case):
 # ---- judging ------------------------------------------------------------------------------------
 
 
-def judge_warning(case, observation):
+def judge_warning(case, observation, code):
     """Flag a warning about a timeout that is ample, or whose suggestion does not suffice."""
     key, default = LEADER_TIMEOUTS[case.protocol]
     setting = f"consensus.{key}"
@@ -310,12 +311,12 @@ def judge_warning(case, observation):
         if halved is not None and not halved.has_timeout and not halved.has_stall:
             flags.append("AMPLE")
 
-    advice = " ".join(observation.warnings[SHORT_TIMEOUT_CODE].advice)
+    advice = " ".join(observation.warnings[code].advice)
     suggestion = re.search(rf"'{key}: (.*)'", advice)[1]
     advised = observe(case.change(setting, suggestion.strip("[]").split(", ") if "[" in suggestion else suggestion))
     # No timeout prevents every leader change if messages are lost.
     is_unsteady = advised.has_leader_change and not is_excused(advised) and "network.loss" not in case.settings
-    if SHORT_TIMEOUT_CODE in advised.warnings or is_unsteady:
+    if advised.warnings.keys() & TIMEOUT_CODES or is_unsteady:
         flags.append("ADVICE")
     return flags
 
@@ -339,8 +340,8 @@ def judge(case):
         flags.append("LEADER")
     if observation.has_stall and not is_excused(observation):
         flags.append("STALL")
-    if SHORT_TIMEOUT_CODE in observation.warnings:
-        flags += judge_warning(case, observation)
+    if timeout_codes := observation.warnings.keys() & TIMEOUT_CODES:
+        flags += judge_warning(case, observation, *timeout_codes)
     # A duplicate looks like a retransmission to its receiver, which then answers again.
     elif not is_saturated(observation) and not {"network.loss", "network.duplicate"} & case.settings.keys():
         flags += [f"RESEND:{kind}*{count}" for kind, count in sorted(observation.resends.items())]
@@ -364,13 +365,16 @@ def main(arguments):
             continue
         flags, warnings = judgement
         counts.update(
-            runs=1, flagged=int(bool(flags)), warned=int(bool(warnings)), timeout=warnings.count(SHORT_TIMEOUT_CODE)
+            runs=1,
+            flagged=int(bool(flags)),
+            warned=int(bool(warnings)),
+            timeout=len(TIMEOUT_CODES.intersection(warnings)),
         )
         if flags or warnings:
             print(f"{number} {case.label}:", *flags, *warnings, flush=True)
     print(
         f"{counts['runs']} runs ({counts['refused']} more were refused); "
-        f"{counts['warned']} warn or name a bottleneck, {counts['timeout']} with {SHORT_TIMEOUT_CODE}; "
+        f"{counts['warned']} warn or name a bottleneck, {counts['timeout']} of them about the timeout; "
         f"{counts['flagged']} flagged"
     )
     return int(counts["flagged"] > 0)

@@ -162,7 +162,7 @@ CASES = [
         "members that do not order",
     ),
     ("W651", "offices: 31\n⟦consensus⟧: pbft\nsteps: []", "may halt"),
-    ("W652", "consensus: {model: pbft, view_change_timeout: ⟦1 s⟧}\nnetwork: {delay: 300 ms}\noffices: 4\nsteps: []", "can wait"),
+    ("W652", "consensus: {heartbeat: 10 ms, election_timeout: ⟦[⟧1 s, 2 s]}\nnetwork: {disk: 500 ms}", "can wait"),
     ("W660", "duration: 10 h\n⟦budget⟧: {wall_time: 1 s}", "its budget stops it"),
     ("E412", "⟦links⟧: [{between: [west, east]}]", "needs several ledgers"),
     ("E413", f"{TWO}faults: [{{at: 1 s, crash: ⟦RU⟧}}]", "add 'ledger: west' or 'ledger: east'"),
