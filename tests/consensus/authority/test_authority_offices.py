@@ -19,7 +19,7 @@ from ipchain.experiment.runner import run
 from ipchain.names import MILLISECOND, MINUTE, SECOND
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.faults import Crash, Fault, Partition, Pause, Skew, Slow, TargetRole
-from ipchain.trace import BlockCommitted, RoundEntered
+from ipchain.trace import TURN_OVER, BlockCommitted, RoundEntered
 
 HUNT = (("crash", Crash(TargetRole("leader"))), ("partition", Partition(isolate=TargetRole("leader"))))
 
@@ -36,7 +36,9 @@ def test_epochs_begin_also_while_offices_fall():
 
     assert [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD] == []
     assert len({event.round for event in entered if event.why == "new members"}) == 4
-    assert len({event.round for event in entered if event.why == "given up"}) >= 5
+    assert len({event.round for event in entered if event.why == "given up"}) >= 3
+    # Two epochs begin with a lap whose first signer is barred. Skipping it is no failure.
+    assert len({event.round for event in entered if event.why == TURN_OVER and event.leader is None}) >= 2
 
 
 @pytest.mark.slow
