@@ -218,6 +218,10 @@ class CoreContext:
             started.
         wall_clock: `wall_clock.read(now)` is the time of day, for dating a batch and checking its date. `now` itself
             is monotonic, and differs from it after a clock fault.
+        healthy_wait_us: The longest that a replica waits for its leader while no message is lost, as estimated from
+            the scenario's network; 0 if unknown. A retransmission before that would repeat messages in flight.
+        reordering_us: The longest by which jitter lets a message overtake an earlier one; 0 if unknown. A gap that is
+            younger than this need not be a loss.
     """
 
     me: OfficeId
@@ -229,6 +233,8 @@ class CoreContext:
     dice: RandomStream
     recovered: Sequence[Record]
     wall_clock: WallClock = field(default_factory=WallClock)
+    healthy_wait_us: Micros = 0
+    reordering_us: Micros = 0
 
 
 Seat = CoreContext

@@ -69,6 +69,7 @@ class CatchUpSession:
             or message.awaited != replica.next_turn
             or message.gave_up >= message.awaited
             or sender not in replica.committee.membership
+            or self._laps.is_backing_off
         ):
             return False
         self._claims.pop(sender, None)
@@ -82,15 +83,21 @@ class CatchUpSession:
             replica.refuse(sender, message, refusals.MALFORMED, out)
             return
         self._laps.on_status(sender, message)
-        if message.asks:
-            if message.committed < replica.executed or message.turn < replica.chain.turn:
-                out.append(Send(sender, self.status(asks=False)))
+        if message.asks and (message.committed < replica.executed or message.turn < replica.chain.turn):
+            out.append(Send(sender, self.status(asks=False)))
+        if message.asks or self._laps.is_backing_off:  # the sender may have been unreachable until now
             self._laps.tell(sender, message.turn, out)
         if not self._is_ahead(message):
             self._claims.pop(sender, None)
             return
         self._claims[sender] = message
-        if self.asked is None and now - replica.progress_at >= timing.answer_wait_us(replica.settings):
+        is_stalled = now - replica.progress_at >= max(
+            timing.answer_wait_us(replica.settings), replica.seat.healthy_wait_us
+        )
+        # Within one round of turns, the others may have signed without waiting for this office.
+        is_close = 0 < message.turn - replica.chain.turn < len(replica.committee.offices)
+        may_have_overtaken = is_close and replica.seat.reordering_us > 0
+        if self.asked is None and is_stalled and not may_have_overtaken:
             self.fetch(sender, out)
         else:
             # The missing blocks are probably in flight, so check again later.

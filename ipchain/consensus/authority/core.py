@@ -23,7 +23,7 @@ from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.signing import BlockSigner
 from ipchain.consensus.backoff import TimeoutStep, next_step
-from ipchain.consensus.block_timing import BATCH
+from ipchain.consensus.block_timing import BATCH, find_last_block_time
 from ipchain.consensus.core import NOTHING, Broadcast, CoreContext, CoreStatus, Effect, Message, SetTimer
 from ipchain.consensus.safety_kernel import drop_effects_after_halt
 from ipchain.names import Micros, OfficeId
@@ -38,6 +38,7 @@ class AuthorityCore:
         "_asked_at",
         "_catch_up",
         "_finalizer",
+        "_gap",
         "_handlers",
         "_laps",
         "_replica",
@@ -57,6 +58,8 @@ class AuthorityCore:
         self._catch_up = CatchUpSession(replica, self._safety, self._laps, self._finalizer)
         self._turn_timer_runs = False
         self._asked_at: Micros | None = None
+        self._gap: tuple[int, Micros] | None = None
+        """The turn after which a block was last found missing, and when that was first noticed."""
         self._reported: Header | None = None
         self._handlers: dict[type, Callable[..., None]] = {
             Signed: self._finalizer.on_signed,
@@ -73,6 +76,7 @@ class AuthorityCore:
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = now
+        replica.loaded_at = find_last_block_time(replica.seat.history, now, replica.settings.block_interval_us)
         is_restart = bool(replica.seat.recovered) or replica.executed > 0
         replica.trace_turn("restart" if is_restart else "start", out)
         if is_restart:
@@ -107,6 +111,8 @@ class AuthorityCore:
             replica.refuse(sender, message, refusals.STRANGER, out)
         else:
             handler(now, sender, message, out)
+            if type(message) is Status and message.turn > replica.chain.turn:
+                self._note_gap(now)
         return self._settled(now, out)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
@@ -129,6 +135,8 @@ class AuthorityCore:
         elif timer == STATUS:
             out.append(Broadcast(self._catch_up.status(asks=False)))
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
+        elif timer == timing.CATCH_UP and (grace_us := self._compute_grace(now)) > 0:
+            out.append(SetTimer(timing.CATCH_UP, grace_us))
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(out)
         return self._settled(now, out)
@@ -181,6 +189,7 @@ class AuthorityCore:
         self._report_back(out)
         if replica.wants_help_of is not None:
             member, replica.wants_help_of = replica.wants_help_of, None
+            self._note_gap(now)
             self._catch_up.missing(member, out)
         if not self._turn_timer_runs:
             self._watch_progress(out)
@@ -211,6 +220,20 @@ class AuthorityCore:
         wait_us = timing.progress_timeout_us(self._replica.failures, self._replica.settings)
         return wait_us // 4 if self._laps.awaits_silent_signer else wait_us
 
+    def _note_gap(self, now: Micros) -> None:
+        turn = self._replica.chain.turn
+        if self._gap is None or self._gap[0] != turn:
+            self._gap = (turn, now)
+
+    def _compute_grace(self, now: Micros) -> Micros:
+        """Compute for how much longer the next block may merely have been overtaken. An open request gets no grace."""
+        if self._catch_up.asked is not None or self._gap is None:
+            return 0
+        turn, noticed_at = self._gap
+        if turn != self._replica.chain.turn or noticed_at > now:
+            return 0
+        return noticed_at + self._replica.seat.reordering_us - now
+
     def _watch_progress(self, out: list[Effect]) -> None:
         """Run the timer while work is pending. The elapsed time is checked only when it fires."""
         replica = self._replica
@@ -231,7 +254,9 @@ class AuthorityCore:
             waiting_since = max(waiting_since, min(oldest, now), min(pause_ends, now))
         wait_us = self._timeout_us
         has_asked = self._asked_at is not None and waiting_since <= self._asked_at <= now
-        step, next_check_us = next_step(now - waiting_since, wait_us, asked=has_asked)
+        step, next_check_us = next_step(
+            now - waiting_since, wait_us, asked=has_asked, healthy_wait_us=replica.seat.healthy_wait_us
+        )
         if step is TimeoutStep.GIVE_UP:
             self._laps.give_up(out)
             return
