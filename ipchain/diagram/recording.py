@@ -5,7 +5,7 @@ each of the given `moments`, the times of the violations.
 """
 
 from collections import OrderedDict, deque
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -140,6 +140,11 @@ class MessageRecording:
         """Record that the office writes to its log."""
         if step := self._steps.get(office):
             step.has_changed = True
+
+    def bookmark_step(self, office: OfficeId) -> Callable[[Micros], None]:
+        """Return an action that makes the office's current step current again, for outputs that wait for the disk."""
+        step = self._steps.get(office, _NO_STEP)
+        return lambda _now: self._steps.update({office: step})
 
     def record_origin(self, sender: OfficeId, message: Message) -> None:
         """Record that the current step produced a message, which flow control may send only after other steps."""

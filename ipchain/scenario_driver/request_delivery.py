@@ -75,6 +75,9 @@ class RequestDelivery:
         if not self._world.is_up(self._office):
             return
         self._has_stopped = False
+        for reference in self._unaccepted:
+            if self._world.has_request(self._office, reference):  # it stopped between the write and its answer
+                self._report_acceptance(now, reference)
         self._unaccepted = {
             reference: request
             for reference, request in self.open_requests.items()
@@ -110,7 +113,10 @@ class RequestDelivery:
         """Find the oldest request that the office must accept before this one; otherwise return this one."""
         if reference in self._unaccepted:
             for earlier_reference, request in self._unaccepted.items():
-                if earlier_reference == reference or _may_block(request):
+                if earlier_reference == reference:
+                    break
+                # The answer to a request that the office has may still wait for its disk.
+                if not self._world.has_request(self._office, earlier_reference) and _may_block(request):
                     return earlier_reference
         return reference
 
@@ -125,7 +131,7 @@ class RequestDelivery:
             self._unaccepted.pop(reference, None)
             if reference == self._blocker:
                 self._world.at(now, partial(self._unblock, reference))
-            self._world.at(now, lambda then: self._on_accepted(then, self._office, reference))
+            self._report_acceptance(now, reference)
             return
 
         if self._blocker is None and _may_block(request):
@@ -133,6 +139,9 @@ class RequestDelivery:
             self._blocker = self._find_next_in_turn(reference)
             self._schedule_retry(now, self._blocker)
         self._schedule_retry(now, reference)
+
+    def _report_acceptance(self, now: Micros, reference: str) -> None:
+        self._world.at(now, lambda then: self._on_accepted(then, self._office, reference))
 
     def _schedule_retry(self, now: Micros, reference: str) -> None:
         if reference not in self._scheduled_retries:

@@ -4,13 +4,13 @@ A resource is saturated during a period of at least 2 s in which it is busy for 
 of its queue does not matter, so the definition also holds for senders that limit their backlog.
 """
 
-from array import array
-from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import cache, partial
 from typing import Final
 
 from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.scenario.checking.limits import can_sync_set_pace
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.trace import NEVER, Event, FaultBegan, FaultEnded, Saturated, Sent
 from ipchain.trace.events import Resource
@@ -83,32 +83,22 @@ class BusyTime:
         return periods
 
 
-class OfficeBusyTime(BusyTime):
-    """The busy time of a processor that does nothing while its disk syncs, as under `costs`.
+class DiskBusyTime(BusyTime):
+    """The busy time of a disk, without the syncs that are too short to limit the ledger.
 
-    The two can saturate the office together although neither is 90 % busy, so their time is added up.
+    Under group commit a steady load keeps even a fast disk busy, but no queue grows: the groups do.
     """
 
-    __slots__ = ("_sync_lengths_us", "_sync_starts")
+    __slots__ = ("_sets_pace",)
 
-    def __init__(self) -> None:
+    def __init__(self, sets_pace: Callable[[Micros], bool]) -> None:
         super().__init__()
-        self._sync_starts = array("q")
-        self._sync_lengths_us = array("q")
+        self._sets_pace = sets_pace
 
-    def wait_for_disk(self, now: Micros, duration_us: Micros) -> Micros:
-        """Count a sync as busy time, and return when it ends."""
-        self._sync_starts.append(now)
-        self._sync_lengths_us.append(duration_us)
-        return self.occupy(now, duration_us)
-
-    def find_main_resource(self, period: Period) -> Resource:
-        """Return which of the two took the larger part of the busy time in this period."""
-        since, until, busy_us = period
-        first_index = bisect_left(self._sync_starts, since)
-        end_index = bisect_left(self._sync_starts, until)
-        disk_us = sum(self._sync_lengths_us[first_index:end_index])
-        return "disk" if 2 * disk_us > busy_us else "processor"
+    def add_sync(self, now: Micros, sync_us: Micros) -> None:
+        """Count a sync that begins now."""
+        if self._sets_pace(sync_us):
+            self.occupy(now, sync_us)
 
 
 class SaturationMonitor:
@@ -119,6 +109,7 @@ class SaturationMonitor:
 
     def __init__(self, world: DriverHost) -> None:
         self._world = world
+        self._sync_sets_pace = cache(partial(can_sync_set_pace, world.scenario))
         self._resources: dict[tuple[Resource, OfficeId, OfficeId | None, int | None], BusyTime] = defaultdict(BusyTime)
 
     def track(
@@ -127,9 +118,9 @@ class SaturationMonitor:
         """Return the busy time of a resource. The arguments are those of `Saturated`."""
         return self._resources[resource, office, peer, bandwidth_bps]
 
-    def track_office(self, office: OfficeId) -> OfficeBusyTime:
-        """Begin to track the processor and the disk of an office as one resource."""
-        busy_time = self._resources["processor", office, None, None] = OfficeBusyTime()
+    def track_disk(self, office: OfficeId) -> DiskBusyTime:
+        """Begin to track the disk of an office."""
+        busy_time = self._resources["disk", office, None, None] = DiskBusyTime(self._sync_sets_pace)
         return busy_time
 
     def begin(self) -> None:
@@ -168,12 +159,7 @@ class SaturationMonitor:
     def close(self, now: Micros) -> None:
         """Record each resource that was saturated. The trace must have been flushed."""
         for (resource, office, peer, bandwidth_bps), busy_time in self._resources.items():
-            periods_by_resource: dict[Resource, list[Period]] = defaultdict(list)
-            for period in busy_time.list_periods(now):
-                cause = busy_time.find_main_resource(period) if isinstance(busy_time, OfficeBusyTime) else resource
-                periods_by_resource[cause].append(period)
-
-            for cause, periods in periods_by_resource.items():
+            if periods := busy_time.list_periods(now):
                 windows = tuple((since, until) for since, until, _ in periods)
                 busy_us = sum(period_busy_us for _, _, period_busy_us in periods)
-                self._world.record(now, Saturated(cause, office, peer, bandwidth_bps, windows, busy_us))
+                self._world.record(now, Saturated(resource, office, peer, bandwidth_bps, windows, busy_us))

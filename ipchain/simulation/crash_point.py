@@ -25,7 +25,15 @@ class ProcessorWork(Struct, frozen=True):
     duration_us: Micros
 
 
-Effects = Sequence[Effect | CrashNow | ProcessorWork]
+class Callback(Struct, frozen=True):
+    """An output to the driver, such as an acknowledgement. `on_lost` is called if a crash discards it while held."""
+
+    on_durable: Callable[[Micros], None]
+    on_lost: Callable[[Micros], None] | None = None
+
+
+HostEffect = Effect | CrashNow | ProcessorWork | Callback
+Effects = Sequence[HostEffect]
 
 
 def cut_at_crash_point(crash_point: CrashBoundary, effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:

@@ -1,13 +1,14 @@
 """Runs one office in virtual time: gives it its inputs and carries out its effects on disk, network and timers.
 
 The host keeps the contract of `consensus.core`: one input at a time, effects in order, and nothing after a `Persist`
-before the record is durable. Inputs wait in the inbox while disk or processor work, or the office is paused.
+is visible before the record is durable (`group_commit`). Timers are invisible outside, so they are set at once, as in
+`node.host`. Inputs wait in the inbox while the processor works or the office is paused, but not for the disk.
 """
 
 from collections import deque
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Final, Protocol
+from typing import TYPE_CHECKING, Final, Literal, Protocol
 
 from ipchain.adversary.byzantine_office import DELAYED_RECEIVE_PREFIX, DELAYED_SEND_PREFIX, TICK, ByzantineOffice
 from ipchain.consensus.core import (
@@ -46,9 +47,10 @@ from ipchain.scenario_driver.office_setup import (
     make_byzantine,
     with_equivocation_detector,
 )
-from ipchain.scenario_driver.saturation import BusyTime
-from ipchain.simulation.crash_point import CrashNow, Effects, ProcessorWork, cut_at_crash_point
+from ipchain.scenario_driver.saturation import DiskBusyTime
+from ipchain.simulation.crash_point import Callback, CrashNow, Effects, HostEffect, ProcessorWork, cut_at_crash_point
 from ipchain.simulation.disk import Disk
+from ipchain.simulation.group_commit import GroupCommit
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.simulation.service_queue import Receiver
 from ipchain.simulation.short_trace import ShortTrace
@@ -61,8 +63,11 @@ if TYPE_CHECKING:
 Input = Callable[[Micros], Effects]
 """A call into the office, made when the office is free."""
 
-PendingEffects = tuple[Effects, int]
-"""The effects of an input, and the index of the first one that waits for the disk or the processor."""
+_Stage = Literal["new", "continued", "released"]
+"""Whether effects come from an input, follow processor work, or were held for a sync that has now ended."""
+
+_OUTPUT_TYPES: Final = frozenset({Observe, Send, Broadcast, Callback, CrashNow})
+"""The effects that are visible outside, and so wait for the records before them."""
 
 OnSent = Callable[[Micros, "OfficeHost", Sequence[OfficeId], Sequence[Micros]], None]
 """Called for every message that a host sends, with its receivers and their arrival times."""
@@ -95,6 +100,8 @@ class OfficeHost:
         "_disk_time",
         "_flow_control",
         "_garbles",
+        "_group_commit",
+        "_is_sync_suspended",
         "_network",
         "_on_crash_point",
         "_peers",
@@ -106,8 +113,9 @@ class OfficeHost:
         "_send_to_one",
         "_short_trace",
         "_suspended_effects",
+        "_sync_receiver",
         "_trace",
-        "_wait_receiver",
+        "_work_receiver",
         "_written_at",
         "_written_bytes",
         "clock",
@@ -122,7 +130,6 @@ class OfficeHost:
         "office",
         "office_id",
         "on_sent",
-        "on_sync",
         "peer_ids",
         "processor",
         "receive",
@@ -141,7 +148,7 @@ class OfficeHost:
         trace: Trace,
         *,
         stopped: Callable[[Micros, OfficeId], None],
-        disk_time: BusyTime,
+        disk_time: DiskBusyTime,
         garbles: GarbleCheck | None = None,
         short: ShortTrace | None = None,
         sizes: RecordSizeCache | None = None,
@@ -170,8 +177,6 @@ class OfficeHost:
         self.processor: ProcessorModel | None = None
         """None in a scenario without `costs`."""
         self.on_sent: OnSent | None = None
-        self.on_sync: Callable[[Micros, Micros], object] = disk_time.occupy
-        """Called with the start and the length of each sync, to count it as busy time."""
         self.recording: MessageRecording | None = None
         """None unless the run is repeated for its diagram."""
         self.receive: Callable[[Micros, OfficeId, Message], Sequence[Effect]] = self._drop
@@ -199,10 +204,14 @@ class OfficeHost:
             self.timers = _HeldTimers(self, scheduler, paced_sender.timer_holder)
             self._send_to_one = partial(self._send_paced, paced_sender)
             self._send_to_all = partial(self._broadcast_paced, paced_sender)
-        self._wait_receiver = _WaitReceiver(self._continue_effects)
+        self._group_commit = GroupCommit()
+        self._sync_receiver = _WaitReceiver(self._finish_sync)
+        self._work_receiver = _WaitReceiver(self._finish_work)
         self._behaviours: tuple[str, ...] = ()
-        self._suspended_effects: PendingEffects | None = None
-        """Where to continue after a sync that ended during a pause."""
+        self._suspended_effects: Effects | None = None
+        """The effects that follow processor work that ended during a pause."""
+        self._is_sync_suspended = False
+        """Whether a sync ended during the pause."""
 
     def connect(self, receivers: Mapping[OfficeId, Receiver]) -> None:
         """Set where the messages to each office are delivered."""
@@ -235,10 +244,15 @@ class OfficeHost:
         return self.office is not None and not self.is_busy and not self.is_paused
 
     @property
+    def has_unsynced_records(self) -> bool:
+        """True while the office's memory is ahead of its disk."""
+        return self._group_commit.held_outputs is not None
+
+    @property
     def can_skip_quiet_time(self) -> bool:
-        """Whether quiet time may be skipped: not while the office is paused, Byzantine, or has votes to compare."""
+        """Whether quiet time may be skipped: not while it is paused, Byzantine, syncing, or has votes to compare."""
         has_notes = isinstance(self.input_handler, EquivocationDetector) and self.input_handler.has_new_notes
-        return not (self.is_paused or self._behaviours or has_notes)
+        return not (self.is_paused or self._behaviours or self.has_unsynced_records or has_notes)
 
     # ---- starts and faults -----------------------------------------------------------------------
 
@@ -259,6 +273,7 @@ class OfficeHost:
         self.inbox.clear()
         self.is_busy = False
         self._suspended_effects = None
+        self._discard_unsynced(self._scheduler.now)
 
     def report_start(self, now: Micros, reported: Height | None = None) -> None:
         """Record the start of the office that `open` has built, and the events of its blocks above `reported`."""
@@ -293,7 +308,9 @@ class OfficeHost:
         self._disk_time.abort(now)
         if self.processor is not None:
             self.processor.stop(now)
-        self._trace.record(now, OfficeStopped(self.office_id, self.disk.crash(), why))
+        lost_count = len(self._group_commit.unwritten_records) + self.disk.crash()
+        self._discard_unsynced(now)
+        self._trace.record(now, OfficeStopped(self.office_id, lost_count, why))
 
     def pause(self, now: Micros) -> None:
         """Pause the office. It keeps its memory."""
@@ -306,9 +323,12 @@ class OfficeHost:
         self.is_paused = False
         self.update_receiver()
         self._trace.record(now, OfficeResumed(self.office_id, len(self.inbox)))
-        if self._suspended_effects is not None and self.office is not None:
+        if self._is_sync_suspended:
+            self._is_sync_suspended = False
+            self._finish_sync(now, self.start_number, NOTHING)
+        if self._suspended_effects is not None:
             rest, self._suspended_effects = self._suspended_effects, None
-            self._continue_effects(now, self.start_number, rest)
+            self._finish_work(now, self.start_number, rest)
         self._drain(now)
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
@@ -336,20 +356,19 @@ class OfficeHost:
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def carry_out(self, now: Micros, effects: Effects, effect_index: int = 0) -> None:
-        """Carry out the effects from `effect_index` on. After a `Persist`, continue when the disk has synced."""
-        if not effect_index:
-            if (
-                self.crash_point is not None
-                and (cut := cut_at_crash_point(self.crash_point, effects, self.peer_ids)) is not None
-            ):
-                self.crash_point, effects = None, cut
-            if self.processor is not None:
-                effects = self.processor.insert_work(effects)
-        for effect in effects[effect_index:] if effect_index else effects:
-            effect_index += 1
+    def carry_out(self, now: Micros, effects: Iterable[HostEffect], stage: _Stage = "new") -> None:
+        """Carry out the effects in order, and hold the outputs that follow a record that is not durable yet."""
+        if (self.crash_point is not None or self.processor is not None) and stage == "new":
+            effects = self._insert_crash_and_work(tuple(effects))
+        held_outputs = None if stage == "released" else self._group_commit.held_outputs
+        remaining = iter(effects)
+        for effect in remaining:
+            if held_outputs is not None and type(effect) in _OUTPUT_TYPES:
+                if self.recording is not None or type(effect) is CrashNow:
+                    self._prepare_to_hold(effect, held_outputs)
+                held_outputs.append(effect)
             # The most frequent effects come first.
-            if type(effect) is Observe:
+            elif type(effect) is Observe:
                 if self._short_trace is None or type(effect.event) is not BlockExecuted:
                     self._trace.record(now, effect.event)
                     continue
@@ -364,54 +383,100 @@ class OfficeHost:
                 if self._record_sizes is not None and not disk.is_full:
                     self._written_bytes.append(self._record_sizes.measure(effect.record))
                     self._written_at.append(now)
-                if not (disk.sync_us or disk.is_full):
+                if disk.sync_us or disk.is_full or held_outputs is not None:
+                    held_outputs = self._group_commit.add_record(effect.record)
+                else:
                     disk.durable_records.append(effect.record)
-                    continue
-                disk.write(effect.record)
-                if disk.is_full:
-                    self.crash(now, "write-failed")
-                    return
-                # Consecutive records share one sync.
-                if effect_index == len(effects) or type(effects[effect_index]) is not Persist:
-                    self.on_sync(now, disk.sync_us)
-                    self._wait(now + disk.sync_us, effects, effect_index)
-                    return
             elif type(effect) is Broadcast:
                 self._send_to_all(now, effect.message)
             elif type(effect) is SetTimer:
                 self.timers.set(effect.timer, now, effect.after_us)
             elif type(effect) is CancelTimer:
                 self.timers.running.pop(effect.timer, None)
+            elif type(effect) is Callback:
+                effect.on_durable(now)
             elif type(effect) is CrashNow:
                 self.crash(now)
                 self._on_crash_point(now, self.office_id)
                 return
             elif type(effect) is ProcessorWork and self.processor is not None:
-                self._wait(self.processor.begin(now, effect), effects, effect_index)
+                self.is_busy = True
+                self.update_receiver()
+                done_at = self.processor.begin(now, effect)
+                self._scheduler.put(done_at, self._work_receiver, self.start_number, tuple(remaining))
                 return
             else:
                 invariant(False, "office.commit-stays-inside", effect=effect)
+        if held_outputs is not None:
+            self._write_records(now)
 
-    def _wait(self, until: Micros, effects: Effects, effect_index: int) -> None:
-        """Wait for the disk or the processor."""
-        self.is_busy = True
-        self.update_receiver()
-        self._scheduler.put(until, self._wait_receiver, self.start_number, (effects, effect_index))
+    def call_when_durable(self, now: Micros, callback: Callback) -> None:
+        """Call back once the records that the office has asked for so far are durable."""
+        held_outputs = self._group_commit.held_outputs
+        if held_outputs is None:
+            callback.on_durable(now)
+        else:
+            held_outputs.append(callback)
 
-    def _continue_effects(self, now: Micros, start_number: int, rest: PendingEffects) -> None:
-        """The disk or the processor is done: carry out the remaining effects, which may have to wait again."""
+    def _insert_crash_and_work(self, effects: Effects) -> Effects:
+        if self.crash_point is not None:
+            cut = cut_at_crash_point(self.crash_point, effects, self.peer_ids)
+            if cut is not None:
+                self.crash_point, effects = None, cut
+        return effects if self.processor is None else self.processor.insert_work(effects)
+
+    def _prepare_to_hold(self, output: HostEffect, held_outputs: deque[HostEffect]) -> None:
+        if type(output) is CrashNow:
+            # The office never gets past its crash point, so no later record may join the group.
+            self.is_busy = True
+            self.update_receiver()
+        elif self.recording is not None:
+            held_outputs.append(Callback(self.recording.bookmark_step(self.office_id)))
+
+    def _write_records(self, now: Micros) -> None:
+        """Write and sync the next group, if there is one and the disk is idle."""
+        disk = self.disk
+        if not self._group_commit.unwritten_records or not self._group_commit.write(now, disk):
+            return
+        if disk.is_full:
+            self.crash(now, "write-failed")
+            return
+        self._disk_time.add_sync(now, disk.sync_us)
+        self._scheduler.put(now + disk.sync_us, self._sync_receiver, self.start_number, NOTHING)
+
+    def _finish_sync(self, now: Micros, start_number: int, _rest: Effects) -> None:
+        """Release the outputs of the group that is now durable, and write the next group."""
+        self._scheduler.now = now
+        outputs = self._group_commit.syncing_outputs
+        if start_number != self.start_number or outputs is None:
+            return
+        if self.is_paused:
+            # A paused office does not see the sync finish, so a crash may still lose the records.
+            self._is_sync_suspended = True
+            return
+
+        self.disk.sync()
+        if self.recording is not None:  # the processor may be in the middle of a later input
+            outputs.append(Callback(self.recording.bookmark_step(self.office_id)))
+        self.carry_out(now, self._group_commit.release_outputs(), "released")
+        self._write_records(now)
+
+    def _discard_unsynced(self, now: Micros) -> None:
+        self._is_sync_suspended = False
+        for output in self._group_commit.discard():
+            if type(output) is Callback and output.on_lost is not None:
+                output.on_lost(now)
+
+    def _finish_work(self, now: Micros, start_number: int, rest: Effects) -> None:
+        """The processor is done: carry out the remaining effects, which may have to wait for it again."""
         self._scheduler.now = now
         if start_number != self.start_number or self.office is None:
             return
         if self.is_paused:
-            # A paused office does not see the sync finish, so a crash may still lose the record.
             self._suspended_effects = rest
             return
-        effects, effect_index = rest
-        if type(effects[effect_index - 1]) is Persist:
-            self.disk.sync()
         self.is_busy = False
-        self.carry_out(now, effects, effect_index)
+        self.carry_out(now, rest, "continued")
         self.update_receiver()
         if self.inbox:
             self._drain(now)
@@ -530,7 +595,7 @@ class _WaitReceiver:
 
     __slots__ = ("receive",)
 
-    def __init__(self, go_on: Callable[[Micros, int, PendingEffects], None]) -> None:
+    def __init__(self, go_on: Callable[[Micros, int, Effects], None]) -> None:
         self.receive = go_on
 
 

@@ -4,7 +4,9 @@ An input costs its message, the signatures that the office makes and checks for 
 All of that passes before its first effect. A message leaves when its own cost has passed; the copies of a broadcast
 leave together. Costs add up in picoseconds, and what is left of a microsecond goes into the next piece of work.
 
-Not here: several cores, and work while the disk syncs.
+It goes on working while the disk syncs; a message that is paid for may still be held for that.
+
+Not here: several cores.
 """
 
 from collections.abc import Callable, Sequence
@@ -24,8 +26,8 @@ from ipchain.rights.receipt import Receipt
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import PICOS_PER_MICRO
 from ipchain.scenario.sections.costs import REPLY, REQUEST, ClientLine, Costs, Picos, Prices
-from ipchain.scenario_driver.saturation import OfficeBusyTime
-from ipchain.simulation.crash_point import CrashNow, Effects, ProcessorWork
+from ipchain.scenario_driver.saturation import BusyTime
+from ipchain.simulation.crash_point import Effects, HostEffect, ProcessorWork
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.trace import EntryExecuted, Worked
@@ -38,7 +40,7 @@ class Processor:
     """Takes the place of the host's service queue, and counts the signatures of its office."""
 
     def __init__(
-        self, scenario: Scenario, costs: Costs, host: OfficeHost, scheduler: Scheduler, busy_time: OfficeBusyTime
+        self, scenario: Scenario, costs: Costs, host: OfficeHost, scheduler: Scheduler, busy_time: BusyTime
     ) -> None:
         self.office_id: Final = host.office_id
         self._host = host
@@ -59,7 +61,6 @@ class Processor:
         self._busy_us: Micros = 0
         self._busy_until: Micros = 0
         self._last_report_at: Micros = 0
-        host.on_sync = busy_time.wait_for_disk
         host.processor, host.config = self, self._with_signature_counters(host.config)
 
     def _with_signature_counters(self, config: OfficeConfig) -> OfficeConfig:
@@ -93,7 +94,7 @@ class Processor:
         )
         return host.input_handler.receive(host.local_time(now), sender, message) or _ONLY_WORK
 
-    def charge_request(self, reference: str, request: object, effects: Sequence[Effect]) -> Effects:
+    def charge_request(self, reference: str, request: object, effects: Effects) -> Effects:
         """Charge for a client's request, which had these effects. Its reply is charged when it is executed."""
         prices = self._prices(REQUEST)
         self._pending_cost_ps += prices["receive"] + prices["receive_byte"] * max(
@@ -126,7 +127,7 @@ class Processor:
                 self._pending_cost_ps += sum(
                     prices["execute"] + self._reply_cost(receipt) for receipt in effect.event.receipts
                 )
-        timed: list[Effect | CrashNow | ProcessorWork] = [*self._work(0)]
+        timed: list[HostEffect] = [*self._work(0)]
         for effect in effects:
             if type(effect) is Send:
                 timed += self._work(self._cost("send", effect.message))

@@ -50,7 +50,7 @@ from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.scenario_driver.saturation import BusyTime
 from ipchain.scenario_driver.topology import build_topology
 from ipchain.simulation import recovery, service_queue
-from ipchain.simulation.crash_point import Effects
+from ipchain.simulation.crash_point import Callback, Effects
 from ipchain.simulation.fault_injector import SimulatedFaultInjector
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.processor import WORK_REPORTS_PER_RUN, Processor
@@ -146,7 +146,7 @@ class SimulatedWorld:
                 self.network,
                 self.trace,
                 stopped=self._reached_crash_point,
-                disk_time=saturation.track("disk", office),
+                disk_time=saturation.track_disk(office),
                 garbles=garbles,
                 short=short,
                 sizes=sizes,
@@ -155,7 +155,7 @@ class SimulatedWorld:
             for office in topology.offices
         }
         self._processors = {
-            office: Processor(scenario, scenario.costs, host, self.scheduler, saturation.track_office(office))
+            office: Processor(scenario, scenario.costs, host, self.scheduler, saturation.track("processor", office))
             for office, host in self.hosts.items()
             if scenario.costs is not None
         }
@@ -354,7 +354,10 @@ class SimulatedWorld:
         on_accepted: OnAccepted,
         is_in_turn: Callable[[], bool] | None = None,
     ) -> None:
-        """Queue a client's request at the office's host, and tell `on_accepted` whether the office accepted it."""
+        """Queue a client's request at the office's host, and tell `on_accepted` whether the office accepted it.
+
+        An acceptance waits for the disk. A refusal promises nothing, and is reported before the next request is read.
+        """
         host, cipher = self.hosts[office], self.ciphers[office]
 
         def call(then: Micros) -> Effects:
@@ -370,8 +373,12 @@ class SimulatedWorld:
                 if isinstance(request, ConfidentialRequest)
                 else request
             )
-            effects = host.input_handler.submit(host.local_time(then), legal_date(then), reference, filed)
-            on_accepted(then, host.office.knows_reference(reference))
+            effects: Effects = host.input_handler.submit(host.local_time(then), legal_date(then), reference, filed)
+            is_accepted = host.office.knows_reference(reference)
+            if is_accepted and host.disk.sync_us:
+                effects = (*effects, Callback(lambda durable_at: on_accepted(durable_at, True)))
+            else:
+                on_accepted(then, is_accepted)
             costs_nothing = host.processor is None or is_date
             return effects if costs_nothing else self._processors[office].charge_request(reference, filed, effects)
 
@@ -402,13 +409,18 @@ class SimulatedWorld:
         done(now)
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
-        """Answer a query at once from the office's copy. A Byzantine twin also answers a query for a signature."""
+        """Answer a query from the office's copy, once that is durable. A Byzantine twin also answers for a proof."""
         host = self.hosts[office]
         assert host.office is not None
-        answered(now, answer(host.office, self.ciphers[office], question))
+
+        def reply_from(copy: Office) -> None:
+            reply = answer(copy, self.ciphers[office], question)
+            host.call_when_durable(now, Callback(lambda then: answered(then, reply), lambda then: answered(then, None)))
+
+        reply_from(host.office)
         handler = host.input_handler
         if type(question) is ProofQuery and isinstance(handler, ByzantineOffice) and handler.twin is not None:
-            answered(now, answer(handler.twin, self.ciphers[office], question))
+            reply_from(handler.twin)
 
     # ---- FaultTarget -----------------------------------------------------------------------------
 

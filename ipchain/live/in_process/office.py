@@ -17,6 +17,8 @@ from ipchain.node.record_writer import MemoryWriter
 from ipchain.node.recording import Recorder
 from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
+from ipchain.office.queries import Answer
+from ipchain.scenario_driver.host import OnAnswer
 from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.trace import Event
 
@@ -55,6 +57,8 @@ class LiveOffice:
         self._host: AsyncOfficeHost | None = None
         self._deferred_requests: deque[BuildSubmission] = deque()
         """Requests submitted during a pause."""
+        self._held_answers: deque[OnAnswer] = deque()
+        """The receivers of the answers that wait for the disk, oldest first."""
 
     @property
     def office(self) -> Office | None:
@@ -63,8 +67,8 @@ class LiveOffice:
 
     @property
     def is_free(self) -> bool:
-        """True if the office is up, not paused, and not waiting for its disk."""
-        return self._host is not None and not self.is_paused and not self._host.unsynced_record_count
+        """True if the office is up and not paused."""
+        return self._host is not None and not self.is_paused
 
     @property
     def pending_input_count(self) -> int:
@@ -121,6 +125,8 @@ class LiveOffice:
         self._links.disconnect(self.office_id)
         self.writer.crash()
         self._deferred_requests.clear()
+        while self._held_answers:
+            self._held_answers.popleft()(self._clock.now(), None)
         return lost_records
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
@@ -152,6 +158,12 @@ class LiveOffice:
         self._port.receive_queue.append((sender, message))
         self._host.wake()
         return True
+
+    def answer_when_durable(self, reply: Answer, answered: OnAnswer) -> None:
+        """Give a running office's answer once all that it knows is durable, or None if it crashes first."""
+        assert self._host is not None
+        self._held_answers.append(answered)
+        self._host.call_when_durable(lambda now: self._held_answers.popleft()(now, reply))
 
     def submit(self, now: Micros, request: BuildSubmission) -> None:
         """Submit a request. A paused office takes and dates it when it resumes."""

@@ -266,9 +266,12 @@ class InProcessWorld:
         done(now)
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
-        """Answer a query at once from the office's own copy."""
-        replica = self.hosts[office].office
-        answered(now, None if replica is None else answer(replica, self.ciphers[office], question))
+        """Answer a query from the office's own copy, once that is durable."""
+        host = self.hosts[office]
+        if host.office is None:
+            answered(now, None)
+        else:
+            host.answer_when_durable(answer(host.office, self.ciphers[office], question), answered)
 
     # ---- FaultTarget -----------------------------------------------------------------------------
 

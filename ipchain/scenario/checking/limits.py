@@ -12,6 +12,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from fractions import Fraction
 from itertools import accumulate
+from statistics import median_low
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
@@ -50,6 +51,16 @@ def estimate_commit_latency_us(scenario: Scenario) -> Micros:
     consensus = scenario.consensus
     hop_count = MODELS[consensus.model].delays_for(len(consensus.members)) + 1
     return consensus.settings.block_interval_us + hop_count * _compute_slowest_hop_us(scenario)
+
+
+def can_sync_set_pace(scenario: Scenario, sync_us: Micros) -> bool:
+    """Return whether busy disks with such syncs delay a round more than the block interval and the network do."""
+    consensus = scenario.consensus
+    wait_us = 2 * sync_us  # a record waits for the running sync, and then for its own
+    hop_count = max(1, MODELS[consensus.model].delays_for(len(consensus.members)))
+    if hop_count * wait_us < consensus.settings.block_interval_us:
+        return False
+    return wait_us >= median_low(list(list_validator_delays(scenario)) or [0])
 
 
 def _compute_slowest_hop_us(scenario: Scenario) -> Micros:
