@@ -61,9 +61,10 @@ class RequestDelivery:
         self._unaccepted[reference] = request
         self._send_in_turn(now, reference, request)
 
-    def close(self, reference: str) -> bool:
+    def close(self, now: Micros, reference: str) -> bool:
         """Forget an executed request. Return whether it was open."""
-        self._unaccepted.pop(reference, None)
+        if self._unaccepted.pop(reference, None) is not None:  # a crash may have lost the answer
+            self._report_acceptance(now, reference)
         return self.open_requests.pop(reference, None) is not None
 
     def note_stop(self) -> None:

@@ -13,8 +13,7 @@ from ipchain.experiment.facts.bottlenecks import list_bottlenecks
 from ipchain.experiment.facts.lost_load import find_refused_load, measure_held_back_share
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.scenario_driver.saturation import OfficeBusyTime
+from ipchain.names import SECOND
 
 INPUTS = Path(__file__).parent / "misleading"
 MODELS = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
@@ -62,19 +61,18 @@ def compare_protocols(file, tmp_path):
 # ---- processor and disk -------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
-    ("work_ms", "sync_ms", "resources"), [(70, 30, ["processor"]), (30, 70, ["disk"]), (40, 40, [])]
+    ("interval", "delay", "resources"), [("0 s", "1 ms", {"disk"}), ("1 s", "1 ms", set()), ("0 s", "150 ms", set())]
 )
-def test_processor_and_disk_saturate_together_and_the_larger_part_is_named(work_ms, sync_ms, resources):
-    busy_time = OfficeBusyTime()
-    for start_ms in range(0, 5_000, 100):
-        done_at = busy_time.occupy(start_ms * MILLISECOND, work_ms * MILLISECOND)
-        busy_time.wait_for_disk(done_at, sync_ms * MILLISECOND)
-    assert [busy_time.find_main_resource(period) for period in busy_time.list_periods(9 * SECOND)] == resources
+def test_a_busy_disk_is_named_only_if_its_syncs_set_the_pace(interval, delay, resources):
+    network = {"disk": "50 ms", "delay": delay}
+    file = build_file("hub", 50, 4, {"block_interval": interval}, {"at_offices": ["QM"]}, network=network)
+    assert find_resources(run_facts(file)) == resources
 
 
 @pytest.mark.slow
-def test_processors_that_wait_for_their_disks_are_named_in_the_overload():
+def test_saturated_processors_are_named_in_the_overload():
     result = ipchain.run(INPUTS / "overload-without-bottleneck.ipchain.yaml")
     assert [bottleneck.resource for bottleneck in result.bottlenecks] == ["processor"] * 4
     assert result.answer.topic == "overload"
@@ -83,8 +81,9 @@ def test_processors_that_wait_for_their_disks_are_named_in_the_overload():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("costs", [{}, {"costs": {"execute": "1 ms"}}])
-@pytest.mark.parametrize("model", ["raft", "pbft"])
+@pytest.mark.parametrize("model", ["tendermint", "hotstuff"])
 def test_a_slow_disk_is_named_in_the_overload(model, costs):
+    """These protocols decide one block at a time, so group commit cannot merge the syncs of several."""
     blocks = {"block_size": 1, "block_interval": "20 ms"}
     facts = run_facts(build_file(model, 8, 20, blocks, network={**LAN, "disk": "100 ms"}, **costs))
     answer = build_answer(facts)

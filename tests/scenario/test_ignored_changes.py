@@ -158,3 +158,55 @@ def test_the_workbench_remarks_on_a_question_that_a_switch_takes_away():
     (remark,) = load_edited("story", STORY + ASK, {}, ["end"]).remarks
     assert "its step is switched off" in remark.in_language("en")
     assert "步骤已关闭" in remark.in_language("zh")
+
+
+CLERK = STORY.replace("[EM, JP, AU, US]", "{EM: {}, JP: {review: 10 s}, AU: {}, US: {}}")
+MIXED_LOAD = "load=[{rate: 1 / s, mix: {register: 1, extend: 1}, to: [%s]}]"
+
+
+@pytest.mark.parametrize(
+    ("overrides", "is_ignored"),
+    [
+        ((), True),
+        (("offices.JP.review=0 s",), False),
+        (("steps.end={extend: {right: nova, at_office: EM, to: [JP]}}",), False),
+        (("steps.end={extend: {right: nova, at_office: EM, to: [US]}}",), True),
+        (
+            (
+                "steps.end={assign: {right: nova, at_office: EM, from: aurora, to: bob, part_of: [9]}}",
+                "parties.bob={name: Bob}",
+            ),
+            False,
+        ),
+        ((MIXED_LOAD % "JP",), False),
+        ((MIXED_LOAD % "US",), True),
+    ],
+)
+def test_a_review_time_is_reported_unless_the_office_may_be_designated(overrides, is_ignored):
+    scenario, problems = parse(CLERK, "story.ipchain.yaml", overrides=overrides)
+
+    assert scenario is not None, problems
+    assert [mentions(message, "'review'", "JP") for message in ignored(problems)] == [True] * is_ignored
+
+
+@pytest.mark.parametrize(
+    ("axis", "variant"), [("offices", "{JP: {review: 5 s}}"), ("trial", "{offices: {JP: {review: 5 s}}}")]
+)
+def test_an_ignored_review_time_of_a_variant_is_reported(axis, variant):
+    text = f"{CLERK.replace('10 s', '0 s')}variants: {{{axis}: {{a: {variant}}}}}\ncompare: {{axes: {{{axis}: [a]}}}}\n"
+    text = text.replace("{JP: {review: 5 s}}", "{EM: {}, JP: {review: 5 s}, AU: {}}")
+
+    assert len(ignored(parse(text, "story.ipchain.yaml")[1])) == 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["check", "run"])
+def test_an_ignored_review_time_is_shown_and_passes_strict(command, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "clerk.ipchain.yaml").write_text(
+        CLERK.replace("EM: {}, JP: {review: 10 s}", "EM: {review: 10 s}, JP: {}")
+    )
+    overrides = ["--set", "consensus=hub", "--set", "faults=[]"] if command == "run" else []
+
+    assert main([command, "clerk.ipchain.yaml", "--strict", *overrides]) == 0
+    assert "W621" in "".join(capsys.readouterr())

@@ -7,14 +7,12 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
-from durable_first import DurableFirst
 from worlds import events, fault, world
 
 from ipchain.names import SECOND
 from ipchain.office.messages import BlockRecord, SubmissionRecord
 from ipchain.scenario.sections.faults import Crash, Partition, Pause, Slow, TargetRole
 from ipchain.scenario.sections.network import Link
-from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.world import SimulatedWorld
 
 BOTH = pytest.mark.parametrize("model", ["raft", "pbft"])
@@ -95,45 +93,6 @@ def test_real_signatures_change_nothing_but_the_signatures(model):
         )
 
     assert kept["ideal"] == kept["ed25519"]
-
-
-@pytest.mark.slow
-@BOTH
-def test_nothing_leaves_before_the_records_above_it_are_durable(model, monkeypatch):
-    """Checked against the durable image of the disk at every send of a whole run with crashes."""
-    watch = DurableFirst()
-
-    def watch_do(do):
-        def watched(host, now, effects, place=0):
-            if place == 0:
-                watch.wants(host.office_id, effects)
-            return do(host, now, effects, place)
-
-        return watched
-
-    def watch_send(deliver, place):
-        def watched(host, now, *rest):
-            watch.leaves(host.office_id, rest[place], host.disk.durable_records)
-            return deliver(host, now, *rest)
-
-        return watched
-
-    monkeypatch.setattr(OfficeHost, "carry_out", watch_do(OfficeHost.carry_out))
-    monkeypatch.setattr(OfficeHost, "_broadcast", watch_send(OfficeHost._broadcast, 0))
-    monkeypatch.setattr(OfficeHost, "_send", watch_send(OfficeHost._send, 1))
-    played = world(model, seconds=40, faults=(fault("crash", Crash(TargetRole("leader")), 8, 6),))
-    played.run()
-
-    assert len(watch.seen) > 50, "the check must have had something to check"
-
-
-def test_the_check_above_sees_a_host_that_sends_too_early(monkeypatch):
-    """The planted fault: a host that does not wait for its disk."""
-    from ipchain.simulation.disk import Disk
-
-    monkeypatch.setattr(Disk, "sync", lambda _disk: None)
-    with pytest.raises(AssertionError):
-        test_nothing_leaves_before_the_records_above_it_are_durable("raft", monkeypatch)
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""Report each override, question or change that is valid but has no effect on the run (W621).
+"""Report each override, setting, question or change that is valid but has no effect on the run (W621).
 
 These are advice, because released versions accepted them. Not here: what an override itself removes from the tree
 (`reading.overrides`), and what a mode ignores (`modes.table`).
@@ -16,14 +16,16 @@ from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.answers import find_answering_check
 from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.questions import list_question_blocks, parse_question
+from ipchain.scenario.sections.steps import Assign, Extend
 from ipchain.scenario.switches import list_switchable_ids
 from ipchain.vocabulary import to_name
 
 
 def find_ignored(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
-    """Find the overrides, changes and keys of `answers` that the loaded scenario does not apply."""
+    """Find the overrides, changes, review times and keys of `answers` that the loaded scenario does not apply."""
     yield from _find_ignored_answers(top, scenario)
     yield from _find_switched_off_changes(top, scenario)
+    yield from _find_ignored_reviews(top, scenario.written or scenario)
     for index, override in enumerate(scenario.overrides):
         reason = _explain_switched_off(override, scenario)
         if scenario.compare is not None:
@@ -73,6 +75,43 @@ def _find_switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterat
             if isinstance(leaf, ParsedScalar) and leaf.text in lost_changes:
                 message = f"the change '{truncate(leaf.text)}' is not run: what it needs is switched off"
                 yield Problem(IGNORED_OPTION_CODE, leaf.position, message)
+
+
+def _find_ignored_reviews(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
+    """Find the review times of offices that never have a designation to answer."""
+    axes = scenario.compare.axes if scenario.compare else ()
+    if any(key in axis.sets for axis in axes for key in ("steps", "load")):
+        return  # a cell may designate them
+
+    for offices in _list_office_blocks(top):
+        for code, details in _list_nested_mappings(offices):
+            if details.get("review", int) and not _may_be_designated(code, scenario):
+                message = f"'review' has no effect: it delays only answers to designations, and {code} receives none"
+                yield Problem(IGNORED_OPTION_CODE, details.key_positions["review"], message)
+
+
+def _list_office_blocks(top: ParsedMapping) -> list[ParsedMapping]:
+    """List the file's `offices`, and those of its variants."""
+    blocks = [top.get_mapping("offices")]
+    for axis, variants in _list_nested_mappings(top.get_mapping("variants")):
+        for _, variant in _list_nested_mappings(variants):
+            blocks.append(variant if axis == "offices" else variant.get_mapping("offices"))
+    return [block for block in blocks if block is not None]
+
+
+def _list_nested_mappings(block: ParsedMapping | None) -> list[tuple[str, ParsedMapping]]:
+    fields = block.fields.items() if block else ()
+    return [(key, value) for key, value in fields if isinstance(value, ParsedMapping)]
+
+
+def _may_be_designated(office: str, scenario: Scenario) -> bool:
+    """Return whether a step or a load may extend a right to this office, or ask it to divide one."""
+    for step in scenario.steps:
+        if isinstance(step.act, Extend) and office in step.act.to:
+            return True
+        if isinstance(step.act, Assign) and step.act.part_of and office != step.act.at_office:
+            return True
+    return any("extend" in dict(load.mix) and (office in load.to or not load.to) for load in scenario.load)
 
 
 def _find_ignored_answers(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
