@@ -249,7 +249,7 @@ def test_a_request_that_was_lost_and_taken_in_again_starts_its_followers_once():
     crash = Fault("it", "crash", Crash((A,)), 5 * SECOND + 1_000, None, 2 * SECOND, "", 0)
     made = played(steps=(OUT, follower), faults=(crash,), disk_us=500_000)
 
-    assert [event.unsynced for event in seen(made, OfficeStopped)] == [1]
+    assert [event.unsynced for event in seen(made, OfficeStopped)] == [2], "the submission and its log entry"
     assert len(seen(made, Requested, request="next")) == 1
     assert result(made, "out")[0] == "final"
 

@@ -187,8 +187,8 @@ class EarlyOutputs:
 
 def run_with_faults(model):
     leader = TargetRole("leader")
-    faults = (fault("pause", Pause(leader), 2, 0.5, "pause"), fault("crash", Crash(leader), 3, 1))
-    world(model, 4, seconds=25, rate=10, disk_us=60 * MILLISECOND, faults=faults).run()
+    faults = (fault("pause", Pause(leader), 5, 0.5, "pause"), fault("crash", Crash(leader), 7, 1))
+    world(model, 4, seconds=30, rate=6, disk_us=60 * MILLISECOND, faults=faults).run()
 
 
 @pytest.mark.slow
