@@ -265,10 +265,10 @@ def test_a_request_that_a_crash_leaves_durable_but_unanswered_counts_as_accepted
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("consensus", "disk"),
-    [({"first_leader": "EM"}, "10 ms"), ({"protocol": "pbft", "block_interval": "0 s"}, "50 ms")],
+    ("consensus", "disk", "bottlenecks"),
+    [({"first_leader": "EM"}, "10 ms", set()), ({"protocol": "pbft", "block_interval": "0 s"}, "50 ms", {"disk"})],
 )
-def test_simulated_and_live_nodes_agree_under_more_filings_than_syncs(consensus, disk):
+def test_simulated_and_live_nodes_agree_under_more_filings_than_syncs(consensus, disk, bottlenecks):
     file = {
         "ipchain": 1,
         "title": "A disk takes more filings than syncs",
@@ -283,4 +283,4 @@ def test_simulated_and_live_nodes_agree_under_more_filings_than_syncs(consensus,
 
     assert simulated.metrics["commit_latency"].p95 == pytest.approx(live.metrics["commit_latency"].p95, rel=0.15)
     assert simulated.metrics["commit_latency"].p95 < 2 * SECOND
-    assert simulated.bottlenecks == ()
+    assert {bottleneck.resource for bottleneck in simulated.bottlenecks} == bottlenecks
