@@ -81,16 +81,25 @@ def test_saturated_processors_are_named_in_the_overload():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("costs", [{}, {"costs": {"execute": "1 ms"}}])
-@pytest.mark.parametrize("model", ["tendermint", "hotstuff"])
-def test_a_slow_disk_is_named_in_the_overload(model, costs):
-    """These protocols decide one block at a time, so group commit cannot merge the syncs of several."""
+def test_a_slow_disk_is_named_in_the_overload(costs):
+    """Tendermint decides one block at a time, so group commit cannot merge the syncs of several."""
     blocks = {"block_size": 1, "block_interval": "20 ms"}
-    facts = run_facts(build_file(model, 8, 20, blocks, network={**LAN, "disk": "100 ms"}, **costs))
+    facts = run_facts(build_file("tendermint", 40, 12, blocks, network={**LAN, "disk": "100 ms"}, **costs))
     answer = build_answer(facts)
 
     assert find_resources(facts) == {"disk"}
     assert answer.topic == "overload"
     assert list_bottlenecks(facts)[0].name.en[1:] in answer.sentences[1].en
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["raft", "pbft"])
+def test_pipelined_blocks_share_the_syncs_of_a_slow_disk(model):
+    blocks = {"block_size": 1, "block_interval": "20 ms"}
+    facts = run_facts(build_file(model, 8, 20, blocks, network={**LAN, "disk": "100 ms"}))
+
+    assert find_resources(facts) == {"disk"}
+    assert build_answer(facts).topic != "overload"
 
 
 @pytest.mark.slow
