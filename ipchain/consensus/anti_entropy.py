@@ -4,7 +4,8 @@ Every office broadcasts its status periodically, also in an idle network. An off
 peer for the decisions from a given height.
 Source: A. Demers and others, "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987.
 
-Not here: the content of a STATUS and the choice of the peer; each protocol defines them.
+Not here: the content of a STATUS and the choice of the peer; each protocol defines them. `fetch_window` decides how
+many pages are requested at once.
 """
 
 from collections.abc import Iterator
@@ -19,7 +20,7 @@ STATUS: Final = "status"
 """Name of the timer for the periodic status message."""
 
 PAGE: Final = 32
-"""The maximum number of decisions in one response."""
+"""The maximum number of decisions in one response. It is part of the wire protocol: earlier releases refuse more."""
 
 
 def next_status(interval_us: Micros, stream: RandomStream) -> SetTimer:

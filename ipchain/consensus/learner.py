@@ -13,6 +13,7 @@ from msgspec import Struct
 
 from ipchain.consensus.anti_entropy import PAGE, page
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Send, SetTimer
+from ipchain.consensus.fetch_window import FetchWindow
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
@@ -24,6 +25,9 @@ ASK_AGAIN_US: Final[Micros] = SECOND
 
 LATEST: Final[Micros] = 2**53
 """Largest valid timestamp of a batch; a larger number might not be encodable."""
+
+_UNKNOWN_HEIGHT: Final[Height] = 2**53
+"""A learner hears no status, so it takes every peer to have more."""
 
 Decision = tuple[Height, Batch, Any]
 """The height, the batch and its proof."""
@@ -46,18 +50,19 @@ class LearnerMessages(Struct, frozen=True):
 class ProofLearner:
     """Fetches decisions, and verifies each against the members at its height."""
 
-    __slots__ = ("_asked_from", "_early", "_messages", "_seat", "_turn")
+    __slots__ = ("_early", "_messages", "_peer", "_seat", "_turn", "_window")
 
     def __init__(self, seat: CoreContext, messages: LearnerMessages) -> None:
         self._seat = seat
         self._messages = messages
         self._turn = 0
-        self._asked_from: Height = 0
+        self._peer = seat.me
+        self._window = FetchWindow(seat.history, ASK_AGAIN_US)
         self._early: dict[Height, Decision] = {}
 
-    def start(self, _now: Micros) -> Sequence[Effect]:
+    def start(self, now: Micros) -> Sequence[Effect]:
         """Send the first request."""
-        return self._ask()
+        return self._ask(now)
 
     def request(self, _now: Micros) -> Sequence[Effect]:
         """Do nothing: a learner never proposes."""
@@ -71,26 +76,39 @@ class ProofLearner:
         first = self._messages.first_of(message)
         return NOTHING if first is None else self._serve(sender, first)
 
-    def timeout(self, _now: Micros, timer: str) -> Sequence[Effect]:
-        """Commit the next buffered decision, or ask the next member."""
-        return (self._commit_next() if timer == GO_ON else NOTHING) or self._ask()
+    def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
+        """Commit the next buffered decision and request further pages, or ask the next member."""
+        if timer != GO_ON:
+            return self._ask(now)
+
+        height = self._seat.history.height
+        is_next_buffered = height + 1 in self._early
+        effects = self._commit_next()
+        if is_next_buffered and not effects:  # its proof is invalid
+            return self._ask(now)
+        if self._window.is_page_complete(height):
+            return (*effects, *self._request_pages(self._window.advance(now, height, _UNKNOWN_HEIGHT)))
+        return effects
 
     @property
     def status(self) -> CoreStatus:
         """The status of a learner, which has no leader."""
         return CoreStatus("quarantined", 0, None, self._seat.history.height)
 
-    def _ask(self) -> Sequence[Effect]:
+    def _ask(self, now: Micros) -> Sequence[Effect]:
         seat = self._seat
         peers = seat.roster.at(seat.history.height).peers_of(seat.me)
-        peer = peers[self._turn % len(peers)]
+        self._peer = peers[self._turn % len(peers)]
         self._turn += 1
-        self._asked_from = seat.history.height + 1
-        return (Send(peer, self._messages.question(self._asked_from)), SetTimer(ASK, ASK_AGAIN_US))
+        return self._request_pages(self._window.restart(now, seat.history.height + 1, _UNKNOWN_HEIGHT))
+
+    def _request_pages(self, first_heights: Sequence[Height]) -> Sequence[Effect]:
+        requests = (Send(self._peer, self._messages.question(first)) for first in first_heights)
+        return (*requests, SetTimer(ASK, self._window.timeout_us))
 
     def _take(self, decision: Decision) -> Sequence[Effect]:
         height = self._seat.history.height
-        if height < decision[0] <= height + PAGE:
+        if decision[0] > height and (decision[0] <= height + PAGE or self._window.covers(decision[0])):
             self._early[decision[0]] = decision
         return self._commit_next()
 
@@ -103,7 +121,7 @@ class ProofLearner:
             return NOTHING
         _, batch, proof = decision
         commit = Commit(height, batch, proof)
-        if height + 1 in self._early or height >= self._asked_from + PAGE - 1:
+        if height + 1 in self._early or self._window.is_page_complete(height):
             # More decisions are buffered or available: continue once the office has executed this one.
             return (commit, SetTimer(GO_ON, 0))
         return (commit,)

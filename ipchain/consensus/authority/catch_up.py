@@ -4,7 +4,7 @@ Offices broadcast STATUS periodically, so that a returning one notices missed de
 office asks for help, and then fetches from one peer that is ahead: decisions with their proofs, then unfinalised
 blocks.
 Source: our design.
-Bounded: one open request, one status per office, one page of buffered decisions.
+Bounded: one `FetchWindow` of open requests and buffered decisions, one status per office.
 
 Not here: state transfer; a lagging office executes every decision it missed.
 """
@@ -21,6 +21,7 @@ from ipchain.consensus.authority.messages import Built, CatchUp, Decided, Status
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.core import Broadcast, Effect, Send, SetTimer
+from ipchain.consensus.fetch_window import FetchWindow
 from ipchain.names import Height, Micros, OfficeId
 
 OVERRULED: Final = "more than half decided otherwise than this ledger says"
@@ -30,13 +31,13 @@ class CatchUpSession:
     """The peers' reported positions, and this office's open request for decisions."""
 
     __slots__ = (
-        "_asked_from",
         "_claims",
         "_finalizer",
         "_laps",
         "_replica",
         "_safety",
         "_timer_runs",
+        "_window",
         "asked",
         "early",
     )
@@ -48,7 +49,7 @@ class CatchUpSession:
         self._finalizer = finalizer
         self._claims: dict[OfficeId, Status] = {}
         self.early: dict[Height, Decided] = {}
-        self._asked_from: Height = 0
+        self._window = FetchWindow(replica.seat.history, timing.answer_wait_us(replica.settings))
         self._timer_runs = False
         self.asked: OfficeId | None = None
 
@@ -91,7 +92,7 @@ class CatchUpSession:
             return
         self._claims[sender] = message
         if self.asked is None and now - replica.progress_at >= timing.answer_wait_us(replica.settings):
-            self.fetch(sender, out)
+            self.fetch(now, sender, out)
         else:
             # The missing blocks are probably in flight, so check again later.
             self._watch(out)
@@ -106,20 +107,32 @@ class CatchUpSession:
         self._claims.setdefault(member, Status(self._replica.chain.turn + 1, 0, 0, 0, asks=False))
         self._watch(out)
 
-    def _watch(self, out: list[Effect]) -> None:
+    def _watch(self, out: list[Effect], wait_us: Micros = 0) -> None:
         if not self._timer_runs:
             self._timer_runs = True
-            out.append(SetTimer(timing.CATCH_UP, timing.answer_wait_us(self._replica.settings)))
+            out.append(SetTimer(timing.CATCH_UP, wait_us or timing.answer_wait_us(self._replica.settings)))
 
-    def fetch(self, member: OfficeId, out: list[Effect]) -> None:
+    def fetch(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
         """Request everything after the ledger from this peer."""
         self.asked = member
-        self._asked_from = self._replica.executed + 1
-        self.early = {height: decision for height, decision in self.early.items() if height >= self._asked_from}
-        out.append(Send(member, CatchUp(self._asked_from)))
-        self._watch(out)
+        executed = self._replica.executed
+        self.early = {height: decision for height, decision in self.early.items() if height > executed}
+        first_heights = self._window.restart(now, executed + 1, self._estimate_height(member))
+        out.extend(Send(member, CatchUp(first)) for first in first_heights)
+        self._watch(out, self._window.timeout_us)
 
-    def on_timer(self, out: list[Effect]) -> None:
+    def _fetch_further(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
+        first_heights = self._window.advance(now, self._replica.executed, self._estimate_height(member))
+        out.extend(Send(member, CatchUp(first)) for first in first_heights)
+        self._timer_runs = True
+        out.append(SetTimer(timing.CATCH_UP, self._window.timeout_us))
+
+    def _estimate_height(self, member: OfficeId) -> Height:
+        """Estimate a peer's height from its status, and from the blocks that wait for their parent."""
+        claim = self._claims.get(member)
+        return max(0 if claim is None else claim.committed, self._replica.chain.find_highest_height())
+
+    def on_timer(self, now: Micros, out: list[Effect]) -> None:
         """Ask the next office that is ahead, because the gap has not closed or the response has not arrived."""
         self._timer_runs = False
         last_asked, self.asked = self.asked, None
@@ -127,7 +140,7 @@ class CatchUpSession:
         peers_ahead = sorted(self._claims)
         if peers_ahead:
             later_peers = (office for office in peers_ahead if last_asked is not None and office > last_asked)
-            self.fetch(next(later_peers, peers_ahead[0]), out)
+            self.fetch(now, next(later_peers, peers_ahead[0]), out)
 
     def on_catch_up(self, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """Send a page of decisions; after the last page, the unfinalised blocks."""
@@ -149,7 +162,7 @@ class CatchUpSession:
         replica = self._replica
         if message.height <= replica.executed:
             return
-        if not self._asked_from <= message.height < self._asked_from + PAGE:
+        if not self._window.covers(message.height):
             replica.refuse(sender, message, refusals.NOT_WANTED, out)
             return
         self.early[message.height] = message
@@ -170,8 +183,8 @@ class CatchUpSession:
                 replica.halt(OVERRULED, out)
                 return
             self._finalizer.commit(now, message.batch, message.proof, out)
-            if self.asked is not None and replica.executed == self._asked_from + PAGE - 1:
-                self.fetch(self.asked, out)
+            if self.asked is not None and self._window.is_page_complete(replica.executed):
+                self._fetch_further(now, self.asked, out)
 
     def _refusal(self, message: Decided) -> str:
         seat, batch = self._replica.seat, message.batch

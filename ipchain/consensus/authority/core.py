@@ -130,7 +130,7 @@ class AuthorityCore:
             out.append(Broadcast(self._catch_up.status(asks=False)))
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP:
-            self._catch_up.on_timer(out)
+            self._catch_up.on_timer(now, out)
         return self._settled(now, out)
 
     @property

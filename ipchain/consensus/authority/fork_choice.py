@@ -66,6 +66,10 @@ class ForkChoice:
             strays = (stray for name, stray in self._by_name.items() if name not in followed)
             self.drop(min(strays, key=lambda stray: stray.header.turn))
 
+    def find_highest_height(self) -> Height:
+        """Find the greatest height of a stored block, on the chain or not; 0 if there is none."""
+        return max((block.header.height for block in self._by_name.values()), default=0)
+
     def drop(self, block: Signed) -> None:
         """Forget a stray block."""
         del self._by_name[block.header.name]

@@ -4,15 +4,17 @@ Replicas broadcast STATUS periodically, so that a returning office notices misse
 stalled replica asks for help, and then fetches from one peer that is ahead: decisions with their proofs, uncommitted
 proposals, and the proof of the current view. Each answer has at most `PAGE` decisions and `PAGE` proposals.
 Source: our design; the paper leaves it open.
-Bounded: one open request, one status per office, one page of buffered decisions.
+Bounded: one `FetchWindow` of open requests and buffered decisions, one status per office.
 
 Not here: state transfer; a lagging replica executes every decision it missed.
 """
 
+from collections.abc import Sequence
 from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE, page
 from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Send, SetTimer
+from ipchain.consensus.fetch_window import FetchWindow
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff import settings as timing
 from ipchain.consensus.hotstuff.acceptance import is_body_of
@@ -41,7 +43,6 @@ class CatchUpSession:
     """The peers' reported positions, and this office's open request for decisions."""
 
     __slots__ = (
-        "_asked_from",
         "_chaining",
         "_claims",
         "_has_restarted",
@@ -49,6 +50,7 @@ class CatchUpSession:
         "_reached",
         "_replica",
         "_voting",
+        "_window",
         "asked",
         "early",
     )  # fmt: skip
@@ -60,7 +62,7 @@ class CatchUpSession:
         self._pacemaker = pacemaker
         self._claims: dict[OfficeId, Status] = {}
         self.early: dict[Height, tuple[OfficeId, Decided]] = {}
-        self._asked_from: Height = 0
+        self._window = FetchWindow(replica.seat.history, timing.catch_up_wait_us(replica.settings))
         self._reached: Height = 0
         """The height up to which the asked member has responded without a gap."""
         self.asked: OfficeId | None = None
@@ -143,16 +145,29 @@ class CatchUpSession:
 
     # ---- fetching -------------------------------------------------------------------------------
 
-    def fetch(self, now: Micros, member: OfficeId, out: list[Effect], *, above: Height = 0) -> None:
-        """Request everything after the ledger from this member, or after `above` if it has sent that already."""
-        replica = self._replica
+    def fetch(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
+        """Request everything after the ledger from this member."""
         self.asked = member
         self._has_restarted = False
-        self._reached = max(replica.executed, above)
-        self._asked_from = self._reached + 1
-        self.early.clear()
-        out.append(Send(member, CatchUp(replica.view, replica.high.view, self._asked_from)))
-        out.append(SetTimer(timing.CATCH_UP, timing.catch_up_wait_us(replica.settings)))
+        self._reached = self._replica.executed
+        self._request_pages(member, self._window.restart(now, self._reached + 1, self._estimate_height(member)), out)
+        # The member may have replaced a faulty one, so keep only what is proven: a loss then costs no whole page.
+        self.early = {
+            height: (sender, decided)
+            for height, (sender, decided) in self.early.items()
+            if height > self._reached and self._refusal(decided) is None
+        }
+
+    def _estimate_height(self, member: OfficeId) -> Height:
+        """Estimate a member's height from its status, and from the proposals that wait for their parent."""
+        claim = self._claims.get(member)
+        orphan_heights = [proposal.node.height for _, proposal in self._replica.tree.orphans.values()]
+        return max([0 if claim is None else claim.committed, *orphan_heights])
+
+    def _request_pages(self, member: OfficeId, first_heights: Sequence[Height], out: list[Effect]) -> None:
+        replica = self._replica
+        out.extend(Send(member, CatchUp(replica.view, replica.high.view, first)) for first in first_heights)
+        out.append(SetTimer(timing.CATCH_UP, self._window.timeout_us))
 
     def on_timer(self, now: Micros, out: list[Effect]) -> None:
         """Handle a request that timed out: discard that member's status and ask the next one."""
@@ -175,12 +190,13 @@ class CatchUpSession:
             self._reached += 1
 
     def on_progress(self, now: Micros, asked_member: OfficeId, out: list[Effect]) -> None:
-        """After progress, request the next page from the same member, or finish."""
+        """After progress, request further pages from the same member, or finish."""
         replica = self._replica
         claim = self._claims.get(asked_member)
         self._reached = max(self._reached, replica.executed)
-        if self._reached >= self._asked_from + PAGE - 1:
-            self.fetch(now, asked_member, out, above=self._reached)
+        if self._window.is_page_complete(self._reached):
+            first_heights = self._window.advance(now, self._reached, self._estimate_height(asked_member))
+            self._request_pages(asked_member, first_heights, out)
         elif not lacks_nodes(replica) and (claim is None or not is_ahead(claim, replica)):
             self.asked = None
             out.append(CancelTimer(timing.CATCH_UP))
@@ -216,7 +232,7 @@ class CatchUpSession:
     def on_decided(self, now: Micros, sender: OfficeId, message: Decided, out: list[Effect]) -> None:
         """Buffer a fetched decision. It is verified once the members at its height are known."""
         replica = self._replica
-        if self.asked != sender or not self._asked_from <= message.height < self._asked_from + PAGE:
+        if self.asked != sender or not self._window.covers(message.height):
             if message.height > replica.executed:
                 replica.refuse(sender, message, refusals.NOT_WANTED, out)
             return

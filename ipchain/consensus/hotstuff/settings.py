@@ -75,4 +75,4 @@ def resend_wait_us(repeats: int, failures: int, settings: HotStuffSettings) -> M
 
 def catch_up_wait_us(settings: HotStuffSettings) -> Micros:
     """The timeout of a catch-up request, and the minimum pause between two requests for help."""
-    return settings.status_interval_us // 5
+    return max(settings.status_interval_us // 5, settings.pacemaker_timeout_us // 2)

@@ -3,7 +3,7 @@
 Any peer may forward a decision, because the seal proves it. Early decisions are buffered. Missing ones are requested
 from the hub, then from the other offices in turn.
 Source: RFC 3161, section 2.2, for the checks; fetching is our design.
-Bounded: two pages of buffered decisions.
+Bounded: two pages of buffered decisions, or one `FetchWindow`.
 
 Not here: deciding. All offices wait while the hub is down.
 """
@@ -13,6 +13,7 @@ from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Observe, Send, SetTimer
+from ipchain.consensus.fetch_window import FetchWindow
 from ipchain.consensus.hub import orderer, refusals
 from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Standing
 from ipchain.consensus.hub.orderer import ROUND
@@ -28,11 +29,11 @@ class HubFollower:
     """The core of an office that is not the hub.
 
     With `hub` None it is a learner: it accepts any member's seal, never acknowledges, and keeps polling. `_known` is
-    the highest known height, `_asked_up_to` the last height of the requested page.
+    the highest known height.
     """
 
     __slots__ = (
-        "_ask_timer_runs", "_asked_up_to", "_early", "_hub", "_known", "_me", "_seat", "_settings", "_turn",
+        "_ask_timer_runs", "_early", "_hub", "_known", "_me", "_seat", "_settings", "_turn", "_window",
     )  # fmt: skip
 
     def __init__(self, seat: CoreContext, settings: HubSettings, hub: OfficeId | None) -> None:
@@ -42,7 +43,7 @@ class HubFollower:
         self._hub = hub
         self._early: dict[Height, Ordered] = {}
         self._known: Height = seat.history.height if hub else LARGEST
-        self._asked_up_to: Height = 0
+        self._window = FetchWindow(seat.history, settings.reminder_us)
         self._ask_timer_runs = False
         self._turn = 0
 
@@ -52,55 +53,55 @@ class HubFollower:
         role = "follower" if self._hub else "quarantined"
         return CoreStatus(role, ROUND, self._hub, self._seat.history.height)
 
-    def start(self, _now: Micros) -> Sequence[Effect]:
+    def start(self, now: Micros) -> Sequence[Effect]:
         """Start, and request any decisions that this office has missed."""
         height = self._seat.history.height
         reason = "restart" if height or self._seat.recovered else "start"
         out: list[Effect] = [Observe(RoundEntered(self._me, ROUND, self._hub, reason))]
-        self._ask(height, out)
+        self._ask(now, height, out)
         return out
 
     def request(self, _now: Micros) -> Sequence[Effect]:
         """Do nothing: the office itself relays its entries to the hub."""
         return NOTHING
 
-    def receive(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+    def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Handle a decision, the hub's height, or a peer's request."""
         if sender not in self._seat.roster.at(self._seat.history.height) or sender == self._me:
             return refusals.refused(self._me, sender, message, refusals.STRANGER)
         match message:
             case Ordered():
-                return self._on_ordered(sender, message)
+                return self._on_ordered(now, sender, message)
             case Standing():
-                return self._on_standing(sender, message)
+                return self._on_standing(now, sender, message)
             case Missed():
                 return orderer.send_decisions(self._seat, sender, message)
             case _:
                 return refusals.refused(self._me, sender, message, refusals.UNKNOWN_KIND)
 
-    def timeout(self, _now: Micros, _timer: str) -> Sequence[Effect]:
+    def timeout(self, now: Micros, _timer: str) -> Sequence[Effect]:
         """Ask the next office for the decisions that are still missing."""
         self._ask_timer_runs = False
-        self._asked_up_to = 0
+        self._window.close()
         height = self._seat.history.height
         if height >= self._known:
             return NOTHING
         out: list[Effect] = []
         self._turn += 1
-        self._ask(height, out)
+        self._ask(now, height, out)
         return out
 
     # ---- decisions ------------------------------------------------------------------------------
 
-    def _on_ordered(self, sender: OfficeId, message: Ordered) -> Sequence[Effect]:
+    def _on_ordered(self, now: Micros, sender: OfficeId, message: Ordered) -> Sequence[Effect]:
         height, committed = message.seal.height, self._seat.history.height
         reason = self._refusal(message)
         if reason:
             return refusals.refused(self._me, sender, message, reason)
         if height <= committed:
-            return self._on_held_already(message, committed)
+            return self._on_held_already(now, message, committed)
         self._known = max(self._known, height)
-        if height > committed + 2 * PAGE:
+        if height > committed + 2 * PAGE and not self._window.covers(height):
             out = list(refusals.refused(self._me, sender, message, refusals.NOT_WANTED))
         else:
             self._early[height] = message
@@ -108,7 +109,7 @@ class HubFollower:
         while (decision := self._early.pop(committed + 1, None)) is not None:
             committed += 1
             out.append(Commit(committed, decision.batch, decision.seal))
-        self._go_on(committed, out)
+        self._go_on(now, committed, out)
         return out
 
     def _refusal(self, message: Ordered) -> str:
@@ -126,7 +127,7 @@ class HubFollower:
         # The digest does not cover the entries' signatures, so check them separately.
         return "" if self._seat.pending.acceptable(batch, seal.height) else refusals.UNACCEPTABLE
 
-    def _on_held_already(self, message: Ordered, committed: Height) -> Sequence[Effect]:
+    def _on_held_already(self, now: Micros, message: Ordered, committed: Height) -> Sequence[Effect]:
         """Handle a decision for a known height: a duplicate, or an equivocation of the hub."""
         seal = message.seal
         own_batch, _ = self._seat.history.decision(seal.height)
@@ -134,10 +135,10 @@ class HubFollower:
             first, second = own_batch.digest.hex(), seal.digest.hex()
             return (Observe(Contradicted(self._me, seal.hub, "order", ROUND, seal.height, first, second)),)
         out: list[Effect] = []
-        self._go_on(committed, out)
+        self._go_on(now, committed, out)
         return out
 
-    def _on_standing(self, sender: OfficeId, message: Standing) -> Sequence[Effect]:
+    def _on_standing(self, now: Micros, sender: OfficeId, message: Standing) -> Sequence[Effect]:
         if self._hub not in {None, sender}:
             return refusals.refused(self._me, sender, message, refusals.NOT_THE_HUB)
         if not 0 <= message.height <= LARGEST:
@@ -145,21 +146,20 @@ class HubFollower:
         committed = self._seat.history.height
         self._known = max(self._known, message.height)
         out: list[Effect] = []
-        if committed < message.height:
+        if committed >= message.height:
+            self._go_on(now, committed, out)
+        elif not self._window.is_pipelining:
             # The hub is up, so ask it even if a request to another office is open.
             self._turn = 0
-            self._ask(committed, out)
-        else:
-            self._go_on(committed, out)
+            self._ask(now, committed, out)
         return out
 
     # ---- what is missing ------------------------------------------------------------------------
 
-    def _go_on(self, committed: Height, out: list[Effect]) -> None:
-        """Request the next page, acknowledge, or set a timer to check the gap again."""
-        if 0 < self._asked_up_to <= committed:
-            # A whole page came: there may be more.
-            self._ask(committed, out)
+    def _go_on(self, now: Micros, committed: Height, out: list[Effect]) -> None:
+        """Request further pages, acknowledge, or set a timer to check the gap again."""
+        if self._window.is_page_complete(committed):
+            self._request_pages(committed, self._window.advance(now, committed, self._known), out)
         elif self._hub and committed >= self._known:
             self._turn = 0
             # This follows the commits in the list, so it acknowledges durable blocks only.
@@ -168,14 +168,16 @@ class HubFollower:
             self._ask_timer_runs = True
             out.append(SetTimer(ASK, self._settings.reminder_us // 4))
 
-    def _ask(self, committed: Height, out: list[Effect]) -> None:
-        """Request a page of decisions: from the hub first, and from the next office after each unanswered request."""
+    def _ask(self, now: Micros, committed: Height, out: list[Effect]) -> None:
+        self._request_pages(committed, self._window.restart(now, committed + 1, self._known), out)
+
+    def _request_pages(self, committed: Height, first_heights: Sequence[Height], out: list[Effect]) -> None:
+        """Request pages of decisions: from the hub first, and from the next office after each unanswered request."""
         peers = self._seat.roster.at(committed).peers_of(self._me)
         if not peers:
             return
         hub_index = peers.index(self._hub) if self._hub in peers else 0
         member = peers[(hub_index + self._turn) % len(peers)]
-        self._asked_up_to = committed + PAGE
         self._ask_timer_runs = True
-        out.append(Send(member, Missed(committed + 1)))
-        out.append(SetTimer(ASK, self._settings.reminder_us))
+        out.extend(Send(member, Missed(first)) for first in first_heights)
+        out.append(SetTimer(ASK, self._window.timeout_us))

@@ -2,30 +2,30 @@
 
 Replicas broadcast STATUS periodically, so that a returning office notices missed decisions in an idle network. A
 replica without progress asks for help; its peers then repeat their votes or report that they are ahead. It fetches
-decisions with their commit certificates in pages, from several members if it is far behind. It stops asking a member
-that sends an invalid next decision.
+decisions with their commit certificates in pages, and stops asking a member that sends an invalid next decision.
+A replica that has left a view alone learns the decisions of that view from its COMMITs.
 Source: Castro's thesis, section 5.2 (status messages).
-Bounded: one open request to each of `PARALLEL_REQUESTS` members, one status per member.
+Bounded: one `FetchWindow` of open requests, one status per member.
 
 Not here: state transfer; a lagging replica executes every decision it missed.
 """
 
-from typing import Final
+from collections.abc import Sequence
 
 from ipchain.consensus.anti_entropy import PAGE, page
-from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Send, SetTimer
+from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Observe, Send, SetTimer
+from ipchain.consensus.fetch_window import FetchWindow
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft import settings as timing
 from ipchain.consensus.pbft.acceptance import is_body_of
 from ipchain.consensus.pbft.certificates import commit_certificate_holds
 from ipchain.consensus.pbft.execution import Execution
-from ipchain.consensus.pbft.messages import LARGEST, CatchUp, CommitCertificate, Decided, Status
+from ipchain.consensus.pbft.messages import LARGEST, CatchUp, CommitCertificate, CommitVote, Decided, PrePrepare, Status
 from ipchain.consensus.pbft.new_view import NewViewContents
+from ipchain.consensus.pbft.overheard import OverheardVotes
 from ipchain.consensus.pbft.replica import Replica
-from ipchain.names import Micros, OfficeId
-
-PARALLEL_REQUESTS: Final = 4
-"""Members asked at the same time."""
+from ipchain.names import Height, Micros, OfficeId
+from ipchain.trace import QuorumReached
 
 
 def is_ahead(claim: Status, replica: Replica, *, is_stalled: bool) -> bool:
@@ -49,15 +49,15 @@ class CatchUpSession:
     """The peers' reported positions, and this office's open request for decisions."""
 
     __slots__ = (
-        "_asked_from",
         "_claims",
         "_execution",
         "_last_help",
         "_liars",
         "_new_view_contents",
-        "_parallel",
+        "_overheard",
         "_replica",
         "_stalled_at",
+        "_window",
         "asked",
     )  # fmt: skip
 
@@ -67,9 +67,8 @@ class CatchUpSession:
         self._new_view_contents = new_view_contents
         self._claims: dict[OfficeId, Status] = {}
         self.asked: OfficeId | None = None
-        self._asked_from = 0
-        self._parallel: dict[OfficeId, int] = {}
-        """The members that are asked in parallel, each with the first sequence of its page."""
+        self._window = FetchWindow(replica.seat.history, timing.catch_up_wait_us(replica.settings))
+        self._overheard = OverheardVotes(replica.seat, replica.settings.window)
         self._liars: set[OfficeId] = set()
         self._last_help: Micros | None = None
         self._stalled_at: int | None = None
@@ -124,9 +123,7 @@ class CatchUpSession:
         if sender in self._liars:
             del self._claims[sender]
         elif self.asked is None and self._is_ahead(message):
-            self._fetch(sender, replica.executed + 1, out)
-        elif self.asked is not None:
-            self._fetch_in_parallel(out)
+            self._fetch(now, sender, out)
 
     def _help(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
         replica = self._replica
@@ -153,55 +150,27 @@ class CatchUpSession:
     def _is_ahead(self, claim: Status) -> bool:
         return is_ahead(claim, self._replica, is_stalled=self._stalled_at == self._replica.executed)
 
-    def _fetch(self, member: OfficeId, first: int, out: list[Effect]) -> None:
-        replica = self._replica
+    def _fetch(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
         self.asked = member
-        self._asked_from = first
-        self._parallel.pop(member, None)
-        out.append(Send(member, CatchUp(replica.view, replica.active, replica.low, first)))
-        out.append(SetTimer(timing.CATCH_UP, timing.catch_up_wait_us(replica.settings)))
-        self._fetch_in_parallel(out)
+        first_heights = self._window.restart(now, self._replica.executed + 1, self._claims[member].executed)
+        self._request_pages(member, first_heights, out)
 
-    def _fetch_in_parallel(self, out: list[Effect]) -> None:
-        """Request later pages from other members, as far as this office can buffer them."""
+    def _request_pages(self, member: OfficeId, first_heights: Sequence[Height], out: list[Effect]) -> None:
         replica = self._replica
-        first = max(self._asked_from, *self._parallel.values(), 0) + PAGE
-        for member in replica.everyone:
-            if len(self._parallel) >= PARALLEL_REQUESTS - 1 or first > min(
-                replica.settled, replica.executed + replica.settings.window
-            ):
-                return
-            claim = self._claims.get(member)
-            if member != self.asked and member not in self._parallel and claim is not None and claim.executed >= first:
-                self._parallel[member] = first
-                # Decisions only: checkpoint and view come with the first page.
-                out.append(Send(member, CatchUp(LARGEST, True, LARGEST, first)))
-                first += PAGE
+        if first_heights:
+            out.append(Send(member, CatchUp(replica.view, replica.active, replica.low, first_heights[0])))
+        # Decisions only: checkpoint and view come with the first page.
+        out.extend(Send(member, CatchUp(LARGEST, True, LARGEST, first)) for first in first_heights[1:])
+        out.append(SetTimer(timing.CATCH_UP, self._window.timeout_us))
 
-    def _next_missing(self) -> int:
-        """The lowest decision that is neither buffered nor requested from another member."""
-        missing = self._replica.executed + 1
-        while True:
-            if missing in self._execution.waiting:
-                missing += 1
-                continue
-            page_start = next((first for first in self._parallel.values() if 0 <= missing - first < PAGE), None)
-            if page_start is None:
-                return missing
-            missing = page_start + PAGE
-
-    def on_timer(self, out: list[Effect]) -> None:
+    def on_timer(self, now: Micros, out: list[Effect]) -> None:
         """Handle a request that timed out: discard that member's status and ask the next one."""
-        if self.asked is None:
-            return
-        missing = self._replica.executed + 1
-        silent = next((member for member, first in self._parallel.items() if 0 <= missing - first < PAGE), self.asked)
-        self._claims.pop(silent, None)
-        self.asked = None
-        self._parallel.clear()
-        self.fetch_from_best(silent, out)
+        silent_member, self.asked = self.asked, None
+        if silent_member is not None:
+            self._claims.pop(silent_member, None)
+            self.fetch_from_best(now, silent_member, out)
 
-    def fetch_from_best(self, after: OfficeId, out: list[Effect]) -> None:
+    def fetch_from_best(self, now: Micros, after: OfficeId, out: list[Effect]) -> None:
         """Ask the next member that is ahead, in seat order after `after`."""
         offices = self._replica.everyone
         start = offices.index(after) + 1
@@ -209,28 +178,22 @@ class CatchUpSession:
             member = offices[(start + offset) % len(offices)]
             claim = self._claims.get(member)
             if claim is not None and self._is_ahead(claim):
-                self._fetch(member, self._replica.executed + 1, out)
+                self._fetch(now, member, out)
                 return
 
-    def on_progress(self, asked_member: OfficeId, out: list[Effect]) -> None:
-        """After progress, request the next page from the same member, or finish."""
-        replica = self._replica
+    def on_progress(self, now: Micros, asked_member: OfficeId, out: list[Effect]) -> None:
+        """After progress, request further pages from the same member, or finish."""
+        executed = self._replica.executed
         claim = self._claims.get(asked_member)
         if claim is None or not self._is_ahead(claim):
             self.asked = None
-            self._parallel.clear()
+            self._window.close()
             out.append(CancelTimer(timing.CATCH_UP))
-            return
-        executed, waiting = replica.executed, self._execution.waiting
-        for member in [peer for peer, first in self._parallel.items() if executed >= first + PAGE - 1]:
-            del self._parallel[member]
-        last = self._asked_from + PAGE - 1
-        if executed >= last or (
-            self._parallel and all(sequence in waiting for sequence in range(executed + 1, last + 1))
-        ):
-            first = self._next_missing()
-            if first <= claim.executed or not self._parallel:
-                self._fetch(asked_member, first, out)
+        elif self._window.is_page_complete(executed):
+            reached = executed
+            while reached + 1 in self._execution.waiting:
+                reached += 1
+            self._request_pages(asked_member, self._window.advance(now, reached, claim.executed), out)
 
     def on_catch_up(self, now: Micros, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """Send a lagging peer the proofs of checkpoint and view, and a page of decisions."""
@@ -257,7 +220,7 @@ class CatchUpSession:
             replica.refuse(sender, message, refusals.MALFORMED, out)
         elif sequence <= replica.executed or sequence in self._execution.waiting:
             return
-        elif sequence > replica.executed + replica.settings.window + PAGE:
+        elif sequence > replica.executed + replica.settings.window + PAGE and not self._window.covers(sequence):
             replica.refuse(sender, message, refusals.NOT_WANTED, out)
         elif (refusal := self._refusal_of(message)) is None:
             self._execution.decide(sequence, batch, certificate, out)
@@ -267,9 +230,28 @@ class CatchUpSession:
                 # The members and keys of the next decision are known, so the sender is at fault.
                 self._liars.add(sender)
                 self._claims.pop(sender, None)
-                self._parallel.pop(sender, None)
                 if sender == self.asked:
-                    self.on_timer(out)
+                    self.on_timer(now, out)
+
+    def overhear(self, sender: OfficeId, message: PrePrepare | CommitVote, out: list[Effect]) -> None:
+        """Follow a view that this office has left, so that it need not wait for the next STATUS."""
+        replica = self._replica
+        sequence, waiting = message.sequence, self._execution.waiting
+        if sequence <= replica.executed or sequence in waiting:
+            return
+        if sequence > replica.executed + replica.settings.window:
+            replica.wants_help = True
+            return
+        signers = self._overheard.add(sender, message)
+        if not signers:
+            return
+
+        decided = self._overheard.build_decision(message, signers)
+        if decided is not None and self._refusal_of(decided) is None:
+            out.append(Observe(QuorumReached(replica.me, message.view, sequence, message.digest.hex(), signers)))
+            self._execution.decide(sequence, decided.batch, decided.certificate, out)
+        if replica.executed + 1 not in waiting and self.asked is None:
+            replica.wants_help = True
 
     def _refusal_of(self, message: Decided) -> str | None:
         replica, certificate = self._replica, message.certificate

@@ -3,7 +3,7 @@
 A decision is a batch with a commit certificate of any view. It waits here until all lower sequences are executed. The
 office persists a block when it executes `Commit`, so a later CHECKPOINT describes durable state. A checkpoint is stable
 once a quorum has signed the same digest; then the window advances and the log below it is dropped.
-Bounded: `window` plus one page of decisions; votes for two checkpoints, and one higher checkpoint per member.
+Bounded: `window` plus the fetched decisions; votes for two checkpoints, and one higher checkpoint per member.
 
 Not here: the register (`ipchain.office`); state transfer (see `catch_up`).
 """
@@ -12,6 +12,7 @@ from operator import le
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Broadcast, Commit, Effect, Observe
+from ipchain.consensus.fetch_window import MAX_OPEN_PAGES
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.certificates import checkpoint_certificate_holds, next_state_digest
 from ipchain.consensus.pbft.committee import Committee
@@ -250,5 +251,5 @@ class Execution:
         """Raise InvariantViolation if the replica's memory exceeds its window's limits. Runs at each checkpoint."""
         replica, window = self._replica, self._replica.settings.window
         sizes = (len(replica.slots.by_sequence), len(replica.prepared), len(self.waiting), len(replica.bodies))
-        limits = (window, window, window + PAGE, MOST_PER_SEQUENCE * window)
+        limits = (window, window, window + MAX_OPEN_PAGES * PAGE, MOST_PER_SEQUENCE * window)
         invariant(all(map(le, sizes, limits)), "pbft.memory-is-bounded", kept=sizes, most=limits)

@@ -1,9 +1,8 @@
 """An observer or expelled member under PBFT: it receives all broadcasts and never votes.
 
-It learns a decision from a quorum of COMMITs, as a member does. It fetches missed decisions through
+It learns a decision from a quorum of COMMITs, as a member does (`overheard`). It fetches missed decisions through
 `consensus.learner`: soon after it sees a quorum that it cannot execute, and otherwise periodically. The paper has no
 such replica.
-Bounded: one proposal and one vote per member for each of `AHEAD` sequences.
 
 Not here: how an observer becomes a member (`core`).
 """
@@ -18,18 +17,14 @@ from ipchain.consensus.pbft.messages import (
     CheckpointCertificate,
     CommitCertificate,
     CommitVote,
-    Decided,
     PrePrepare,
     ReadReply,
 )
+from ipchain.consensus.pbft.overheard import OverheardVotes
 from ipchain.consensus.pbft.read_only import READ, ReadOnlyRequests
-from ipchain.consensus.quorum import byzantine_quorum
-from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Height, Micros, OfficeId
+from ipchain.consensus.pbft.settings import PbftSettings, catch_up_wait_us
+from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import QuorumReached
-
-AHEAD: Final = 64
-"""How many sequences above its ledger it buffers."""
 
 
 class PbftFollower:
@@ -38,32 +33,30 @@ class PbftFollower:
     __slots__ = (
         "_answer_wait_us",
         "_began",
-        "_bodies",
         "_epoch",
         "_fetch_soon",
         "_heard_of",
         "_learner",
+        "_overheard",
         "_reads",
         "_seat",
-        "_votes",
     )  # fmt: skip
     timers: Final = (ASK, GO_ON, READ)
     base: Final[CheckpointCertificate | None] = None
     is_behind: Final = False
     ends: Final = True
 
-    def __init__(self, seat: CoreContext, reads: ReadOnlyRequests, answer_wait_us: Micros) -> None:
+    def __init__(self, seat: CoreContext, reads: ReadOnlyRequests, settings: PbftSettings) -> None:
         self._seat = seat
         self._reads = reads
-        self._answer_wait_us = answer_wait_us
+        self._answer_wait_us = catch_up_wait_us(settings)
         self._heard_of: Height = 0
         """The highest sequence for which it has seen a quorum."""
         self._fetch_soon = False
         self._epoch = seat.roster.epoch_at(seat.history.height)
         self._began = seat.roster.since(seat.history.height)
         self._learner = PbftLearner(seat)
-        self._bodies: dict[Height, dict[OfficeId, Batch]] = {}
-        self._votes: dict[Height, dict[OfficeId, CommitVote]] = {}
+        self._overheard = OverheardVotes(seat, settings.window)
 
     @property
     def is_over(self) -> bool:
@@ -101,23 +94,13 @@ class PbftFollower:
             return self._shown(())
         if not isinstance(message, PrePrepare | CommitVote):
             return self._shown(self._learner.receive(now, sender, message))
-        height = self._seat.history.height
-        members = self._seat.roster.at(height)
-        if sender not in members or not height < message.sequence <= height + AHEAD:
-            return NOTHING
-        if isinstance(message, PrePrepare):
-            self._bodies.setdefault(message.sequence, {})[sender] = message.batch
-        else:
-            self._votes.setdefault(message.sequence, {})[sender] = message
-        signers = self._signers(message.sequence, message.view, message.digest, members.offices)
-        if len(signers) < byzantine_quorum(len(members)):
+        signers = self._overheard.add(sender, message)
+        if not signers:
             return NOTHING
         self._heard_of = max(self._heard_of, message.sequence)
-        decided = self._decided(message.sequence, message.view, message.digest, signers)
+        decided = self._overheard.build_decision(message, signers)
         effects = () if decided is None else self._learner.receive(now, sender, decided)
         if effects:
-            self._bodies = {sequence: batches for sequence, batches in self._bodies.items() if sequence > height}
-            self._votes = {sequence: votes for sequence, votes in self._votes.items() if sequence > height}
             return self._shown(effects)
         if self._fetch_soon:
             return NOTHING
@@ -157,24 +140,3 @@ class PbftFollower:
         if self._reads.open_reads and reached_height != self._seat.roster.until(self._began):
             self._reads.settle(reached_height, all_effects)
         return all_effects
-
-    def _signers(
-        self, sequence: Height, view: int, digest: Digest, members: Sequence[OfficeId]
-    ) -> tuple[OfficeId, ...]:
-        """Return the senders of matching COMMITs, not yet verified."""
-        votes = self._votes.get(sequence, {})
-        return tuple(
-            member
-            for member in members
-            if member in votes and (votes[member].view, votes[member].digest) == (view, digest)
-        )
-
-    def _decided(self, sequence: Height, view: int, digest: Digest, signers: tuple[OfficeId, ...]) -> Decided | None:
-        """Build the decision of these signers. Return None if its body has not arrived."""
-        members = self._seat.roster.at(self._seat.history.height)
-        for batch in self._bodies.get(sequence, {}).values():
-            # Only a batch with a valid proposer and time can be hashed.
-            if batch.proposer in members and 0 <= batch.proposed_at <= 2**53 and batch.digest == digest:
-                signatures = tuple(self._votes[sequence][signer].signature for signer in signers)
-                return Decided(sequence, batch, CommitCertificate(view, sequence, digest, signers, signatures))
-        return None

@@ -164,6 +164,8 @@ class PbftMember:
             self._normal.on_non_member(sender, message, out)
         else:
             handler(now, sender, message, out)
+            if not replica.active and isinstance(message, PrePrepare | CommitVote) and 0 <= message.view < replica.view:
+                self._catch_up.overhear(sender, message, out)
             # Every change that needs further action shows in one of these.
             if out or replica.wants_help or self._changer.has_news or self._execution.waiting:
                 self._settle(now, out)
@@ -224,7 +226,7 @@ class PbftMember:
             self._execution.announce_again(out)
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP:
-            self._catch_up.on_timer(out)
+            self._catch_up.on_timer(now, out)
         elif timer == timing.GO_ON:
             replica.look_ahead()
         else:  # READ
@@ -359,7 +361,7 @@ class PbftMember:
             # Continue once the office has executed these decisions, which determine the next members.
             out.append(SetTimer(timing.GO_ON, 0))
         if self._catch_up.asked is not None:
-            self._catch_up.on_progress(self._catch_up.asked, out)
+            self._catch_up.on_progress(now, self._catch_up.asked, out)
         if replica.wants_help:
             self._catch_up.seek_help(now, out)
         if not self._view_timer.runs or replica.changes_since_progress != self._view_timer.changes:

@@ -6,8 +6,6 @@ that f + 1 honest members can supply it. It requests a missing body from f + 1 m
 Not here: which proposals are carried (`view_change`).
 """
 
-from typing import Final
-
 from ipchain.consensus.core import Broadcast, Effect, Message, Send
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.acceptance import is_body_of
@@ -19,9 +17,6 @@ from ipchain.consensus.pbft.statements import PRE_PREPARE
 from ipchain.consensus.pbft.voting import Voting
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId, Signature
-
-RESENT_AT_ONCE: Final = 32
-"""The maximum number of slots whose votes are retransmitted in one response."""
 
 
 class NewViewContents:
@@ -108,7 +103,7 @@ class NewViewContents:
         replica = self._replica
         lowest = max(above, replica.executed)
         slots = replica.slots.by_sequence
-        for sequence in sorted(sequence for sequence in slots if sequence > lowest)[:RESENT_AT_ONCE]:
+        for sequence in sorted(sequence for sequence in slots if sequence > lowest):
             out.extend(Send(member, message) for message in self._own_messages(slots[sequence]))
 
     def _own_messages(self, slot: Slot) -> list[Message]:

@@ -4,15 +4,17 @@ The paper assumes gossip, which delivers every message to all correct processes.
 peer repeats its own messages and its certificates. A lagging validator fetches pages of decisions with their commit
 certificates, from one member at a time.
 Source: arXiv 1807.04938, section 2.1 (gossip communication).
-Bounded: one status and `EARLY_PER_MEMBER` early messages per member, one page of decisions, one open request.
+Bounded: one status and `EARLY_PER_MEMBER` early messages per member, one `FetchWindow` of decisions.
 
 Not here: state transfer; a lagging validator executes every decision it missed.
 """
 
+from collections.abc import Sequence
 from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE, page
 from ipchain.consensus.core import Broadcast, Effect, Send
+from ipchain.consensus.fetch_window import FetchWindow
 from ipchain.consensus.tendermint import refusals, timeouts
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.consensus.tendermint.certificates import certificate_holds
@@ -48,13 +50,13 @@ class CatchUpSession:
 
     __slots__ = (
         "_algorithm",
-        "_asked_from",
         "_claims",
         "_early",
         "_mark",
         "_message_log",
         "_repeats",
         "_state",
+        "_window",
         "asked",
         "waiting",
     )
@@ -69,7 +71,7 @@ class CatchUpSession:
         self.waiting: dict[Height, tuple[OfficeId, Decided]] = {}
         """Fetched decisions that have not been applied yet."""
         self.asked: OfficeId | None = None
-        self._asked_from: Height = 0
+        self._window = FetchWindow(state.seat.history, timeouts.catch_up_wait_us(state.settings))
         self._mark: tuple[Height, int, Step] | None = None
         self._repeats = 0
 
@@ -220,11 +222,13 @@ class CatchUpSession:
             self._fetch(sender, now, out)
 
     def _fetch(self, member: OfficeId, now: Micros, out: list[Effect]) -> None:
-        state = self._state
         self.asked = member
-        self._asked_from = state.height
-        out.append(Send(member, CatchUp(state.height)))
-        state.timeouts.schedule(timeouts.CATCH_UP, now, timeouts.catch_up_wait_us(state.settings), out)
+        first_heights = self._window.restart(now, self._state.height, self._claims[member] - 1)
+        self._request_pages(member, first_heights, now, out)
+
+    def _request_pages(self, member: OfficeId, first_heights: Sequence[Height], now: Micros, out: list[Effect]) -> None:
+        out.extend(Send(member, CatchUp(first)) for first in first_heights)
+        self._state.timeouts.schedule(timeouts.CATCH_UP, now, self._window.timeout_us, out)
 
     def on_catch_up_timer(self, now: Micros, out: list[Effect]) -> None:
         """Handle a request that timed out: discard that member's status and ask the next one."""
@@ -240,13 +244,13 @@ class CatchUpSession:
             self._fetch(next((office for office in ahead if office > after), ahead[0]), now, out)
 
     def on_progress(self, now: Micros, peer: OfficeId, out: list[Effect]) -> None:
-        """After progress, request the next page from the member that was asked, or finish."""
+        """After progress, request further pages from the member that was asked, or finish."""
         height = self._state.height
         if self._claims.get(peer, 0) <= height:
             self.asked = None
             self._state.timeouts.forget(timeouts.CATCH_UP)
-        elif height >= self._asked_from + PAGE:
-            self._fetch(peer, now, out)
+        elif self._window.is_page_complete(height - 1):
+            self._request_pages(peer, self._window.advance(now, height - 1, self._claims[peer] - 1), now, out)
 
     def on_catch_up(self, now: Micros, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """Send a lagging peer a page of decisions."""
@@ -268,7 +272,7 @@ class CatchUpSession:
             state.refuse(sender, message, refusals.MALFORMED, out)
         elif height < state.height:
             self._compare(message, out)
-        elif height > state.height + PAGE:
+        elif height > state.height + PAGE and not self._window.covers(height):
             state.refuse(sender, message, refusals.NOT_WANTED, out)
         else:
             self.waiting[height] = (sender, message)

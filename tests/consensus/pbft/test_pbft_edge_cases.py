@@ -4,6 +4,7 @@ import msgspec
 import pytest
 from pbft_network import MS, QUICK, Net
 
+from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Send
 from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft import refusals
@@ -145,7 +146,7 @@ def test_decisions_that_wait_for_their_turn_are_not_fetched_again():
         told(net, 1, decided(net, sequence))
     net.run(1)
     assert net.heights()[ME] == 40
-    assert [message.first for message in said(net, m.CatchUp)] == [1, 41]
+    assert [message.first for message in said(net, m.CatchUp)] == [1, 41, 41 + PAGE]
 
 
 def test_decisions_that_come_in_their_order_are_executed_at_once_without_any_checkpoint():
