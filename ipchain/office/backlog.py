@@ -11,22 +11,39 @@ from typing import Final
 
 from ipchain.consensus.core import NOTHING, Broadcast, Effect
 from ipchain.ledger.transaction import SignedTransaction
+from ipchain.office.commit_timing import CommitTiming
 from ipchain.office.mempool import BATCH_BYTES, Mempool
 from ipchain.office.messages import Relay
+from ipchain.office.parked_entries import MAX_PARKED_ENTRIES
 from ipchain.office.relay import MAX_RELAYED_ENTRIES
 
-MAX_WINDOW_ENTRIES: Final = 1000
-MAX_WINDOW_BYTES: Final = 2 * BATCH_BYTES
-"""How much of a backlog may be sent and uncommitted: two full blocks."""
+_MIN_WINDOW_ENTRIES: Final = 1000
+_MIN_WINDOW_BLOCKS: Final = 2
+_MAX_WINDOW_BLOCKS: Final = 16
+"""The bounds of what may be sent and uncommitted. Between them, it is what the ledger takes during one commit."""
 
 
 class Backlog:
     """Sends own entries that the peers probably lack, two for each that is committed. `unsent_count` is read-only."""
 
-    __slots__ = ("_in_flight", "_in_flight_bytes", "_mempool", "_resent_up_to", "_unsent", "unsent_count")
+    __slots__ = (
+        "_in_flight",
+        "_in_flight_bytes",
+        "_mempool",
+        "_resent_up_to",
+        "_unsent",
+        "_window_bytes",
+        "_window_entries",
+        "unsent_count",
+    )
 
-    def __init__(self, mempool: Mempool) -> None:
+    def __init__(self, timing: CommitTiming, mempool: Mempool) -> None:
         self._mempool = mempool
+        block_count = -(-timing.commit_us // max(1, timing.block_interval_us))
+        block_count = min(max(_MIN_WINDOW_BLOCKS, block_count), _MAX_WINDOW_BLOCKS)
+        self._window_bytes = block_count * BATCH_BYTES
+        # After a loss, a peer must be able to park the rest of the window.
+        self._window_entries = min(max(_MIN_WINDOW_ENTRIES, block_count * timing.block_size), MAX_PARKED_ENTRIES)
         self._in_flight: deque[SignedTransaction] = deque()
         self._in_flight_bytes = 0
         self._unsent: deque[SignedTransaction] = deque()
@@ -75,11 +92,11 @@ class Backlog:
             self._unsent.popleft()
         committed_count += self.unsent_count - len(self._unsent)
         self.unsent_count = len(self._unsent)
-        return self._send(min(2 * committed_count, MAX_WINDOW_ENTRIES - len(self._in_flight)))
+        return self._send(min(2 * committed_count, self._window_entries - len(self._in_flight)))
 
     def _send(self, max_entries: int) -> Sequence[Effect]:
         entries: list[SignedTransaction] = []
-        while self._unsent and len(entries) < max_entries and self._in_flight_bytes < MAX_WINDOW_BYTES:
+        while self._unsent and len(entries) < max_entries and self._in_flight_bytes < self._window_bytes:
             entry = self._unsent.popleft()
             entries.append(entry)
             self._in_flight_bytes += len(entry.body)

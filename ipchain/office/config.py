@@ -22,6 +22,7 @@ from ipchain.interop.link import Link
 from ipchain.ledger.chain import BlockCache
 from ipchain.ledger.key_registry import NextEpoch
 from ipchain.names import SECOND, Height, Micros, OfficeId
+from ipchain.office.commit_timing import CommitTiming
 from ipchain.office.history import Archive
 from ipchain.office.state import LawReader, SharedExecutions
 from ipchain.random_streams import RandomStream
@@ -31,7 +32,7 @@ from ipchain.structs import replaceable
 from ipchain.voting_days import NO_VOTING_DAYS, VotingDays
 
 RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
-"""The interval at which an office resends its uncommitted entries."""
+"""The interval at which an office resends its overdue entries."""
 
 
 EVICT_EVERY: Final = 1024
@@ -77,6 +78,7 @@ class OfficeConfig(Struct, frozen=True):
     - `records`: the durable records, in write order.
     - `review_us`: how long the office examines an extension before it answers.
     - `relay_window_us`: how long new entries may wait to travel together (`relay`).
+    - `commit_timing`: when its entries are overdue. `receives_relays`: whether others send it their new entries.
     - `proves_decisions`: whether the model's decisions carry a quorum of signatures. `trusts_members`: the model
       tolerates no Byzantine member.
     - `keys`: the public keys of all offices, needed for key changes on the ledger. `renewals`: key changes made in the
@@ -106,6 +108,8 @@ class OfficeConfig(Struct, frozen=True):
     review_us: Micros = 0
     retransmit_after_us: Micros = RETRANSMIT_AFTER_US
     relay_window_us: Micros = 0
+    commit_timing: CommitTiming = CommitTiming()
+    receives_relays: bool = True
     proves_decisions: bool = False
     shared: SharedExecution | None = None
     next_epoch: NextEpoch | None = None

@@ -1,7 +1,8 @@
 """How the receivers of relayed entries help to repair a loss.
 
 A peer that sees a gap returns the entry after it to its office, which resends the preceding ones at once, as after a
-duplicate acknowledgement in TCP. Releases up to 0.5 ignore that report, because they know the entry.
+duplicate acknowledgement in TCP. It first waits for messages that were merely overtaken (RFC 8985). Releases up to 0.5
+ignore that report, because they know the entry.
 
 A PBFT backup forwards a retransmission to the primary before it suspects the primary (Castro and Liskov, section 4.1).
 """
@@ -9,7 +10,7 @@ A PBFT backup forwards a retransmission to the primary before it suspects the pr
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.consensus.core import NOTHING, Core, Effect, Send
+from ipchain.consensus.core import NOTHING, Core, Effect, Send, SetTimer
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId
 from ipchain.office.config import OfficeConfig
@@ -17,41 +18,65 @@ from ipchain.office.messages import Relay
 from ipchain.office.ordered_mempool import OrderedMempool
 from ipchain.office.relay import MAX_RELAYED_ENTRIES
 
+GAP_TIMER: Final = "office:gap:"
+
 _PAUSES_PER_PERIOD: Final = 8
 """All later entries wait behind a gap, so a lost report or answer must not cost a whole period of retransmission."""
 
 
 class RelayRepair:
-    """Reports gaps, answers such reports, and forwards retransmissions. It needs no timer."""
+    """Reports gaps, answers such reports, and forwards retransmissions."""
 
-    __slots__ = ("_answered_again_at", "_answered_up_to", "_me", "_mempool", "_pause_us", "_period_us", "_reports")
+    __slots__ = (
+        "_answered_again_at",
+        "_answered_up_to",
+        "_me",
+        "_mempool",
+        "_new_gaps",
+        "_pause_us",
+        "_period_us",
+        "_reports",
+        "_transit_us",
+    )
 
     def __init__(self, config: OfficeConfig, mempool: OrderedMempool) -> None:
         self._me = config.me
         self._mempool = mempool
         self._period_us = config.retransmit_after_us
         self._pause_us = config.retransmit_after_us // _PAUSES_PER_PERIOD
+        self._transit_us = config.commit_timing.transit_us
+        self._new_gaps: dict[str, SignedTransaction] = {}
+        """By timer: the entry after a gap that may still close by itself."""
         self._reports: dict[OfficeId, tuple[Micros, Micros]] = {}
         """By office: the time of the latest report, and the pause after it."""
         self._answered_up_to: dict[OfficeId, int] = {}
         self._answered_again_at: dict[OfficeId, Micros] = {}
 
     def report_gap(self, now: Micros, sender: OfficeId, entry: SignedTransaction) -> Sequence[Effect]:
-        """Report the gap behind which this entry was just parked: a new one at once, then with doubling pauses."""
+        """Report the gap behind which this entry was just parked: once it has lasted, then with doubling pauses."""
         assert entry.sequence is not None, entry
         if sender != entry.content.office or sender == self._me:
             return NOTHING
 
         parked = self._mempool.parked
         if not parked.has(entry.sequence, entry.content.number - 1):
-            self._reports[sender] = now, self._pause_us
-            return (Send(sender, Relay((entry,))),)
+            self._reports[sender] = now + self._transit_us, self._pause_us
+            timer = GAP_TIMER + entry.digest.hex()
+            self._new_gaps[timer] = entry
+            return (SetTimer(timer, self._transit_us),) if self._transit_us else self.report_lasting_gap(timer)
 
         reported_at, pause_us = self._reports.get(sender, (0, self._pause_us))
         if now < reported_at + pause_us:
             return NOTHING
         self._reports[sender] = now, 2 * pause_us
         return (Send(sender, Relay((parked.find_first(entry.sequence),))),)
+
+    def report_lasting_gap(self, timer: str) -> Sequence[Effect]:
+        """Report the gap that this timer watched, unless it has closed."""
+        entry = self._new_gaps.pop(timer, None)
+        if entry is None or self._mempool.find_deferral(entry) != "parked":
+            return NOTHING
+        return (Send(entry.content.office, Relay((entry,))),)
 
     def handle_repetition(self, now: Micros, sender: OfficeId, message: Relay, core: Core) -> Sequence[Effect]:
         """React to a message with entries that were already known: the report of a gap, or a retransmission."""

@@ -34,6 +34,7 @@ from ipchain.rights import clauses
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.clauses import FIRST_EDITION
 from ipchain.scenario.checking.step_dates import find_latest_start_date, find_voting_days
+from ipchain.scenario.commit_times import estimate_commit_timing
 from ipchain.scenario.completing.guarantees import (
     changes_keys,
     find_byzantine_offices,
@@ -135,6 +136,7 @@ def build_office_configs(
     retransmit_after_us = scenario.consensus.relay_again_us or min(
         RETRANSMIT_AFTER_US, 2 * model.message_table.leader_timeout_us(scenario.consensus.settings)
     )
+    commit_timing = estimate_commit_timing(scenario)
     key_history = derive_initial_keys(scenario) if changes_keys(scenario) else None
     start = _find_start_date(scenario, scenario.law)
 
@@ -151,6 +153,8 @@ def build_office_configs(
             review_us=office.review_us,
             retransmit_after_us=retransmit_after_us,
             relay_window_us=scenario.consensus.relay_window_us,
+            commit_timing=commit_timing,
+            receives_relays=scenario.consensus.relay_to == "all" or office.code in scenario.consensus.members,
             proves_decisions=model.proves,
             trusts_members=model.trust != "may lie",
             shared=shared,

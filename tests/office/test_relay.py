@@ -5,7 +5,9 @@ from office_harness import DAY, B, OfficeHarness, batch, filing, of_kind
 
 from ipchain.consensus.core import Broadcast, Persist, SetTimer
 from ipchain.encoding import size_bytes
+from ipchain.names import SECOND
 from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
+from ipchain.office.commit_timing import CommitTiming
 from ipchain.office.config import RETRANSMIT_AFTER_US as PERIOD_US
 from ipchain.office.messages import Relay
 from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER, WINDOW_TIMER
@@ -101,37 +103,63 @@ def test_without_a_window_every_entry_leaves_at_once():
 # ---- reminders ----------------------------------------------------------------------------------
 
 
-def queued(harness):
-    """An entry of this office behind three others, after one period in which the first was committed."""
+def run_timer(harness, effects, now, until):
+    """Fire the retransmission timer that these effects have set, and return when it first resends; None if never."""
+    while now < until:
+        (timer,) = (timer for timer in of_kind(effects, SetTimer) if timer.timer == RELAY_TIMER)
+        now += timer.after_us
+        effects = list(harness.office.timeout(now, RELAY_TIMER))
+        if sent(effects):
+            return now
+    return None
+
+
+def queued(window_us=WINDOW_US, **timing):
+    """An office whose entry waits behind three others, of which the first was committed after half a period."""
+    harness = OfficeHarness(relay_window_us=window_us, commit_timing=CommitTiming(**timing))
     others = [harness.signed(B, number, filing(f"b{number}")) for number in (1, 2, 3)]
     harness.office.receive(0, B, Relay(tuple(others)))
-    own, _ = file(harness, 1, "own")
-    harness.decide(batch(others[0]))
-    assert sent(harness.office.timeout(PERIOD_US, RELAY_TIMER)) == [(own,)], "the first reminder is always sent"
-    harness.decide(batch(others[1]))
-    return own
+    _, effects = file(harness, 0, "own")
+    harness.decide(batch(others[0], at=0), now=PERIOD_US // 2)
+    return harness, effects
 
 
-def test_an_entry_in_a_moving_queue_is_not_repeated_until_the_queue_stops(harness):
-    own = queued(harness)
-    assert list(harness.office.timeout(2 * PERIOD_US, RELAY_TIMER)) == [SetTimer(RELAY_TIMER, PERIOD_US)]
-    assert sent(harness.office.timeout(3 * PERIOD_US, RELAY_TIMER)) == [(own,)]
+@pytest.mark.parametrize("window_us", [0, WINDOW_US])
+@pytest.mark.parametrize("interval_us", [3 * SECOND, 30 * SECOND])
+def test_a_queued_entry_is_repeated_only_when_the_next_block_is_overdue(window_us, interval_us):
+    harness, effects = queued(window_us, block_interval_us=interval_us, latency_us=SECOND)
+    assert run_timer(harness, effects, 0, 60 * SECOND) == PERIOD_US // 2 + interval_us + SECOND
 
 
-@pytest.mark.parametrize("was_relayed", [True, False])
-def test_an_entry_that_a_newer_one_overtook_is_repeated(harness, was_relayed):
-    own = queued(harness)
-    newer = harness.signed(B, 4, filing("newer"))
+def test_the_first_entry_of_an_idle_ledger_is_repeated_after_one_period_whatever_the_interval():
+    harness = OfficeHarness(commit_timing=CommitTiming(block_interval_us=30 * SECOND))
+    assert run_timer(harness, file(harness, 5, "own")[1], 5, 60 * SECOND) == 5 + PERIOD_US
+
+
+def test_no_entry_is_repeated_before_a_commit_can_have_arrived():
+    harness = OfficeHarness(commit_timing=CommitTiming(latency_us=7 * SECOND))
+    assert run_timer(harness, file(harness, 0, "own")[1], 0, 60 * SECOND) == 7 * SECOND
+
+
+@pytest.mark.parametrize(
+    ("block_size", "number", "was_relayed", "is_repeated"),
+    [(500, 2, False, True), (1, 2, False, False), (1, 4, True, True), (1, 4, False, True)],
+    ids=["block with room", "full of older entries", "full of newer entries", "full of unknown entries"],
+)
+def test_an_entry_that_a_block_passed_over_is_repeated(block_size, number, was_relayed, is_repeated):
+    harness, _ = queued(block_interval_us=30 * SECOND, block_size=block_size)
+    entry = harness.signed(B, number, filing(f"b{number}"))
     if was_relayed:
-        harness.office.receive(PERIOD_US + 1, B, Relay((newer,)))
-    harness.decide(batch(newer))
-    assert sent(harness.office.timeout(2 * PERIOD_US, RELAY_TIMER)) == [(own,)]
+        harness.office.receive(20 * SECOND, B, Relay((entry,)))
+    harness.decide(batch(entry, at=30 * SECOND), now=31 * SECOND)
+    assert bool(sent(harness.office.timeout(32 * SECOND, RELAY_TIMER))) == is_repeated
 
 
-def test_without_a_window_a_queued_entry_is_repeated_every_period():
-    harness = OfficeHarness()
-    own = queued(harness)
-    assert sent(harness.office.timeout(2 * PERIOD_US, RELAY_TIMER)) == [(own,)]
+@pytest.mark.parametrize("now", [100 * SECOND, 99 * SECOND], ids=["frozen", "set back"])
+def test_a_wrong_clock_does_not_stop_the_repetitions(now):
+    harness = OfficeHarness(commit_timing=CommitTiming(block_interval_us=30 * SECOND))
+    own, _ = file(harness, 100 * SECOND, "own")
+    assert sent(harness.office.timeout(now, RELAY_TIMER)) == [(own,)]
 
 
 # ---- the key ------------------------------------------------------------------------------------

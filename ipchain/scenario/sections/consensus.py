@@ -295,7 +295,7 @@ _RELAY_KEYS: Final = document_defaults(
     Key(
         "relay_window",
         Scalar("duration"),
-        "how long entries may wait to be batched; with 0 s, queued ones are resent too",
+        "how long entries may wait to be batched",
     ),
     Key(
         "relay_to",
@@ -305,7 +305,7 @@ _RELAY_KEYS: Final = document_defaults(
     Key(
         "relay_again",
         Scalar("duration"),
-        "how long an office waits for its entry's block before it sends the entry again",
+        "how often an office resends an overdue entry; never sooner than a commit can take on this network",
         default="2 s, or twice the leader's timeout if that is less",
         exclusive_minimum=ExclusiveMinimum(MILLISECOND - 1, "'resend_timeout' is at least 1 ms", "write '2 s'"),
     ),
