@@ -1,14 +1,14 @@
 """The two ends of a link between ledgers: the offices' configuration of it, and a relayer's access to them."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Protocol
 
 from ipchain.encoding import size_bytes
 from ipchain.identity.keys import Verifier
-from ipchain.interop.link import Link
-from ipchain.names import Micros, OfficeId
+from ipchain.interop.link import Link, LinkView
+from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.footprint import PACKET_BYTES
 from ipchain.office.queries import Question
 from ipchain.office.state import Request
@@ -45,6 +45,14 @@ class LedgerAccess(Protocol):
         """Submit a request to a running office."""
 
 
+@dataclass(slots=True)
+class _WriteAccess:
+    """The offices that may not write, according to the newest block that a client has seen; None before the first."""
+
+    height: Height = 0
+    read_only: tuple[OfficeId, ...] | None = None
+
+
 @dataclass(frozen=True, slots=True)
 class LinkEnd:
     """One end of a link: the offices of a ledger (`world`), and their configuration of the link."""
@@ -53,6 +61,7 @@ class LinkEnd:
     link: Link
     meter: ByteMeter | None = None
     """Counts the traffic between the offices and relayers; None in a relayer's own process."""
+    _access: _WriteAccess = field(default_factory=_WriteAccess, init=False, compare=False)
 
     def meter_message(self, now: Micros, office: OfficeId, message: object) -> None:
         """Meter a message between a relayer and this office, as if it went through the broker."""
@@ -61,8 +70,24 @@ class LinkEnd:
 
     def pick_free_office(self, turn: int) -> OfficeId | None:
         """Pick an office round-robin by `turn`, skipping those that cannot be queried now. None if none can."""
-        offices = self.world.scenario.offices
-        rotation = (offices[(turn + offset) % len(offices)].code for offset in range(len(offices)))
+        return self._pick_free([office.code for office in self.world.scenario.offices], turn)
+
+    def pick_writer(self, turn: int) -> OfficeId | None:
+        """Pick a free office as above, among those that may write: no observer, and none suspended or expelled."""
+        scenario = self.world.scenario
+        read_only = self._access.read_only
+        if read_only is None:
+            read_only = scenario.governance.constitution.observers
+        return self._pick_free([office.code for office in scenario.offices if office.code not in read_only], turn)
+
+    def note_view(self, view: LinkView) -> None:
+        """Learn from an office's view who may write, unless that office lags."""
+        if view.height >= self._access.height:
+            self._access.height = view.height
+            self._access.read_only = view.read_only
+
+    def _pick_free(self, offices: Sequence[OfficeId], turn: int) -> OfficeId | None:
+        rotation = (offices[(turn + offset) % len(offices)] for offset in range(len(offices)))
         return next(filter(self.world.is_free, rotation), None)
 
 

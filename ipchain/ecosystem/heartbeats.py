@@ -19,7 +19,7 @@ def send_heartbeat(end: LinkEnd, legal_date: Calendar, number: int, now: Micros)
     clock = world.scenario.clock
     next_ledger_time = clock.to_ledger_time(now) + link.max_proof_age_us // HEARTBEATS_PER_TIMEOUT
     world.at(clock.from_ledger_time(next_ledger_time), partial(send_heartbeat, end, legal_date, number + 1))
-    if office := end.pick_free_office(number):
+    if office := end.pick_writer(number):
         world.submit(
             now, office, f"{link.id}/heartbeat/{number}", SendPacket(link.id, "heartbeat"), legal_date, _ignore
         )

@@ -18,7 +18,7 @@ from ipchain.interop.packets import LockTitle, OpenLock, Packet
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import Micros, OfficeId
 from ipchain.office.queries import Answer, LinkQuery
-from ipchain.scenario.link_times import POLL_INTERVAL_US, RELAYER_STAGGER_US, RETRY_AFTER_US
+from ipchain.scenario.link_times import POLL_INTERVAL_US, RELAYER_STAGGER_US, compute_relayer_waits
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario_driver.host import Calendar
 from ipchain.trace import EntryExecuted, Event, PacketSent, ProofCarried
@@ -57,6 +57,7 @@ class HashLockOwner:
         self._sent_event: PacketSent | None = None
         self._packet: Packet | None = None
         self._next_try_at: Micros = 0
+        self._retry_us = max(compute_relayer_waits(end.world.scenario).retry_us for end in ends)
         self._tries = 0
         self._turn = 0
         self._has_tried_early = False
@@ -102,12 +103,12 @@ class HashLockOwner:
         if self._packet is None or now < self._next_try_at:
             return
         if self._submit_next_entry(now, self._packet):
-            self._next_try_at = now + RETRY_AFTER_US
+            self._next_try_at = now + self._retry_us
 
     def _pick_next_office(self, end: LinkEnd) -> OfficeId | None:
         """Pick another office for each attempt, because an expelled office cannot make entries."""
         self._turn += 1
-        return end.pick_free_office(self._turn)
+        return end.pick_writer(self._turn)
 
     def _read_packet(self, _now: Micros, answer: Answer | None) -> None:
         """Take this move's packet from a response about the sender's outbox, if it is the first item."""

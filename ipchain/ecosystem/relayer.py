@@ -25,7 +25,7 @@ from ipchain.interop.proofs import Proof, SignatureCollector, build_submission
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.queries import Answer, LinkQuery, ProofQuery, Question
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.link_times import POLL_INTERVAL_US, RELAYER_STAGGER_US, RETRY_AFTER_US
+from ipchain.scenario.link_times import POLL_INTERVAL_US, RETRY_AFTER_US, RelayerWaits, compute_relayer_waits
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.network import compute_delays
@@ -56,6 +56,7 @@ class _LedgerKnowledge:
     offices: tuple[OfficeId, ...]
     trusted_signers: list[Signers]
     """The other ledger's signers that this ledger has trusted, the newest last."""
+    waits: RelayerWaits
     is_open: bool = True
     read_counts: dict[OfficeId, int] = field(default_factory=dict)
     """How many outbox items were read at each office."""
@@ -70,6 +71,10 @@ class _LedgerKnowledge:
     """The lowest number among the other ledger's items that this ledger has not entered."""
     entered_numbers: set[int] = field(default_factory=set)
     """The higher numbers that it has entered."""
+    highest_number: int = -1
+    """The highest number that it has entered."""
+    advanced_at: Micros | None = None
+    """When the relayer last saw that number rise."""
     poll_count: int = 0
     """The number of polls so far."""
     last_read_at: Micros = -1
@@ -80,6 +85,11 @@ class _LedgerKnowledge:
     def has_entered(self, number: int) -> bool:
         """Return whether this ledger is known to have entered the other ledger's item with this number."""
         return number < self.first_missing_number or number in self.entered_numbers
+
+    def is_queued(self, now: Micros, number: int) -> bool:
+        """Return whether this ledger is still entering earlier items, so that a submitted one need not be lost."""
+        has_advanced = self.advanced_at is not None and now < self.advanced_at + self.waits.retry_us
+        return has_advanced and number > self.highest_number
 
 
 class Relayer:
@@ -106,6 +116,7 @@ class Relayer:
                 end.link,
                 tuple(office.code for office in end.world.scenario.offices),
                 [Signers(0, end.link.peer_signers)],
+                compute_relayer_waits(end.world.scenario),
             )
             for end in ends
         )
@@ -179,14 +190,17 @@ class Relayer:
 
         for side, peer in (self._sides, self._sides[::-1]):
             if office := side.end.pick_free_office(side.poll_count + self._number):
-                question = LinkQuery(self._link, side.read_counts.get(office, 0))
-                self._query(now, side, office, question, partial(self._on_link_view, side, peer, office, now))
+                self._read_outbox(now, side, peer, office)
 
         if now >= self._next_repeat_at and self._has_fault("repeating"):
             self._next_repeat_at = now + RETRY_AFTER_US
             for side in self._sides:
                 if side.recent_proofs:
                     self._submit_proof(now, side, self._rng.choose(side.recent_proofs), "repeated")
+
+    def _read_outbox(self, now: Micros, side: _LedgerKnowledge, peer: _LedgerKnowledge, office: OfficeId) -> None:
+        question = LinkQuery(self._link, side.read_counts.get(office, 0))
+        self._query(now, side, office, question, partial(self._on_link_view, side, peer, office, now))
 
     def _on_link_view(
         self,
@@ -202,14 +216,17 @@ class Relayer:
         view: LinkView | None = answer.link
         if view is None:
             return
-        _update_side(side, view)
+        _update_side(now, side, view)
 
+        first_try_at = now + (self._number - 1) * peer.waits.stagger_us
         for item in view.items:
             side.read_counts[office] = item.number + 1
             has_hash_lock = isinstance(item, Packet) and item.hashlock  # `HashLockOwner` delivers these
             if item not in side.seen_items and not has_hash_lock:
                 side.seen_items.add(item)
-                side.pending_items[digest_of(item)] = _PendingItem(item, now + (self._number - 1) * RELAYER_STAGGER_US)
+                side.pending_items[digest_of(item)] = _PendingItem(item, first_try_at)
+        if view.items and side.read_counts[office] < view.size:
+            self._read_outbox(now, side, peer, office)
         self._relay_due_items(now, side, peer)
 
     # ---- relaying --------------------------------------------------------------------------------
@@ -226,6 +243,8 @@ class Relayer:
                 continue
             if is_entered and self._has_fault("lying"):
                 continue  # the genuine item would expose the false one
+            if pending.attempt_count and receiver.is_queued(now, number):
+                continue
             if now >= pending.next_try_at and receiver.is_open:
                 self._gather_signatures(now, sender, receiver, pending)
 
@@ -246,7 +265,7 @@ class Relayer:
             if proof is None:
                 return
 
-            pending.next_try_at = received_at + (RETRY_AFTER_US << min(pending.attempt_count, 2))
+            pending.next_try_at = received_at + (receiver.waits.retry_us << min(pending.attempt_count, 2))
             pending.attempt_count += 1
             if lie := self._build_false_proof(receiver, proof):
                 false_proof, label = lie
@@ -317,7 +336,7 @@ class Relayer:
     def _submit_proof(self, now: Micros, side: _LedgerKnowledge, proof: Proof, label: str, turn: int = 0) -> None:
         """Send a proof to an office of this ledger. `label` tells the trace what kind of proof it is."""
         side.submission_count += 1
-        office = side.end.pick_free_office((turn or side.submission_count) + self._number)
+        office = side.end.pick_writer((turn or side.submission_count) + self._number)
         if office is None:
             return
         world = side.end.world
@@ -336,8 +355,14 @@ class Relayer:
         self._schedule(now + self._delays_us[office] + extra_delay_us, arrive)
 
 
-def _update_side(side: _LedgerKnowledge, view: LinkView) -> None:
+def _update_side(now: Micros, side: _LedgerKnowledge, view: LinkView) -> None:
     """Merge one office's view of the link into what the relayer knows about that office's ledger."""
+    side.end.note_view(view)
+    highest_number = max(view.entered, default=view.missing - 1)
+    if highest_number > side.highest_number:
+        side.highest_number = highest_number
+        side.advanced_at = now
+
     side.is_open = view.state == "open"
     if view.believed.epoch > side.trusted_signers[-1].epoch:
         side.trusted_signers.append(view.believed)

@@ -11,7 +11,7 @@ from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import FollowingTest
 from ipchain.identity.keys import Verifier
 from ipchain.interop.packets import Item, Signers
-from ipchain.names import Digest, Micros, OfficeId
+from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
 from ipchain.structs import replaceable
 
@@ -70,6 +70,7 @@ class LinkView(Struct, frozen=True, array_like=True):
     - `believed`: the peer's trusted signers, of whom `needed` must sign a proof.
     - `missing`, `entered`: the peer's items that were received are those numbered below `missing`, and `entered`.
     - `latest`: the number and digest of the last items received, so that anybody can detect equivocation by the peer.
+    - `read_only`: the offices that may not write to this ledger after the block at `height`.
     """
 
     size: int
@@ -80,6 +81,8 @@ class LinkView(Struct, frozen=True, array_like=True):
     missing: int
     entered: tuple[int, ...]
     latest: tuple[tuple[int, Digest], ...] = ()
+    height: Height = 0
+    read_only: tuple[OfficeId, ...] = ()
 
 
 _SIGNERS_PATTERN: Final = re.compile(r"link (\S+) epoch ([0-9]{1,9})((?: [A-Z0-9]{2,3}(?::(?:[0-9a-f]{64})?)?)+)")

@@ -25,7 +25,8 @@ from ipchain.trace import (
     PacketSent,
 )
 
-MAX_ITEMS_PER_VIEW: Final = 64
+MAX_ITEMS_PER_VIEW: Final = 2048
+"""So many of the largest packets fit one reply of an office. A relayer asks for the next page at once."""
 
 Stamp = tuple[OfficeId, Height, str, Micros, str, str]
 """The leading fields of a trace event: `NO_OFFICE`, height, link, ledger time, entry digest and reference.
@@ -48,7 +49,7 @@ class LinkEnd(Struct, frozen=True):
     unsettled: dict[int, Packet] = {}
     in_review: dict[int, Packet] = {}
 
-    def build_view(self, start: int, at: Micros) -> LinkView:
+    def build_view(self, start: int, at: Micros, height: Height, read_only: tuple[OfficeId, ...]) -> LinkView:
         """Build the public view at the ledger time `at`, with a page of outbox items from the number `start`."""
         items = self.outbox.items
         inbox = self.inbox
@@ -62,6 +63,8 @@ class LinkEnd(Struct, frozen=True):
             missing=inbox.first_missing_number,
             entered=tuple(sorted(inbox.later_received_numbers)),
             latest=inbox.latest_items,
+            height=height,
+            read_only=read_only,
         )
 
     def build_next_packet(self, kind: PacketKind) -> Packet:

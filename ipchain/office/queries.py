@@ -178,9 +178,12 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
             return Answer(NOT_ENDORSED) if signature is None else Answer(voucher=signature)
         case LinkQuery(link, start):
             link_end = office.state.border.get_link_end(link)
+            if link_end is None:
+                return Answer("unknown-link")
             block_time = office.decisions.chain.get_block(office.height).header.time if office.height else 0
             ledger_time = office.state.clock.to_ledger_time(block_time)
-            return Answer("unknown-link") if link_end is None else Answer(link=link_end.build_view(start, ledger_time))
+            read_only = tuple(office.state.council.suspended_offices)
+            return Answer(link=link_end.build_view(start, ledger_time, office.height, read_only))
         case ProofQuery(link, number, epoch):
             proof = office.prove(link, number, epoch)
             return Answer(proof=proof) if isinstance(proof, Proof) else Answer(proof)

@@ -6,10 +6,12 @@ hash locks and heartbeats make somebody act at a later moment.
 Not here: the deadlines of hash locks (`deadlines`), and the windows (`windows`).
 """
 
-from typing import Final
+from typing import Final, NamedTuple
 
 from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros
+from ipchain.scenario.commit_times import estimate_commit_timing
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.faults import RelayFault
@@ -17,12 +19,27 @@ from ipchain.scenario.sections.ledgers import HEARTBEATS_PER_TIMEOUT, LedgerLink
 
 POLL_INTERVAL_US: Final[Micros] = SECOND
 RELAYER_STAGGER_US: Final[Micros] = 3 * SECOND
-"""How long each relayer waits for the one before it."""
 RETRY_AFTER_US: Final[Micros] = 5 * SECOND
-"""A proof that has not been entered by then is submitted to another office. The timeout doubles twice."""
+"""The least values of `RelayerWaits`."""
 
 MAX_HEARTBEATS: Final = 400
 """The most heartbeats of one link between the first and the last date. Each costs a window."""
+
+
+class RelayerWaits(NamedTuple):
+    """How long relayers wait for a ledger to enter a proof."""
+
+    stagger_us: Micros
+    """How long each relayer waits for the one before it."""
+    retry_us: Micros
+    """A proof that has not been entered by then is submitted to another office. The timeout doubles twice."""
+
+
+def compute_relayer_waits(receiver: Scenario) -> RelayerWaits:
+    """Compute the waits for this ledger. They allow for a commit, and for the poll that shows it."""
+    timing = estimate_commit_timing(receiver)
+    entered_us = timing.commit_us + receiver.consensus.relay_window_us + POLL_INTERVAL_US
+    return RelayerWaits(max(RELAYER_STAGGER_US, entered_us), max(RETRY_AFTER_US, entered_us + 2 * timing.transit_us))
 
 
 def estimate_relaying_time(scenario: Scenario) -> Micros:
@@ -35,7 +52,9 @@ def estimate_relaying_time(scenario: Scenario) -> Micros:
     relayer_count = max(link.relayers for link in scenario.links)
     relay_faults = (fault.what for fault in scenario.faults if isinstance(fault.what, RelayFault))
     delay_us = sum(fault.delay_us for fault in relay_faults if fault.how == "slow")
-    return 2 * (POLL_INTERVAL_US + (relayer_count - 1) * RELAYER_STAGGER_US + RETRY_AFTER_US + delay_us)
+    ledger_waits = map(compute_relayer_waits, split_by_ledger(scenario))
+    wait_us = max((relayer_count - 1) * waits.stagger_us + waits.retry_us for waits in ledger_waits)
+    return 2 * (POLL_INTERVAL_US + wait_us + delay_us)
 
 
 def list_heartbeats(link: LedgerLink, until_us: Micros) -> range:
