@@ -1,7 +1,7 @@
 """The window of catch-up requests that an office keeps open with one peer.
 
 A peer answers each request with one page of decisions, however small they are. The asking office therefore pipelines
-its requests, so that the link or its own speed limits catch-up, not the round trip. The window starts at one page and
+its requests, so that the link or its own speed limits catch-up, not the round trip. The window starts small and
 doubles every round trip, as in TCP's slow start (RFC 5681), until responses queue up or it reaches its size in bytes.
 
 Not here: the choice of the peer, and the verification of decisions; each protocol defines them.
@@ -17,6 +17,12 @@ from ipchain.names import Height, Micros
 MAX_OPEN_PAGES: Final = 16
 MAX_OPEN_BYTES: Final = 4 * 1024 * 1024
 """Half of the messages and bytes that a deployed office queues for one peer. One page is always allowed."""
+
+INITIAL_PAGES: Final = 4
+"""Enough for a short outage in one round trip, and little enough for a link whose speed is not known yet."""
+
+UNKNOWN_HEIGHT: Final[Height] = 2**53
+"""The height of a peer that sends no status. It is asked for one page first, because it usually has nothing new."""
 
 _MAX_TIMEOUT_FACTOR: Final = 4
 """Slow responses lengthen the timeout up to this factor, so that a faulty peer cannot stall catch-up."""
@@ -38,6 +44,7 @@ class FetchWindow:
         "_latest_restart",
         "_requests",
         "_size_pages",
+        "_waits_until",
         "timeout_us",
     )
 
@@ -51,6 +58,8 @@ class FetchWindow:
         self._fastest_us: Micros | None = None
         self._has_completed_page = False
         self._latest_restart = _Request(0, 0)
+        self._waits_until: Micros = -1
+        """A restart up to this time follows a timeout; a later one begins a new catch-up."""
 
     @property
     def is_pipelining(self) -> bool:
@@ -71,7 +80,10 @@ class FetchWindow:
 
     def restart(self, now: Micros, first: Height, peer_height: Height) -> list[Height]:
         """Request everything from `first` on, at the start or after a timeout. `peer_height` is what the peer has."""
-        if not self._has_completed_page:
+        if now > self._waits_until and peer_height != UNKNOWN_HEIGHT:
+            self._set_size(INITIAL_PAGES if peer_height >= first + PAGE else 1)
+            self.timeout_us = self._base_timeout_us
+        elif not self._has_completed_page:
             self._size_pages = 1
             self.timeout_us = self._base_timeout_us
         self._has_completed_page = False
@@ -95,6 +107,7 @@ class FetchWindow:
         return [reached + 1, *self._fill(now, peer_height)]
 
     def _fill(self, now: Micros, peer_height: Height) -> list[Height]:
+        self._waits_until = now + 2 * self.timeout_us
         first_heights = []
         while len(self._requests) < self._size_pages and self._requests[-1].first + PAGE <= peer_height:
             first = self._requests[-1].first + PAGE
@@ -109,8 +122,12 @@ class FetchWindow:
         self._fastest_us = response_us if self._fastest_us is None else min(self._fastest_us, response_us)
 
         unqueued_us = min(max(2 * self._fastest_us, self._base_timeout_us // 4), max_timeout_us)
-        size_pages = self._size_pages + 1 if response_us <= unqueued_us else self._size_pages - 1
-        self._size_pages = max(1, min(size_pages, MAX_OPEN_PAGES, MAX_OPEN_BYTES // self._measure_latest_page()))
+        self._set_size(max(INITIAL_PAGES, self._size_pages + 1) if response_us <= unqueued_us else self._size_pages - 1)
+
+    def _set_size(self, size_pages: int) -> None:
+        if size_pages > 1:
+            size_pages = min(size_pages, MAX_OPEN_PAGES, MAX_OPEN_BYTES // self._measure_latest_page())
+        self._size_pages = max(1, size_pages)
 
     def _measure_latest_page(self) -> int:
         """Measure the entries of the newest page of the ledger in bytes; at least 1."""

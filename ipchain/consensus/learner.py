@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from ipchain.consensus.anti_entropy import PAGE, page
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Send, SetTimer
-from ipchain.consensus.fetch_window import FetchWindow
+from ipchain.consensus.fetch_window import UNKNOWN_HEIGHT, FetchWindow
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
@@ -25,9 +25,6 @@ ASK_AGAIN_US: Final[Micros] = SECOND
 
 LATEST: Final[Micros] = 2**53
 """Largest valid timestamp of a batch; a larger number might not be encodable."""
-
-_UNKNOWN_HEIGHT: Final[Height] = 2**53
-"""A learner hears no status, so it takes every peer to have more."""
 
 Decision = tuple[Height, Batch, Any]
 """The height, the batch and its proof."""
@@ -87,7 +84,7 @@ class ProofLearner:
         if is_next_buffered and not effects:  # its proof is invalid
             return self._ask(now)
         if self._window.is_page_complete(height):
-            return (*effects, *self._request_pages(self._window.advance(now, height, _UNKNOWN_HEIGHT)))
+            return (*effects, *self._request_pages(self._window.advance(now, height, UNKNOWN_HEIGHT)))
         return effects
 
     @property
@@ -100,7 +97,7 @@ class ProofLearner:
         peers = seat.roster.at(seat.history.height).peers_of(seat.me)
         self._peer = peers[self._turn % len(peers)]
         self._turn += 1
-        return self._request_pages(self._window.restart(now, seat.history.height + 1, _UNKNOWN_HEIGHT))
+        return self._request_pages(self._window.restart(now, seat.history.height + 1, UNKNOWN_HEIGHT))
 
     def _request_pages(self, first_heights: Sequence[Height]) -> Sequence[Effect]:
         requests = (Send(self._peer, self._messages.question(first)) for first in first_heights)

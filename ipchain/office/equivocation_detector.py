@@ -101,9 +101,10 @@ class EquivocationDetector:
         if not self._unsent_notes:
             return (next_timer,)
 
-        notes = tuple(self._unsent_notes[:MAX_NOTES_PER_MESSAGE])
+        notes = tuple(self._unsent_notes)
         self._unsent_notes = []
-        return (Broadcast(Notes(notes)), next_timer)
+        starts = range(0, len(notes), MAX_NOTES_PER_MESSAGE)
+        return (*(Broadcast(Notes(notes[start : start + MAX_NOTES_PER_MESSAGE])) for start in starts), next_timer)
 
     # ---- notes -----------------------------------------------------------------------------------
 

@@ -13,7 +13,7 @@ from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Observe, Send, SetTimer
-from ipchain.consensus.fetch_window import FetchWindow
+from ipchain.consensus.fetch_window import UNKNOWN_HEIGHT, FetchWindow
 from ipchain.consensus.hub import orderer, refusals
 from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Standing
 from ipchain.consensus.hub.orderer import ROUND
@@ -42,7 +42,7 @@ class HubFollower:
         self._me = seat.me
         self._hub = hub
         self._early: dict[Height, Ordered] = {}
-        self._known: Height = seat.history.height if hub else LARGEST
+        self._known: Height = seat.history.height if hub else UNKNOWN_HEIGHT
         self._window = FetchWindow(seat.history, settings.reminder_us)
         self._ask_timer_runs = False
         self._turn = 0

@@ -41,7 +41,7 @@ class RaftSettings:
     max_uncommitted_bytes: int = 16 * MIB
     max_early_appends: int = 256
     kept_entries: int = 1000
-    max_ledger_readers: int = 2
+    max_ledger_readers: int = 64
     commit_notice: bool = True
 
     def __post_init__(self) -> None:

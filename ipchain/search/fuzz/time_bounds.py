@@ -12,8 +12,8 @@ the leader timeout. A filing made at the healing is final in the whole core afte
    (`UNCAPPED_TIMEOUTS`).
 3. **Backlog.** All earlier entries may still be pending, and blocks may hold only one. Each block costs the block
    interval and some message delays (`_DELAYS_PER_BLOCK`). With rotating leaders, the turns of faulty offices keep
-   failing (`_compute_failed_turns_us`). A Raft leader that sends one block per message serves two lagging followers at
-   a time (`_compute_catch_up_us`).
+   failing (`_compute_failed_turns_us`). A Raft leader that sends one block per message serves at least two lagging
+   followers at a time (`_compute_catch_up_us`).
 4. **Transmission.** On slow links, every large filing may still have to cross the slowest link, `_COPIES_PER_FILING`
    times. Small messages are covered by the timeout, which `slow_links` fits to the links.
 
@@ -59,6 +59,9 @@ _DELAYS_PER_BLOCK: Final[Mapping[str, int]] = {
 """Message delays from one block to the next where windows are as small as they can be. Raft: an entry and its answer.
 PBFT: three phases, and the checkpoint that moves the window. HotStuff: a proposal and its votes. Tendermint: three
 phases, and the last vote on its way to the next proposer. Authority: a turn with entries and one without."""
+
+_LEDGER_READERS: Final = 2
+"""A lower bound of Raft's `max_ledger_readers`. Released schedules depend on it."""
 
 _COPIES_PER_FILING: Final = 4
 """A filing is relayed and then sent in a block. Copies of both from the storm may be ahead of them in the queue."""
@@ -169,7 +172,7 @@ def _compute_catch_up_us(scenario: Scenario, pace: ConsortiumTiming) -> Micros:
     settings = scenario.consensus.settings
     if not isinstance(settings, RaftSettings) or settings.max_append_bytes > 1:
         return 0
-    follower_batches = -(-(len(scenario.offices) - 1) // settings.max_ledger_readers)
+    follower_batches = -(-(len(scenario.offices) - 1) // _LEDGER_READERS)
     return _count_entries(scenario) * _DELAYS_PER_BLOCK["raft"] * _compute_max_delay_us(pace) * follower_batches
 
 

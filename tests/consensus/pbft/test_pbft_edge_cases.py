@@ -141,6 +141,7 @@ def test_decisions_that_come_backwards_are_executed_only_as_far_as_their_members
 
 def test_decisions_that_wait_for_their_turn_are_not_fetched_again():
     net = quiet()
+    told(net, 1, m.Status(0, True, 0, PAGE, False))
     told(net, 1, m.Status(0, True, 0, 100, False))
     for sequence in range(40, 0, -1):
         told(net, 1, decided(net, sequence))
