@@ -170,9 +170,10 @@ class MixedNetwork:
 
 
 @contextmanager
-def start_old_network(folder, old, model):
+def start_old_network(folder, old, model, settings=""):
     offices = ("AU", "EM", "RU") if model in {"raft", "hub"} else ("AU", "EM", "JP", "RU")
-    scenario = f"ipchain: 1\ntitle: Upgrade\nduration: 1 min\noffices: [{', '.join(offices)}]\nconsensus: {model}\n"
+    consensus = f"{{model: {model}, {settings}}}" if settings else model
+    scenario = f"ipchain: 1\ntitle: Upgrade\nduration: 1 min\noffices: [{', '.join(offices)}]\nconsensus: {consensus}\n"
     (folder / "upgrade.ipchain.yaml").write_text(scenario)
     (folder / "token").touch(0o600)
     (folder / "token").write_text(TOKEN)

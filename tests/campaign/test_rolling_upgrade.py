@@ -16,6 +16,7 @@ from string import Template
 
 import pytest
 from gateway_harness import TOKEN, mark_named
+from mixed_catch_up import find_catch_up_faults, run_catch_ups
 from node_network import PATIENCE_S
 from rolling_upgrade import (
     LAST_RELEASE,
@@ -212,3 +213,14 @@ def test_an_upgrade_under_load_loses_no_filing_and_keeps_the_order_after_the_vot
     forked = outcome._replace(ledgers={**outcome.ledgers, "EM": [*blocks, {"entries": []}]})
     reordered = outcome._replace(ledgers=dict.fromkeys(outcome.ledgers, blocks[::-1]))
     assert all(map(find_faults, (lost, moved, doubled, forked, reordered)))
+
+
+@pytest.mark.broad
+def test_old_and_new_offices_catch_up_several_pages_from_each_other(tmp_path, old_release):
+    catch_ups = run_catch_ups(tmp_path, old_release, "hub", block_count=100)
+    assert [find_catch_up_faults(catch_up, 100) for catch_up in catch_ups] == [[], []]
+
+    catch_up = catch_ups[0]
+    brief = catch_up._replace(left_at=catch_up.returned_at - 1)
+    forked = catch_up._replace(blocks=catch_up.blocks[::-1])
+    assert all(find_catch_up_faults(planted, 100) for planted in (brief, forked))
