@@ -1,4 +1,4 @@
-"""The window of catch-up requests that an office keeps open with one peer.
+"""The window of catch-up requests that an office keeps open.
 
 A peer answers each request with one page of decisions, however small they are. The asking office therefore pipelines
 its requests, so that the link or its own speed limits catch-up, not the round trip. The window starts small and

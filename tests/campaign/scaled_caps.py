@@ -31,6 +31,7 @@ CAPS = (
     "consensus.fetch_window:MAX_OPEN_BYTES",
     "consensus.fetch_window:MAX_OPEN_PAGES",
     "consensus.hotstuff.tree:MOST_ORPHANS",
+    "consensus.pbft.catch_up:_FIRST_PAGES_PER_MEMBER",
     "consensus.pbft.normal_case:EARLY_PER_MEMBER",
     "consensus.pbft.request_bodies:MOST_PER_SEQUENCE",
     "consensus.pbft.view_changer:MOST_PER_MEMBER",

@@ -2,19 +2,20 @@
 
 Replicas broadcast STATUS periodically, so that a returning office notices missed decisions in an idle network. A
 replica without progress asks for help; its peers then repeat their votes or report that they are ahead. It fetches
-decisions with their commit certificates in pages, and stops asking a member that sends an invalid next decision.
-A replica that has left a view alone learns the decisions of that view from its COMMITs.
+decisions with their commit certificates in pages, from several members if it is far behind. It stops asking a member
+that sends an invalid next decision. A replica that has left a view alone learns its decisions from the COMMITs.
 Source: Castro's thesis, section 5.2 (status messages).
 Bounded: one `FetchWindow` of open requests, one status per member.
 
 Not here: state transfer; a lagging replica executes every decision it missed.
 """
 
-from collections.abc import Sequence
+from collections import Counter
+from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE, page
 from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Observe, Send, SetTimer
-from ipchain.consensus.fetch_window import FetchWindow
+from ipchain.consensus.fetch_window import MAX_OPEN_PAGES, FetchWindow
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft import settings as timing
 from ipchain.consensus.pbft.acceptance import is_body_of
@@ -26,6 +27,9 @@ from ipchain.consensus.pbft.overheard import OverheardVotes
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import QuorumReached
+
+_FIRST_PAGES_PER_MEMBER: Final = 2
+"""Until the first page is complete, further pages wait for the status of further members."""
 
 
 def is_ahead(claim: Status, replica: Replica, *, is_stalled: bool) -> bool:
@@ -56,7 +60,9 @@ class CatchUpSession:
         "_new_view_contents",
         "_overheard",
         "_replica",
+        "_sources",
         "_stalled_at",
+        "_unassigned",
         "_window",
         "asked",
     )  # fmt: skip
@@ -68,6 +74,9 @@ class CatchUpSession:
         self._claims: dict[OfficeId, Status] = {}
         self.asked: OfficeId | None = None
         self._window = FetchWindow(replica.seat.history, timing.catch_up_wait_us(replica.settings))
+        self._sources: dict[Height, OfficeId] = {}
+        """The member that was asked for each open page, by its first sequence."""
+        self._unassigned: list[Height] = []
         self._overheard = OverheardVotes(replica.seat, replica.settings.window)
         self._liars: set[OfficeId] = set()
         self._last_help: Micros | None = None
@@ -124,6 +133,8 @@ class CatchUpSession:
             del self._claims[sender]
         elif self.asked is None and self._is_ahead(message):
             self._fetch(now, sender, out)
+        elif self.asked is not None:
+            self._assign_pages(self.asked, _FIRST_PAGES_PER_MEMBER, out)
 
     def _help(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
         replica = self._replica
@@ -152,23 +163,38 @@ class CatchUpSession:
 
     def _fetch(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
         self.asked = member
-        first_heights = self._window.restart(now, self._replica.executed + 1, self._claims[member].executed)
-        self._request_pages(member, first_heights, out)
-
-    def _request_pages(self, member: OfficeId, first_heights: Sequence[Height], out: list[Effect]) -> None:
-        replica = self._replica
-        if first_heights:
-            out.append(Send(member, CatchUp(replica.view, replica.active, replica.low, first_heights[0])))
-        # Decisions only: checkpoint and view come with the first page.
-        out.extend(Send(member, CatchUp(LARGEST, True, LARGEST, first)) for first in first_heights[1:])
+        self._sources.clear()
+        self._unassigned = self._window.restart(now, self._replica.executed + 1, self._claims[member].executed)
+        self._assign_pages(member, _FIRST_PAGES_PER_MEMBER, out)
         out.append(SetTimer(timing.CATCH_UP, self._window.timeout_us))
 
+    def _assign_pages(self, asked_member: OfficeId, max_pages_per_member: int, out: list[Effect]) -> None:
+        """Request each waiting page from the least busy member that has it."""
+        replica = self._replica
+        while self._unassigned:
+            first = self._unassigned[0]
+            page_counts = Counter(self._sources.values())
+            holders = [member for member, claim in self._claims.items() if claim.executed >= first]
+            member = min((asked_member, *holders), key=page_counts.__getitem__)
+            if page_counts[member] >= max_pages_per_member:
+                return
+
+            if member == asked_member and not page_counts[member]:
+                out.append(Send(member, CatchUp(replica.view, replica.active, replica.low, first)))
+            else:
+                # Decisions only: checkpoint and view come with the first page.
+                out.append(Send(member, CatchUp(LARGEST, True, LARGEST, first)))
+            self._sources[self._unassigned.pop(0)] = member
+
     def on_timer(self, now: Micros, out: list[Effect]) -> None:
-        """Handle a request that timed out: discard that member's status and ask the next one."""
-        silent_member, self.asked = self.asked, None
-        if silent_member is not None:
-            self._claims.pop(silent_member, None)
-            self.fetch_from_best(now, silent_member, out)
+        """Handle a request that timed out: discard the status of the oldest page's member and ask the next one."""
+        if self.asked is not None:
+            self._replace(now, next(iter(self._sources.values()), self.asked), out)
+
+    def _replace(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
+        self._claims.pop(member, None)
+        self.asked = None
+        self.fetch_from_best(now, member, out)
 
     def fetch_from_best(self, now: Micros, after: OfficeId, out: list[Effect]) -> None:
         """Ask the next member that is ahead, in seat order after `after`."""
@@ -182,7 +208,7 @@ class CatchUpSession:
                 return
 
     def on_progress(self, now: Micros, asked_member: OfficeId, out: list[Effect]) -> None:
-        """After progress, request further pages from the same member, or finish."""
+        """After progress, request further pages, or finish."""
         executed = self._replica.executed
         claim = self._claims.get(asked_member)
         if claim is None or not self._is_ahead(claim):
@@ -193,7 +219,11 @@ class CatchUpSession:
             reached = executed
             while reached + 1 in self._execution.waiting:
                 reached += 1
-            self._request_pages(asked_member, self._window.advance(now, reached, claim.executed), out)
+            first_heights = (*self._unassigned, *self._window.advance(now, reached, claim.executed))
+            self._unassigned = list(filter(self._window.covers, first_heights))
+            self._sources = {first: member for first, member in self._sources.items() if self._window.covers(first)}
+            self._assign_pages(asked_member, MAX_OPEN_PAGES, out)
+            out.append(SetTimer(timing.CATCH_UP, self._window.timeout_us))
 
     def on_catch_up(self, now: Micros, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """Send a lagging peer the proofs of checkpoint and view, and a page of decisions."""
@@ -230,8 +260,8 @@ class CatchUpSession:
                 # The members and keys of the next decision are known, so the sender is at fault.
                 self._liars.add(sender)
                 self._claims.pop(sender, None)
-                if sender == self.asked:
-                    self.on_timer(now, out)
+                if self.asked is not None and sender in (self.asked, *self._sources.values()):
+                    self._replace(now, sender, out)
 
     def overhear(self, sender: OfficeId, message: PrePrepare | CommitVote, out: list[Effect]) -> None:
         """Follow a view that this office has left, so that it need not wait for the next STATUS."""

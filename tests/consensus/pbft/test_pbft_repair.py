@@ -400,7 +400,7 @@ def test_an_office_that_is_far_behind_fetches_from_several_members_at_the_same_t
     """Each decision carries its proof, so any member may supply it."""
     net, away = far_behind()
     assert net.run(1_000 * MS, until=lambda: net.heights()[3] == 250)
-    assert len({at for at, _, _, message in net.sent if isinstance(message, m.CatchUp)}) == 4, "round trips for 8 pages"
+    assert len({at for at, _, _, message in net.sent if isinstance(message, m.CatchUp)}) == 2, "round trips for 8 pages"
     assert sum(givers(net).values()) == 250
     assert len(givers(net)) == 3
     assert net.ledger(away) == net.ledger(net.offices[0])
