@@ -10,7 +10,7 @@ from ipchain.names import SECOND
 from ipchain.office.office import Office
 from ipchain.scenario.loader import parse
 from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import BlockCommitted, EntryExecuted, ProofCarried, Requested
+from ipchain.trace import BlockCommitted, EntryExecuted, ProofCarried, Requested, RoundEntered
 
 pytestmark = pytest.mark.slow
 
@@ -79,11 +79,12 @@ def test_a_pbft_replica_that_left_its_view_alone_does_not_wait_for_a_status(stat
 offices: [EM, GB, JP, US]
 consensus: {{protocol: pbft, first_leader: EM, status_interval: {status_interval_s} s}}
 duration: 30 s
-load: {{rate: 15 / s, at_offices: [JP], until: 24 s, arrivals: evenly-spaced}}
+load: {{rate: 15 / s, at_offices: [JP], from: 3 s, until: 24 s, arrivals: evenly-spaced}}
 faults: [{{at: 2 s, until: 18 s, partition: {{isolate: JP}}}}]
 """)
     times = {(event.office, event.height): now for now, event in trace if type(event) is BlockCommitted}
     lags_us = [times["JP", height] - now for (office, height), now in times.items() if office == "EM" and now > 18e6]
+    assert {event.round for _, event in trace if type(event) is RoundEntered} == {0}, "nobody joins its view change"
     assert len(lags_us) >= 3
     assert max(lags_us) < SECOND // 2
     assert max(list_waits(trace)) < 20 * SECOND

@@ -7,6 +7,7 @@ from tendermint_network import MS, QUICK, Net
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Commit, CoreStatus, Send, SetTimer
+from ipchain.consensus.fetch_window import INITIAL_PAGES
 from ipchain.consensus.tendermint import refusals
 from ipchain.consensus.tendermint.certificates import verify_decision
 from ipchain.consensus.tendermint.messages import (
@@ -485,7 +486,7 @@ def test_an_office_that_does_not_bring_what_it_claims_is_believed_no_longer():
     net.run(QUICK.status_interval_us)
 
     asked = [receiver for _, _, receiver, message in net.sent if type(message) is CatchUp]
-    assert asked == ["AA", "AB"]
+    assert asked == ["AA"] * INITIAL_PAGES + ["AB"]
 
 
 def test_a_height_is_decided_only_when_the_office_has_carried_out_the_one_before():
