@@ -138,7 +138,7 @@ class AuthorityCore:
         elif timer == timing.CATCH_UP and (grace_us := self._compute_grace(now)) > 0:
             out.append(SetTimer(timing.CATCH_UP, grace_us))
         elif timer == timing.CATCH_UP:
-            self._catch_up.on_timer(out)
+            self._catch_up.on_timer(now, out)
         return self._settled(now, out)
 
     @property

@@ -3,29 +3,33 @@
 Replicas broadcast STATUS periodically, so that a returning office notices missed decisions in an idle network. A
 replica without progress asks for help; its peers then repeat their votes or report that they are ahead. It fetches
 decisions with their commit certificates in pages, from several members if it is far behind. It stops asking a member
-that sends an invalid next decision.
+that sends an invalid next decision. A replica that has left a view alone learns its decisions from the COMMITs.
 Source: Castro's thesis, section 5.2 (status messages).
-Bounded: one open request to each of `PARALLEL_REQUESTS` members, one status per member.
+Bounded: one `FetchWindow` of open requests, one status per member.
 
 Not here: state transfer; a lagging replica executes every decision it missed.
 """
 
+from collections import Counter
 from typing import Final
 
 from ipchain.consensus.anti_entropy import PAGE, page
-from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Send, SetTimer
+from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Observe, Send, SetTimer
+from ipchain.consensus.fetch_window import MAX_OPEN_PAGES, FetchWindow
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft import settings as timing
 from ipchain.consensus.pbft.acceptance import is_body_of
 from ipchain.consensus.pbft.certificates import commit_certificate_holds
 from ipchain.consensus.pbft.execution import Execution
-from ipchain.consensus.pbft.messages import LARGEST, CatchUp, CommitCertificate, Decided, Status
+from ipchain.consensus.pbft.messages import LARGEST, CatchUp, CommitCertificate, CommitVote, Decided, PrePrepare, Status
 from ipchain.consensus.pbft.new_view import NewViewContents
+from ipchain.consensus.pbft.overheard import OverheardVotes
 from ipchain.consensus.pbft.replica import Replica
-from ipchain.names import Micros, OfficeId
+from ipchain.names import Height, Micros, OfficeId
+from ipchain.trace import QuorumReached
 
-PARALLEL_REQUESTS: Final = 4
-"""Members asked at the same time."""
+_FIRST_PAGES_PER_MEMBER: Final = 2
+"""Until the first page is complete, further pages wait for the status of further members."""
 
 
 def is_ahead(claim: Status, replica: Replica, *, is_stalled: bool) -> bool:
@@ -49,15 +53,17 @@ class CatchUpSession:
     """The peers' reported positions, and this office's open request for decisions."""
 
     __slots__ = (
-        "_asked_from",
         "_claims",
         "_execution",
         "_last_help",
         "_liars",
         "_new_view_contents",
-        "_parallel",
+        "_overheard",
         "_replica",
+        "_sources",
         "_stalled_at",
+        "_unassigned",
+        "_window",
         "asked",
     )  # fmt: skip
 
@@ -67,9 +73,11 @@ class CatchUpSession:
         self._new_view_contents = new_view_contents
         self._claims: dict[OfficeId, Status] = {}
         self.asked: OfficeId | None = None
-        self._asked_from = 0
-        self._parallel: dict[OfficeId, int] = {}
-        """The members that are asked in parallel, each with the first sequence of its page."""
+        self._window = FetchWindow(replica.seat.history, timing.catch_up_wait_us(replica.settings))
+        self._sources: dict[Height, OfficeId] = {}
+        """The member that was asked for each open page, by its first sequence."""
+        self._unassigned: list[Height] = []
+        self._overheard = OverheardVotes(replica.seat, replica.settings.window)
         self._liars: set[OfficeId] = set()
         self._last_help: Micros | None = None
         self._stalled_at: int | None = None
@@ -124,9 +132,9 @@ class CatchUpSession:
         if sender in self._liars:
             del self._claims[sender]
         elif self.asked is None and self._is_ahead(message):
-            self._fetch(sender, replica.executed + 1, out)
+            self._fetch(now, sender, out)
         elif self.asked is not None:
-            self._fetch_in_parallel(out)
+            self._assign_pages(self.asked, _FIRST_PAGES_PER_MEMBER, out)
 
     def _help(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
         replica = self._replica
@@ -153,55 +161,42 @@ class CatchUpSession:
     def _is_ahead(self, claim: Status) -> bool:
         return is_ahead(claim, self._replica, is_stalled=self._stalled_at == self._replica.executed)
 
-    def _fetch(self, member: OfficeId, first: int, out: list[Effect]) -> None:
-        replica = self._replica
+    def _fetch(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
         self.asked = member
-        self._asked_from = first
-        self._parallel.pop(member, None)
-        out.append(Send(member, CatchUp(replica.view, replica.active, replica.low, first)))
-        out.append(SetTimer(timing.CATCH_UP, timing.catch_up_wait_us(replica.settings)))
-        self._fetch_in_parallel(out)
+        self._sources.clear()
+        self._unassigned = self._window.restart(now, self._replica.executed + 1, self._claims[member].executed)
+        self._assign_pages(member, _FIRST_PAGES_PER_MEMBER, out)
+        out.append(SetTimer(timing.CATCH_UP, self._window.timeout_us))
 
-    def _fetch_in_parallel(self, out: list[Effect]) -> None:
-        """Request later pages from other members, as far as this office can buffer them."""
+    def _assign_pages(self, asked_member: OfficeId, max_pages_per_member: int, out: list[Effect]) -> None:
+        """Request each waiting page from the least busy member that has it."""
         replica = self._replica
-        first = max(self._asked_from, *self._parallel.values(), 0) + PAGE
-        for member in replica.everyone:
-            if len(self._parallel) >= PARALLEL_REQUESTS - 1 or first > min(
-                replica.settled, replica.executed + replica.settings.window
-            ):
+        while self._unassigned:
+            first = self._unassigned[0]
+            page_counts = Counter(self._sources.values())
+            holders = [member for member, claim in self._claims.items() if claim.executed >= first]
+            member = min((asked_member, *holders), key=page_counts.__getitem__)
+            if page_counts[member] >= max_pages_per_member:
                 return
-            claim = self._claims.get(member)
-            if member != self.asked and member not in self._parallel and claim is not None and claim.executed >= first:
-                self._parallel[member] = first
+
+            if member == asked_member and not page_counts[member]:
+                out.append(Send(member, CatchUp(replica.view, replica.active, replica.low, first)))
+            else:
                 # Decisions only: checkpoint and view come with the first page.
                 out.append(Send(member, CatchUp(LARGEST, True, LARGEST, first)))
-                first += PAGE
+            self._sources[self._unassigned.pop(0)] = member
 
-    def _next_missing(self) -> int:
-        """The lowest decision that is neither buffered nor requested from another member."""
-        missing = self._replica.executed + 1
-        while True:
-            if missing in self._execution.waiting:
-                missing += 1
-                continue
-            page_start = next((first for first in self._parallel.values() if 0 <= missing - first < PAGE), None)
-            if page_start is None:
-                return missing
-            missing = page_start + PAGE
+    def on_timer(self, now: Micros, out: list[Effect]) -> None:
+        """Handle a request that timed out: discard the status of the oldest page's member and ask the next one."""
+        if self.asked is not None:
+            self._replace(now, next(iter(self._sources.values()), self.asked), out)
 
-    def on_timer(self, out: list[Effect]) -> None:
-        """Handle a request that timed out: discard that member's status and ask the next one."""
-        if self.asked is None:
-            return
-        missing = self._replica.executed + 1
-        silent = next((member for member, first in self._parallel.items() if 0 <= missing - first < PAGE), self.asked)
-        self._claims.pop(silent, None)
+    def _replace(self, now: Micros, member: OfficeId, out: list[Effect]) -> None:
+        self._claims.pop(member, None)
         self.asked = None
-        self._parallel.clear()
-        self.fetch_from_best(silent, out)
+        self.fetch_from_best(now, member, out)
 
-    def fetch_from_best(self, after: OfficeId, out: list[Effect]) -> None:
+    def fetch_from_best(self, now: Micros, after: OfficeId, out: list[Effect]) -> None:
         """Ask the next member that is ahead, in seat order after `after`."""
         offices = self._replica.everyone
         start = offices.index(after) + 1
@@ -209,28 +204,26 @@ class CatchUpSession:
             member = offices[(start + offset) % len(offices)]
             claim = self._claims.get(member)
             if claim is not None and self._is_ahead(claim):
-                self._fetch(member, self._replica.executed + 1, out)
+                self._fetch(now, member, out)
                 return
 
-    def on_progress(self, asked_member: OfficeId, out: list[Effect]) -> None:
-        """After progress, request the next page from the same member, or finish."""
-        replica = self._replica
+    def on_progress(self, now: Micros, asked_member: OfficeId, out: list[Effect]) -> None:
+        """After progress, request further pages, or finish."""
+        executed = self._replica.executed
         claim = self._claims.get(asked_member)
         if claim is None or not self._is_ahead(claim):
             self.asked = None
-            self._parallel.clear()
+            self._window.close()
             out.append(CancelTimer(timing.CATCH_UP))
-            return
-        executed, waiting = replica.executed, self._execution.waiting
-        for member in [peer for peer, first in self._parallel.items() if executed >= first + PAGE - 1]:
-            del self._parallel[member]
-        last = self._asked_from + PAGE - 1
-        if executed >= last or (
-            self._parallel and all(sequence in waiting for sequence in range(executed + 1, last + 1))
-        ):
-            first = self._next_missing()
-            if first <= claim.executed or not self._parallel:
-                self._fetch(asked_member, first, out)
+        elif self._window.is_page_complete(executed):
+            reached = executed
+            while reached + 1 in self._execution.waiting:
+                reached += 1
+            first_heights = (*self._unassigned, *self._window.advance(now, reached, claim.executed))
+            self._unassigned = list(filter(self._window.covers, first_heights))
+            self._sources = {first: member for first, member in self._sources.items() if self._window.covers(first)}
+            self._assign_pages(asked_member, MAX_OPEN_PAGES, out)
+            out.append(SetTimer(timing.CATCH_UP, self._window.timeout_us))
 
     def on_catch_up(self, now: Micros, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """Send a lagging peer the proofs of checkpoint and view, and a page of decisions."""
@@ -257,7 +250,7 @@ class CatchUpSession:
             replica.refuse(sender, message, refusals.MALFORMED, out)
         elif sequence <= replica.executed or sequence in self._execution.waiting:
             return
-        elif sequence > replica.executed + replica.settings.window + PAGE:
+        elif sequence > replica.executed + replica.settings.window + PAGE and not self._window.covers(sequence):
             replica.refuse(sender, message, refusals.NOT_WANTED, out)
         elif (refusal := self._refusal_of(message)) is None:
             self._execution.decide(sequence, batch, certificate, out)
@@ -267,9 +260,28 @@ class CatchUpSession:
                 # The members and keys of the next decision are known, so the sender is at fault.
                 self._liars.add(sender)
                 self._claims.pop(sender, None)
-                self._parallel.pop(sender, None)
-                if sender == self.asked:
-                    self.on_timer(out)
+                if self.asked is not None and sender in (self.asked, *self._sources.values()):
+                    self._replace(now, sender, out)
+
+    def overhear(self, sender: OfficeId, message: PrePrepare | CommitVote, out: list[Effect]) -> None:
+        """Follow a view that this office has left, so that it need not wait for the next STATUS."""
+        replica = self._replica
+        sequence, waiting = message.sequence, self._execution.waiting
+        if sequence <= replica.executed or sequence in waiting:
+            return
+        if sequence > replica.executed + replica.settings.window:
+            replica.wants_help = True
+            return
+        signers = self._overheard.add(sender, message)
+        if not signers:
+            return
+
+        decided = self._overheard.build_decision(message, signers)
+        if decided is not None and self._refusal_of(decided) is None:
+            out.append(Observe(QuorumReached(replica.me, message.view, sequence, message.digest.hex(), signers)))
+            self._execution.decide(sequence, decided.batch, decided.certificate, out)
+        if replica.executed + 1 not in waiting and self.asked is None:
+            replica.wants_help = True
 
     def _refusal_of(self, message: Decided) -> str | None:
         replica, certificate = self._replica, message.certificate

@@ -4,6 +4,7 @@ import msgspec
 import pytest
 from pbft_network import MS, QUICK, Net
 
+from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Send
 from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft import refusals
@@ -140,12 +141,13 @@ def test_decisions_that_come_backwards_are_executed_only_as_far_as_their_members
 
 def test_decisions_that_wait_for_their_turn_are_not_fetched_again():
     net = quiet()
+    told(net, 1, m.Status(0, True, 0, PAGE, False))
     told(net, 1, m.Status(0, True, 0, 100, False))
     for sequence in range(40, 0, -1):
         told(net, 1, decided(net, sequence))
     net.run(1)
     assert net.heights()[ME] == 40
-    assert [message.first for message in said(net, m.CatchUp)] == [1, 41]
+    assert [message.first for message in said(net, m.CatchUp)] == [1, 41, 41 + PAGE]
 
 
 def test_decisions_that_come_in_their_order_are_executed_at_once_without_any_checkpoint():
