@@ -197,7 +197,8 @@ class Qbft:
         self.context.pending.take_back()
         batch = self.locked_batch(changes) or self.context.pending.next_batch(now, self.settings.block_size)
         if batch or self.round:
-            yield from self.upon_proposal(Proposal(self.height, self.round, batch or Batch(self.me, now, ()), changes))
+            batch = batch or Batch(self.me, self.context.wall_clock.read(now), ())
+            yield from self.upon_proposal(Proposal(self.height, self.round, batch, changes))
 
     def upon_proposal(self, proposal):
         if proposal.round > self.round:

@@ -490,7 +490,7 @@ class RaftAuditor(Auditor):
         require(self._is_voter(-1) or self._configurations[-1][0] > self.height, "raft.removed-leader-steps-down")
 
         could_propose = self.height == len(self._log) and self.has_pending_entries and HANDOVER not in timers
-        if could_propose and self.now - self._log[-1].batch.proposed_at >= settings.block_interval_us:
+        if could_propose and self.wall_time - self._log[-1].batch.proposed_at >= settings.block_interval_us:
             state.idle_us += self.expired_timer_us
             require(state.idle_us <= settings.block_interval_us + 2 * settings.heartbeat_us, "raft.leader-proposes")
         else:

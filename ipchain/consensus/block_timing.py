@@ -10,7 +10,7 @@ Not here: the block size, and Tendermint's narrower rule for timestamps (`tender
 
 from typing import Final
 
-from ipchain.consensus.core import Effect, History, SetTimer
+from ipchain.consensus.core import CoreContext, Effect, SetTimer
 from ipchain.names import HOUR, SECOND, Micros
 
 AHEAD_US: Final[Micros] = 10 * SECOND
@@ -42,17 +42,18 @@ def pause_us(now: Micros, last_block_at: Micros | None, interval_us: Micros) -> 
     return 0 if last_block_at is None or last_block_at + interval_us <= now else last_block_at + interval_us - now
 
 
-def find_last_block_time(history: History, now: Micros, interval_us: Micros) -> Micros | None:
-    """Return the timestamp of the ledger's last block with entries, at most `now`; None if its interval is over.
+def find_last_block_time(context: CoreContext, now: Micros, interval_us: Micros) -> Micros | None:
+    """Return when the ledger's last block with entries was proposed, at most `now`; None if its interval is over.
 
     A restarted office has forgotten when that block arrived, but its leader may still be pausing.
     """
-    for height in range(history.height, 0, -1):
-        batch, _ = history.decision(height)
-        if batch.proposed_at + interval_us <= now:
+    for height in range(context.history.height, 0, -1):
+        batch, _ = context.history.decision(height)
+        proposed_at = context.wall_clock.to_past(batch.proposed_at, now)
+        if proposed_at + interval_us <= now:
             return None
         if batch.entries:
-            return min(batch.proposed_at, now)
+            return proposed_at
     return None
 
 

@@ -22,3 +22,7 @@ class WallClock:
     def to_monotonic(self, wall_time: Micros) -> Micros:
         """Convert a block's time to the clock of `now`."""
         return wall_time - self.offset_us
+
+    def to_past(self, wall_time: Micros, now: Micros) -> Micros:
+        """Convert the time of a block that has arrived to the clock of `now`. The result is at most `now`."""
+        return min(self.to_monotonic(wall_time), now)

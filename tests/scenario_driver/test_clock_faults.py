@@ -174,3 +174,23 @@ def test_a_recording_with_a_clock_fault_replays(tmp_path):
     InProcessWorld(scenario, recordings=tmp_path, new_loop=partial(RunTimeLoop, skipping=True)).run()
 
     assert [replay(path).difference for path in sorted(tmp_path.iterdir())] == [None] * 4
+
+
+RESTART_IN_PAUSE = """
+ipchain: 1
+title: An office restarts between two blocks while all clocks are behind
+offices: [EM, GB, JP, US]
+consensus: {protocol: pbft, first_leader: EM, block_interval: 20 s}
+duration: 90 s
+load: {rate: 1/s, at_offices: [JP], from: 42 s, until: 70 s, arrivals: evenly-spaced}
+faults:
+  - {at: 0 s, for: 85 s, clock_skew: {office: [EM, GB, JP, US], offset: -40 s}}
+  - {at: 65 s, for: 2 s, crash: JP}
+"""
+
+
+@pytest.mark.parametrize("protocol", ["pbft", "hotstuff"])
+def test_a_restarted_office_reads_the_block_interval_from_its_wall_clock(protocol):
+    result = run_text(RESTART_IN_PAUSE, f"consensus.protocol={protocol}")
+    assert list_sent(result, "PrePrepare", "Proposal")
+    assert list_sent(result, "ViewChange", "Timeout") == []

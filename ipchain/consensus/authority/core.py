@@ -76,7 +76,7 @@ class AuthorityCore:
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = now
-        replica.loaded_at = find_last_block_time(replica.seat.history, now, replica.settings.block_interval_us)
+        replica.loaded_at = find_last_block_time(replica.seat, now, replica.settings.block_interval_us)
         is_restart = bool(replica.seat.recovered) or replica.executed > 0
         replica.trace_turn("restart" if is_restart else "start", out)
         if is_restart:

@@ -158,7 +158,7 @@ class Finalizer:
         replica, header = self._replica, proof.headers[0]
         if batch.entries and not replica.chain.holds(header.name):
             # The block was fetched, and the next signer may still be pausing.
-            replica.loaded_at = max(replica.loaded_at or 0, min(batch.proposed_at, now))
+            replica.loaded_at = max(replica.loaded_at or 0, replica.seat.wall_clock.to_past(batch.proposed_at, now))
         if replica.chain.move_root(header.name, header.turn):
             # Another branch was decided, so the entries of this one are available again.
             replica.seat.pending.take_back()

@@ -147,7 +147,8 @@ class Execution:
         if batch.entries:
             slot = replica.slots.by_sequence.get(sequence)
             # The arrival of a fetched or recovered block is unknown.
-            arrived_at = slot.accepted_at if slot and slot.accepted_at else min(batch.proposed_at, now)
+            proposed_at = replica.seat.wall_clock.to_past(batch.proposed_at, now)
+            arrived_at = slot.accepted_at if slot and slot.accepted_at else proposed_at
             replica.pause_ends_at = arrived_at + replica.settings.block_interval_us
         if replica.active and certificate.view == replica.view and replica.ends_turn(replica.view, sequence):
             replica.leave_why = "rotation"

@@ -199,7 +199,7 @@ class PbftMember:
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = replica.entered_at = now
         interval_us = replica.settings.block_interval_us
-        replica.loaded_at = find_last_block_time(replica.seat.history, now, interval_us)
+        replica.loaded_at = find_last_block_time(replica.seat, now, interval_us)
         if replica.loaded_at is not None:
             replica.pause_ends_at = replica.loaded_at + interval_us
         is_restart = bool(replica.seat.recovered) or replica.executed > 0
