@@ -155,6 +155,22 @@ def test_an_entry_that_a_block_passed_over_is_repeated(block_size, number, was_r
     assert bool(sent(harness.office.timeout(32 * SECOND, RELAY_TIMER))) == is_repeated
 
 
+@pytest.mark.parametrize(
+    ("offset_s", "dated_s", "was_relayed", "now_s"),
+    [(-20, 10, False, 31), (0, 0, True, 31), (0, 0, False, 91)],
+    ids=["own clock ran fast", "proposer's clock is behind", "backdated block of unknown entries"],
+)
+def test_a_wrong_date_does_not_hide_that_a_block_passed_an_entry_over(offset_s, dated_s, was_relayed, now_s):
+    harness = OfficeHarness(commit_timing=CommitTiming(block_interval_us=30 * SECOND))
+    harness.office.wall_clock.offset_us = offset_s * SECOND
+    own, _ = file(harness, 15 * SECOND, "own")
+    entry = harness.signed(B, 1, filing("b1"))
+    if was_relayed:
+        harness.office.receive(20 * SECOND, B, Relay((entry,)))
+    harness.decide(batch(entry, at=dated_s * SECOND), now=now_s * SECOND)
+    assert sent(harness.office.timeout((now_s + 1) * SECOND, RELAY_TIMER)) == [(own,)]
+
+
 @pytest.mark.parametrize("now", [100 * SECOND, 99 * SECOND], ids=["frozen", "set back"])
 def test_a_wrong_clock_does_not_stop_the_repetitions(now):
     harness = OfficeHarness(commit_timing=CommitTiming(block_interval_us=30 * SECOND))
