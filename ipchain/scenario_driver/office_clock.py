@@ -1,7 +1,7 @@
 """A faulty clock for one office: offset, drift, frozen or coarse.
 
-Like a computer, an office has two clocks on one oscillator. The monotonic clock drives its timers and never jumps: it
-only runs fast or slow, stands still, or ticks coarsely. The wall clock dates its blocks. It also has the offset, and is
+Like a computer, an office has two clocks on one oscillator. The monotonic clock drives its timers and never goes back:
+it runs fast or slow, stands still, or ticks coarsely. The wall clock dates its blocks. It also has the offset, and is
 set right at once when a fault ends. Legal dates and the times in the trace use neither.
 """
 
@@ -60,6 +60,9 @@ class OfficeClock:
         self._min_reading = self.read(now)
         self._base_reading = self._read_exactly(now)
         self._base_time = now
+        if not errors:
+            # Released plugins compare a block's date with this clock, and would refuse every block if it stayed behind.
+            self._base_reading = max(self._base_reading, now)
 
         self.errors = tuple(errors)
         self._step_us = max((error.resolution_us for error in errors), default=0)

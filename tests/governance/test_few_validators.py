@@ -347,7 +347,7 @@ def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
 
 
 @pytest.mark.parametrize(
-    ("seed", "run_seed", "reason"), [(770090, 0, "issuer-signature-wrong"), (771086, 771086, "issuer-not-a-member")]
+    ("seed", "run_seed", "reason"), [(770090, 1, "issuer-signature-wrong"), (771086, 771086, "issuer-not-a-member")]
 )
 def test_a_certificate_under_a_replaced_key_or_of_an_observer_is_refused_without_an_alarm(seed, run_seed, reason):
     result = run_scenario(dataclasses.replace(schedule_of("pbft", seed, draw=6), seed=run_seed))

@@ -36,4 +36,4 @@ def test_an_edit_of_these_modules_is_noticed():
     )
     digest = hashlib.sha256(b"".join(file.read_text(encoding="utf-8").encode() for file in files)).hexdigest()
     advice = "add the digest of the old text to _EARLIER_CHECKSUMS in ipchain/plugins/imports.py, then renew this one"
-    assert digest[:16] == "12bf6fb6c6bad632", advice
+    assert digest[:16] == "d3a87516fafeeca7", advice

@@ -33,13 +33,13 @@ def test_drift_moves_both_clocks_and_only_the_wall_clock_is_set_right():
     assert not clock.is_correct_from(101 * SECOND)
 
 
-def test_a_frozen_clock_goes_on_where_it_stood():
+def test_a_frozen_clock_catches_up_when_the_fault_ends():
     clock = OfficeClock(0)
     clock.set(6 * SECOND, [ClockError(6 * SECOND, 0, 0, is_frozen=True)])
     assert read_both_s(clock, 9) == (6, 6)
 
     clock.set(10 * SECOND, [])
-    assert read_both_s(clock, 11) == (7, 11)
+    assert read_both_s(clock, 11) == (11, 11)
 
 
 def test_a_coarse_clock_never_goes_back():

@@ -305,7 +305,7 @@ _RELAY_KEYS: Final = document_defaults(
     Key(
         "relay_again",
         Scalar("duration"),
-        "how often an office resends an overdue entry; never sooner than a commit can take on this network",
+        "how often an office resends an overdue entry; never sooner than a commit can take",
         default="2 s, or twice the leader's timeout if that is less",
         exclusive_minimum=ExclusiveMinimum(MILLISECOND - 1, "'resend_timeout' is at least 1 ms", "write '2 s'"),
     ),

@@ -11,6 +11,6 @@ compare:
   metrics: [commit_latency.max]
 measure: {bootstrap: 100, warm_up: 1 s}
 load:
-  - {register: {kind: trade-mark}, rate: 1 / s, arrivals: evenly-spaced, until: 4 s}
+  - {register: {kind: trade-mark}, rate: 66 / min, arrivals: evenly-spaced, until: 4 s}
 expect:
   - {id: fast, limit: {metric: commit_latency, stat: max, below: 800 ms}}
