@@ -37,10 +37,12 @@ SCENARIO_KEY: Final = re.compile(
 
 _SCENARIO_SUFFIXES: Final = (".ipchain.yaml", ".needs.yaml")
 _STORE_OR_KEY: Final = re.compile(rb'\ASQLite format 3\x00.{52}ipCH|\A\{\s*"kdf":', re.DOTALL)
-_DESCRIPTOR_PATH: Final = re.compile(r"/(?:dev|proc/self)/fd/(\d+)")
+_DESCRIPTOR_PATH: Final = re.compile(r"/(?:dev|proc/self)/fd/(\d{1,9})")
 _STANDARD_STREAMS: Final = {"/dev/stdout": 1, "/dev/stderr": 2}
 _MAX_INSPECTED_BYTES: Final = 16 << 20
 _MAX_LINKS: Final = 40
+_STAMP_ATTRIBUTE: Final = "user.ipchain.output"
+_ACL_ATTRIBUTE: Final = "system.posix_acl_access"
 
 _inputs: Final[ContextVar[list[Path] | None]] = ContextVar("inputs", default=None)
 
@@ -61,6 +63,18 @@ class Output(Struct, frozen=True):
     """The mode of a new file. None leaves it to the umask."""
     is_private: bool = False
     """Whether the file gets mode 0600, even if it had another."""
+    stamp: str = ""
+    """The command's name, if content alone cannot tell its output from a user's edit.
+
+    `write_files` stores it with a checksum in an extended attribute. A file that still matches is earlier output.
+    """
+
+
+class Permissions(Struct, frozen=True):
+    """Who may use a file or folder. `acl` is its access control list; None if it has none."""
+
+    status: os.stat_result
+    acl: bytes | None
 
 
 def recognise(pattern: str) -> Callable[[Path], bool]:
@@ -121,6 +135,8 @@ def write_files(files: Mapping[Output, bytes] | Mapping[Path, bytes], *, force: 
                 continue
             with _open_target(output, target) as file:
                 file.write(content)
+            if output.stamp and _is_regular(target):
+                _set_attribute(target, _STAMP_ATTRIBUTE, _compute_stamp(output, target))
 
 
 @contextmanager
@@ -144,6 +160,13 @@ def write_with_backup(output: Output, content: bytes) -> str:
     return note
 
 
+def is_stream(target: Path) -> bool:
+    """Return whether the path names a device, a pipe or an open descriptor."""
+    if _find_descriptor(target) is not None:
+        return True
+    return target.exists() and not (target.is_symlink() or target.is_file() or target.is_dir())
+
+
 def read_checksums(folder: Path) -> dict[str, str] | None:
     """Read the SHA-256 of each original file of a run or comparison. None if the folder has no readable list."""
     try:
@@ -152,19 +175,36 @@ def read_checksums(folder: Path) -> dict[str, str] | None:
         return None
 
 
+def hash_file(path: Path) -> str:
+    """Compute a file's SHA-256."""
+    with path.open("rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()
+
+
 def find_owning_folder(path: Path) -> Path | None:
     """Find the run or comparison of which this is an original file. None if there is none."""
     return next((folder for folder, _ in _find_owners(path.parent.resolve() / path.name)), None)
 
 
-def copy_permissions(old: os.stat_result, path: Path) -> None:
-    """Give the path the mode of the file or folder that it replaces, and its group and owner where that is allowed."""
+def read_permissions(path: Path) -> Permissions:
+    """Read the permissions of a file or folder that is about to be replaced."""
+    return Permissions(path.stat(), _get_attribute(path, _ACL_ATTRIBUTE))
+
+
+def apply_permissions(permissions: Permissions, path: Path) -> None:
+    """Give the path these permissions, and their group and owner where that is allowed."""
+    old = permissions.status
     if hasattr(os, "chown"):
         with suppress(OSError):
             os.chown(path, -1, old.st_gid)
             os.chown(path, old.st_uid, -1)
+
+    mode = stat.S_IMODE(old.st_mode)
+    if path.stat().st_gid != old.st_gid:  # another group gets no more than everybody had
+        mode &= ~stat.S_IRWXG | (mode & stat.S_IRWXO) << 3
+    _set_attribute(path, _ACL_ATTRIBUTE, permissions.acl)
     with suppress(OSError):  # some file systems have no modes
-        path.chmod(stat.S_IMODE(old.st_mode))
+        path.chmod(mode)
 
 
 @contextmanager
@@ -199,7 +239,7 @@ def _locate(output: Output) -> Path:
         if not target.is_symlink():
             continue
 
-        is_in_run = _is_in_run_folder(target)
+        is_in_run = _is_in_run_folder(target) and not _is_link_to_sibling_run(target)
         if is_in_run and remaining_parts:
             raise UsageError(
                 f"{target} is a link inside a run folder, and is not followed; choose {output.alternative}"
@@ -220,18 +260,17 @@ def _find_descriptor(path: Path) -> int | None:
     return int(match[1]) if match else _STANDARD_STREAMS.get(path.as_posix())
 
 
-def _is_stream(target: Path) -> bool:
-    if _find_descriptor(target) is not None:
-        return True
-    return target.exists() and not (target.is_symlink() or target.is_file() or target.is_dir())
-
-
 def _is_regular(target: Path) -> bool:
-    return target.is_file() and not target.is_symlink() and not _is_stream(target)
+    return target.is_file() and not target.is_symlink() and not is_stream(target)
 
 
 def _is_in_run_folder(target: Path) -> bool:
     return any(read_checksums(folder) is not None for folder in target.parents)
+
+
+def _is_link_to_sibling_run(link: Path) -> bool:
+    """Recognise `latest`, which lies inside a run folder once a scenario has been run from there."""
+    return read_checksums(link) is not None and link.resolve().parent == link.parent
 
 
 def _find_owners(target: Path) -> Iterator[tuple[Path, str]]:
@@ -252,7 +291,7 @@ def _check_all(outputs: Iterable[tuple[Output, bytes | None]], *, force: bool) -
     for output, content in outputs:
         with translate_os_errors(output.path, output.alternative):
             target = _locate(output)
-            if _is_stream(target):
+            if is_stream(target):
                 continue
             if target in targets:
                 raise UsageError(f"{output.path} would be written twice; choose {output.alternative}")
@@ -283,7 +322,7 @@ def _check_replaceable(output: Output, target: Path, content: bytes | None, *, f
         head = _read_head(target)
         if _STORE_OR_KEY.match(head):
             raise refuse("a private key, store or backup")
-        is_free = not head or output.is_own(target)
+        is_free = not head or _has_stamp(output, target) or output.is_own(target)
         if not output.may_replace_scenario and _is_scenario(target, head, is_own=is_free):
             raise refuse("a scenario")
     else:
@@ -293,6 +332,14 @@ def _check_replaceable(output: Output, target: Path, content: bytes | None, *, f
         remedy = f"choose {output.alternative}, or replace it with --force"
         in_python = " (in Python, force=True)" if _inputs.get() is None else ""
         raise UsageError(f"{output.path} already exists and differs; {remedy}{in_python}")
+
+
+def _has_stamp(output: Output, target: Path) -> bool:
+    return bool(output.stamp) and _get_attribute(target, _STAMP_ATTRIBUTE) == _compute_stamp(output, target)
+
+
+def _compute_stamp(output: Output, target: Path) -> bytes:
+    return f"{output.stamp} {hash_file(target)}".encode()
 
 
 def _is_input(target: Path) -> bool:
@@ -350,7 +397,7 @@ def _open_target(output: Output, target: Path) -> Iterator[BinaryIO]:
         # Opening it by name would truncate a file to which the shell has redirected it.
         with os.fdopen(descriptor, "wb", closefd=False) as stream:
             yield stream
-    elif _is_stream(target) or (_is_regular(target) and not os.access(target.parent, os.W_OK)):
+    elif is_stream(target) or (_is_regular(target) and not os.access(target.parent, os.W_OK)):
         with target.open("wb") as stream:
             if output.is_private and target.is_file():
                 target.chmod(0o600)
@@ -365,7 +412,7 @@ def _open_atomically(output: Output, target: Path) -> Iterator[BinaryIO]:
     """Write a hidden sibling, which is never more open than the final file, and rename it."""
     if output.creates_folder:
         target.parent.mkdir(parents=True, exist_ok=True)
-    old = target.stat() if _is_regular(target) else None
+    old = read_permissions(target) if _is_regular(target) else None
     temporary = target.with_name(f".{target.name[:40]}.{os.getpid()}.partial")
     temporary.unlink(missing_ok=True)
     first_mode = 0o600 if old or output.is_private else 0o666
@@ -377,7 +424,7 @@ def _open_atomically(output: Output, target: Path) -> Iterator[BinaryIO]:
         if old is None and output.new_mode is not None:
             temporary.chmod(output.new_mode)
         if old is not None and not output.is_private:
-            copy_permissions(old, temporary)
+            apply_permissions(old, temporary)
         _rename_over(temporary, target)
     finally:
         temporary.unlink(missing_ok=True)
@@ -397,3 +444,22 @@ def _rename_over(temporary: Path, target: Path) -> None:
             os.fsync(descriptor)
         finally:
             os.close(descriptor)
+
+
+# ---- extended attributes, which Python offers only on Linux, and not every file system stores ---------
+
+
+def _get_attribute(path: Path, name: str) -> bytes | None:
+    if sys.platform == "linux":
+        with suppress(OSError):
+            return os.getxattr(path, name)
+    return None
+
+
+def _set_attribute(path: Path, name: str, value: bytes | None) -> None:
+    if sys.platform == "linux":
+        with suppress(OSError):
+            if value is None:
+                os.removexattr(path, name)
+            else:
+                os.setxattr(path, name, value)

@@ -1,7 +1,9 @@
 import hashlib
 import json
 import os
+import struct
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -168,3 +170,31 @@ def test_each_file_in_the_way_gets_its_own_backup():
     notes = [write_with_backup(Output(Path("out")), content) for content in (b"1", b"1", b"2", b"3")]
     assert [bool(note) for note in notes] == [False, False, True, True]
     assert [Path(name).read_text() for name in ("out.~1~", "out.~2~", "out")] == ["1", "2", "3"]
+
+
+def test_an_impossible_descriptor_is_an_error():
+    with pytest.raises(ComputerError):
+        write(f"/dev/fd/{10**20}")
+
+
+@pytest.mark.skipif(not hasattr(os, "geteuid") or os.geteuid() != 0, reason="only root can choose any group")
+def test_a_group_that_cannot_be_kept_passes_its_access_to_no_other(monkeypatch):
+    Path("out").write_text("ours")
+    Path("out").chmod(0o640)
+    os.chown("out", -1, os.getegid() + 1)
+    monkeypatch.setattr(os, "chown", Mock(side_effect=PermissionError))
+    write("out")
+    assert Path("out").stat().st_mode & 0o777 == 0o600
+
+
+def test_an_access_control_list_is_kept():
+    """Without the list, its mask would become the access of the file's group."""
+    entries = ((1, 6, -1), (2, 4, os.getuid()), (4, 0, -1), (16, 4, -1), (32, 0, -1))  # only one more user may read
+    access_list = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
+    Path("out").write_text("ours")
+    try:
+        os.setxattr("out", "system.posix_acl_access", access_list)
+    except (AttributeError, OSError):
+        pytest.skip("this file system has no access control lists")
+    write("out")
+    assert os.getxattr("out", "system.posix_acl_access") == access_list

@@ -6,7 +6,6 @@ is either the old or the new one. The old folder is moved aside until the new on
 Not here: the name of a run's folder (`folder_names`) and its contents (`run_files`); single files (`user_files`).
 """
 
-import hashlib
 import os
 import re
 import shutil
@@ -21,8 +20,11 @@ from ipchain.errors import UsageError
 from ipchain.user_files import (
     PROVENANCE,
     Output,
-    copy_permissions,
+    Permissions,
+    apply_permissions,
+    hash_file,
     read_checksums,
+    read_permissions,
     recognise,
     translate_os_errors,
     write_files,
@@ -103,7 +105,7 @@ def replace_folder(folder: Path, contents: FolderContents) -> WriteOutcome:
         folder = folder.resolve()
     old_folder = folder.with_name(f".{folder.name}.{os.getpid()}.old")
     with translate_os_errors(folder, OTHER_RUNS_FOLDER), _stage_folder(folder, contents, 0o700) as staged:
-        new_checksums = {name: _hash_file(staged / name) for name in _list_files(staged)}
+        new_checksums = {name: hash_file(staged / name) for name in _list_files(staged)}
         try:
             folder.rename(old_folder)
         except FileNotFoundError as error:
@@ -192,7 +194,7 @@ class _CarryOver:
         self._new_checksums = _drop_provenance(new_checksums)
         self._unchanged_names: set[str] = set()
         self._edited_names: list[str] = []
-        self._folder_permissions: list[tuple[os.stat_result, Path]] = []
+        self._folder_permissions: list[tuple[Permissions, Path]] = []
 
     def run(self) -> WriteOutcome:
         """Move everything, and return how the two folders relate."""
@@ -201,7 +203,7 @@ class _CarryOver:
             self._keep_edits()
         # The top folder comes last, and is private until then.
         for permissions, folder in self._folder_permissions:
-            copy_permissions(permissions, folder)
+            apply_permissions(permissions, folder)
 
         if self._edited_names:
             return "edited"
@@ -222,22 +224,22 @@ class _CarryOver:
     def _merge_entry(self, old_path: Path) -> None:
         name = old_path.relative_to(self._old_folder).as_posix()
         path = self._folder / name
-        permissions = old_path.lstat()
-        is_file = stat.S_ISREG(permissions.st_mode)
+        mode = old_path.lstat().st_mode
+        is_file = stat.S_ISREG(mode)
         if is_file and path.is_file():
-            copy_permissions(permissions, path)
+            apply_permissions(read_permissions(old_path), path)
 
-        if stat.S_ISDIR(permissions.st_mode) and (path.is_dir() or self._had_files_in(name)):
+        if stat.S_ISDIR(mode) and (path.is_dir() or self._had_files_in(name)):
             self._merge_folder(old_path)
         elif is_file and old_path.name == PROVENANCE and name in self._original_names:
             return
         elif name in self._old_checksums or os.path.lexists(path):
-            checksum = _hash_file(old_path) if is_file else ""
+            checksum = hash_file(old_path) if is_file else ""
             if checksum == self._new_checksums.get(name):
                 self._unchanged_names.add(name)
             elif checksum != self._old_checksums.get(name):
                 self._edited_names.append(name)
-        elif stat.S_ISDIR(permissions.st_mode):
+        elif stat.S_ISDIR(mode):
             self._folder_permissions.append((_unlock_folder(old_path), path))
             old_path.rename(path)
         elif not (is_file and self._is_outdated_page(old_path)):
@@ -257,7 +259,7 @@ class _CarryOver:
         if edits_folder.is_symlink() or edits_folder.is_file():
             edits_folder.rename(self._old_folder / EDITED)
             self._edited_names.append(EDITED)
-        edits_folder.mkdir(exist_ok=True)
+        edits_folder.mkdir(0o700, exist_ok=True)  # an edit may come from a private subfolder
 
         for name in self._edited_names:
             old_path = self._old_folder / name
@@ -274,11 +276,11 @@ is_report_page: Final = recognise(r'<meta name="generator" content="ipchain ')
 """Recognises the HTML reports of all versions."""
 
 
-def _unlock_folder(folder: Path) -> os.stat_result:
+def _unlock_folder(folder: Path) -> Permissions:
     """Let the owner move a read-only folder and its contents. Return its former permissions."""
-    permissions = folder.stat()
+    permissions = read_permissions(folder)
     with suppress(OSError):
-        folder.chmod(permissions.st_mode | stat.S_IRWXU)
+        folder.chmod(permissions.status.st_mode | stat.S_IRWXU)
     return permissions
 
 
@@ -288,8 +290,3 @@ def _drop_provenance(checksums: Mapping[str, str]) -> dict[str, str]:
 
 def _list_files(folder: Path) -> list[str]:
     return sorted(path.relative_to(folder).as_posix() for path in folder.rglob("*") if not path.is_dir())
-
-
-def _hash_file(path: Path) -> str:
-    with path.open("rb") as file:
-        return hashlib.file_digest(file, "sha256").hexdigest()

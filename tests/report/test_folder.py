@@ -237,3 +237,13 @@ def test_a_folder_that_was_moved_and_linked_stays_where_it_is(run, tmp_path):
     assert replace_folder(run, RUN) == "identical"
     assert run.is_symlink()
     assert sorted(path.name for path in tmp_path.iterdir()) == ["a", "moved"]
+
+
+def test_an_edit_from_a_private_subfolder_stays_private(tmp_path):
+    run = tmp_path / "a-1"
+    write_new_folder(run, contents(data__table="original"))
+    (run / "data/table").write_text("confidential")
+    (run / "data").chmod(0o700)
+    replace_folder(run, contents(data__table="original"))
+    assert (run / "edited/data-table").read_text() == "confidential"
+    assert (run / "edited").stat().st_mode & 0o077 == 0
