@@ -11,6 +11,8 @@ import os
 import shutil
 import sys
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 from typing import Annotated, Final
@@ -32,6 +34,7 @@ from ipchain.node.storage.disk import FolderOnDisk, find_other_owner
 from ipchain.node.storage.opening import copy_store, restore_store
 from ipchain.node.storage.vault import count_damaged_deposits
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import is_stream, translate_os_errors
 
 Office = Annotated[str, Parameter(help="The code of the office, such as EM.")]
 BackupFile = Annotated[Path, Parameter(help="The backup file.")]
@@ -47,17 +50,17 @@ def backup(office: Office, to: BackupFile, /, *, folder: Folder = None, data: Da
     Exit code 1: the store is damaged and no backup is made, or the backup lacks deposits or records.
     """
     data_folder = data or _find_office_folder(office, folder) / "data"
-    if to.exists():
-        raise UsageError(f"{to} is there already; name a new file for the backup")
+    _check_is_free(to)
     if not to.absolute().parent.is_dir():
         raise UsageError(f"there is no folder {to.absolute().parent}; make it first, or name another one")
 
     try:
-        try:
-            problem = asyncio.run(_back_up_running_office(office, data_folder, to))
-        except OfficeGone:
-            problem = _back_up_stopped_office(office, folder, data_folder, to)
-        last_block = _check_or_remove(to)
+        with _choose_new_file(to) as new_file:
+            try:
+                problem = asyncio.run(_back_up_running_office(office, data_folder, new_file))
+            except OfficeGone:
+                problem = _back_up_stopped_office(office, folder, data_folder, new_file)
+            last_block = _check_or_remove(new_file)
     except BackupDamaged as error:
         print(escape_controls(f"NO backup of {office} was made, because a restore would refuse it: {error}"))
         print(f"Keep older backups. Start or restart {office}: it checks its store, and repairs it or says what to do.")
@@ -73,6 +76,32 @@ def backup(office: Office, to: BackupFile, /, *, folder: Folder = None, data: Da
         print("Keep older backups until that is repaired, and then make a new one.")
         return Exit.FAILURE
     return Exit.SUCCESS
+
+
+def _check_is_free(to: Path) -> None:
+    is_empty_file = to.is_file() and to.stat().st_size == 0
+    if is_stream(to) or (to.exists() and not is_empty_file):
+        raise UsageError(f"{to} is there already; name a new file for the backup")
+
+
+@contextmanager
+def _choose_new_file(to: Path) -> Iterator[Path]:
+    """Yield a free name for the backup, since an office replaces no file. An empty `to` is replaced at the end."""
+    if not to.exists():
+        yield to
+        return
+
+    target = to.resolve()
+    new_file = target.with_name(f".{target.name[:40]}.{os.getpid()}.partial")
+    try:
+        yield new_file
+        _check_is_free(target)  # another backup may have been made meanwhile
+        with translate_os_errors(to, "another file"):
+            new_file.replace(target)
+            FolderOnDisk(target.parent).sync()
+    finally:
+        with suppress(OSError):
+            new_file.unlink()
 
 
 async def _back_up_running_office(office: str, data_folder: Path, to: Path) -> str:

@@ -90,6 +90,20 @@ def test_a_new_store_names_its_office(command):
     assert (code, output.endswith("height: 0\n")) == (0, True)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["copy.db", "link"])
+def test_an_empty_file_takes_a_backup_which_is_then_never_replaced(command, store, name):
+    Path("copy.db").touch(0o644)
+    Path("link").symlink_to("copy.db")
+    assert command(f"node backup EM {name} --folder {JP}")[0] == 2
+    assert Path("copy.db").read_bytes() == b""
+
+    assert command(f"node backup JP {name} --folder {JP}")[0] == 0
+    assert (list(Path().glob("*copy.db*")), Path("copy.db").stat().st_mode & 0o777) == ([Path("copy.db")], 0o600)
+    assert command(f"node backup JP {name} --folder {JP}")[0] == 2
+    assert command("node restore JP copy.db --consortium pbft/consortium.yaml --data new")[0] == 0
+
+
 def change_genesis(content):
     (marker,) = JP.glob("keys/had-a-store.*")
     return content.replace(b"genesis" + bytes.fromhex(marker.suffix[1:]), b"genesis" + bytes(16))
@@ -141,6 +155,7 @@ def test_a_running_office_without_a_quorum_warns_and_one_with_a_damaged_store_gi
         network.start("EM")
         asyncio.run(until(lambda: is_ready(network)))
 
+        Path("alone.db").touch()  # as from mktemp
         code, output, error = command(f"node backup EM alone.db --data {data}")
         assert (code, output.endswith(last_block), error.startswith("warning: ")) == (0, True, True)
 
