@@ -11,6 +11,7 @@ from ipchain.report.archive.citation import format_bibtex
 from ipchain.report.archive.writing import build_citation, find_run_folders, write_archive
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.user_files import is_stream
 
 
 def archive(
@@ -30,7 +31,7 @@ def archive(
 
     citation = build_citation(folders, title, [author.strip() for author in authors if author.strip()])
     write_archive(path, folders, citation, force=force)
-    if quiet or not path.is_file():
+    if quiet or is_stream(path):
         return Exit.SUCCESS
 
     lines = [f"{path}  {path.stat().st_size / 1000:,.0f} kB"]

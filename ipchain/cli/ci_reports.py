@@ -28,10 +28,15 @@ from ipchain.user_files import (
 
 _is_junit_report: Final = recognise(r'\A(<\?xml[^>]*>)?\s*<testsuites( name="ipchain"|[^>]*/>)')
 """Recognises our report, and a placeholder without any suite."""
+_ALERTS: Final = r"(\*\*.*\n|\n)*"
+_FOOTER: Final = r"- scenario file `[0-9a-f]{64}`"
+_OVERVIEW: Final = r"# Scenarios\n(.*\n){1,12}(\| Verdict )?\| Scenario \| Seed \| "
+_SINGLE_RESULT: Final = rf"# ((?!\n\n# )(?s:.))*\n{_FOOTER}"
+_LAST_LINE: Final = rf"(?s:.*)({_FOOTER}|\||</details>)\s*\Z"
 _is_markdown_report: Final = recognise(
-    r"\A\*\*(The command|Not started)"
-    r"|\A(#|\*\*)(?s:.*)\n(- scenario file `[0-9a-f]{64}`|(\| Verdict )?\| Scenario \| Seed \| )"
+    rf"\A(\*\*(The command|Not started)|(?={_LAST_LINE}){_ALERTS}({_OVERVIEW}|{_SINGLE_RESULT}))"
 )
+"""Recognises our report by its beginning and its end, since a user's document may quote one."""
 
 
 class CiReports:
@@ -40,7 +45,9 @@ class CiReports:
     def __init__(self, junit_file: Path | None, markdown_file: Path | None) -> None:
         self._junit_file = Output(junit_file, "another file with --junit", _is_junit_report) if junit_file else None
         self._markdown_file = (
-            Output(markdown_file, "another file with --summary-md", _is_markdown_report) if markdown_file else None
+            Output(markdown_file, "another file with --summary-md", _is_markdown_report, stamp="run")
+            if markdown_file
+            else None
         )
         self._is_checked = False
         self._has_job_summary = False

@@ -3,9 +3,9 @@
 The file combines a scenario with each office's card (its file of public keys).
 """
 
-import re
 import shlex
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from typing import Annotated
 
@@ -31,10 +31,11 @@ from ipchain.node.keys import (
     renew_consortium,
 )
 from ipchain.node.keys.changes import read_change, state_members
-from ipchain.node.keys.consortium import encode_consortium, split_last_renewal
+from ipchain.node.keys.consortium import encode_consortium, parse_consortium, split_last_renewal
+from ipchain.problems import ScenarioError
 from ipchain.scenario.loader import load, load_in_continuous_time
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import Output, recognise, write_files
+from ipchain.user_files import Output, write_files
 
 consortium = App(
     name="consortium",
@@ -251,13 +252,26 @@ def _parse_members(text: str, file: ConsortiumFile) -> list[OfficeId]:
 def _write_file(path: Path, file: ConsortiumFile, *, force: bool, renewed_path: Path | None = None) -> None:
     """Write a new consortium file, or one that renews `renewed_path`, which it may replace."""
     is_in_place = renewed_path is not None and path.exists() and path.samefile(renewed_path)
-    # A new consortium must not wipe out the key changes of an earlier one.
-    no_changes = "" if renewed_path else r"(?!(?s:.*)^changes:)"
-    is_own = recognise(rf"(?m)^ipchain-consortium: 1\nnetwork: ['\"]?{re.escape(file.network)}['\"]?${no_changes}")
+    is_own = partial(_is_earlier_file, file)
     output = Output(
         path, "another file with --out", is_own, creates_folder=False, may_replace_input=is_in_place, new_mode=0o644
     )
     write_files({output: encode_consortium(file)}, force=force or is_in_place)
+
+
+def _is_earlier_file(new_file: ConsortiumFile, path: Path) -> bool:
+    """Return whether the path holds the same consortium, which would lose at most its last renewal to another one."""
+    try:
+        old_file = parse_consortium(path.read_bytes(), str(path))
+    except ScenarioError:
+        return False
+    if not new_file.changes:
+        return old_file.network == new_file.network and not old_file.changes
+    if old_file.changes:
+        old_file, _ = split_last_renewal(old_file)
+    history = new_file.key_history
+    keeps_changes = all(history.has_change(renewal.signed_change.change) for renewal in old_file.changes)
+    return old_file.members == new_file.members and keeps_changes
 
 
 def _print_summary(file: ConsortiumFile) -> None:

@@ -124,13 +124,13 @@ def read(
     data: Data = None,
 ) -> Exit:
     """Print a confidential text that your office may read."""
-    _check_proof_file(out, reference, force=force)
     query = ContentsQuery(OfficeId(entered_by or office), reference)
+    _check_proof_file(out, entered_by or office, reference, force=force)
     reply = _request_text(office, resolve_data_folder(office, folder, data), query)
     if reply.disclosed is None:
         return Exit.FAILURE
     if out is not None:
-        write_files({_describe_proof_file(out, reference): encode_disclosure_file(reply.disclosed)}, force=force)
+        _write_proof_file(out, reply.disclosed, force=force)
     print(escape_controls(f"{_describe_origin(reply.disclosed)}:"))
     for line in reply.disclosed.opening.text.splitlines():
         print(escape_controls(line))
@@ -273,7 +273,7 @@ def deposit(
     request = deposit_request(
         action, _parse_offices(to), text, code=code, release=_parse_term(release), erase_after=_parse_term(erase_after)
     )
-    _check_proof_file(out, reference, force=force)
+    _check_proof_file(out, office, reference, force=force)
     law = _call_office(office, data_folder, ControlClient.law).law
     if not clauses.DEPOSITS.is_in_version(law):
         law_command = f"ipchain node law {office}{format_data_option(office, data_folder)}"
@@ -290,7 +290,7 @@ def deposit(
         return Exit.FAILURE
     _check_same_text(disclosure, reference, text)  # an office before version 0.6 compares no texts
     if out is not None:
-        write_files({_describe_proof_file(out, reference): encode_disclosure_file(disclosure)}, force=force)
+        _write_proof_file(out, disclosure, force=force)
     return Exit.SUCCESS
 
 
@@ -316,7 +316,7 @@ def hand_out(
     """Enter that other offices get a deposit, and write it into a file for them."""
     data_folder = resolve_data_folder(office, folder, data)
     readers = _parse_offices(to)
-    _check_proof_file(out, reference, force=force)
+    _check_proof_file(out, entered_by or office, reference, force=force)
     reply = _request_text(office, data_folder, ContentsQuery(OfficeId(entered_by or office), reference, code))
     if reply.disclosed is None:
         return Exit.FAILURE
@@ -324,7 +324,7 @@ def hand_out(
     record = _require_deposit(reply, office, reference)
     exit_code = submit_request(office, data_folder, HandOut(record.right, *record.key, readers), has_option=False)
     if exit_code is Exit.SUCCESS:
-        write_files({_describe_proof_file(out, reference): encode_disclosure_file(reply.disclosed)}, force=force)
+        _write_proof_file(out, reply.disclosed, force=force)
     return exit_code
 
 
@@ -410,22 +410,29 @@ def _parse_term(text: str) -> Term | None:
     return term
 
 
-def _check_proof_file(out: Path | None, reference: str, *, force: bool) -> None:
+def _check_proof_file(out: Path | None, office: str, reference: str, *, force: bool) -> None:
     """Raise UsageError unless `out` can be written. Call this before anything is entered on the ledger."""
     if out is None:
         return
     if not out.absolute().parent.is_dir():
         raise UsageError(f"there is no folder {out.parent}; choose another file")
-    check_outputs([_describe_proof_file(out, reference)], force=force)
+    check_outputs([_describe_proof_file(out, office, reference)], force=force)
 
 
-def _describe_proof_file(out: Path, reference: str) -> Output:
+def _write_proof_file(out: Path, disclosure: Disclosure, *, force: bool) -> None:
+    entry = disclosure.entry.content
+    output = _describe_proof_file(out, entry.office, entry.reference)
+    write_files({output: encode_disclosure_file(disclosure)}, force=force)
+
+
+def _describe_proof_file(out: Path, office: str, reference: str) -> Output:
     def is_own(path: Path) -> bool:
         """Accept only this text's proof: that of another may be the last copy."""
         try:
-            return parse_disclosure_file(path.read_bytes(), str(path)).entry.content.reference == reference
+            entry = parse_disclosure_file(path.read_bytes(), str(path)).entry.content
         except UsageError:
             return False
+        return (entry.office, entry.reference) == (office, reference)
 
     return Output(out, "another file with --out", is_own, follows_link=False, is_private=True)
 

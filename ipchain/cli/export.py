@@ -46,9 +46,11 @@ def export(
     return Exit.SUCCESS
 
 
-def write_export(export_files: Export, folder: Path, output: OutputOptions, *, force: bool) -> None:
+def write_export(
+    export_files: Export, folder: Path, output: OutputOptions, *, force: bool, command: str = "export"
+) -> None:
     """Write the files, then print what each contains and any notes on what is missing."""
-    paths = export_files.write(folder, force=force)
+    paths = export_files.write(folder, force=force, command=command)
     if output.quiet:
         return
 

@@ -30,7 +30,6 @@ from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.plan import select_cells
 from ipchain.experiment.processes import ProcessPool
 from ipchain.experiment.runner import Signatures
-from ipchain.folder_search import list_files
 from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import BrokenProgram, PluginError, make_nondeterminism_error
 from ipchain.problems import truncate
@@ -460,35 +459,31 @@ def _save_schedule(
     text = header + dump_editable_yaml(replace(schedule, ask=()))
     name = f"{schedule.name}{SUFFIX}"
 
-    def describe_files(folder: Path) -> dict[Output, bytes]:
-        files = {
-            Output(
-                folder / name, _OTHER_FOLDER, _is_finding, follows_link=False, may_replace_scenario=True
-            ): text.encode()
-        }
-        for companion, content in list_companion_files(schedule):
-            is_own = partial(_is_companion, folder)
-            files[Output(folder / companion, _OTHER_FOLDER, is_own, follows_link=False)] = content
-        return files
-
     folder = search.failures_folder
     number = 1
-    while folder.exists() and not all(starmap(may_write, describe_files(folder).items())):
+    while folder.exists() and not _has_room(folder / name, text.encode(), schedule):
         number += 1
         folder = search.failures_folder / str(number)
 
-    _, *companions = describe_files(folder).items()
-    write_files(dict(companions), force=False)
+    write_files(_describe_companions(folder, schedule), force=False)
     # An earlier finding that differs may have been edited.
     if note := write_with_backup(Output(folder / name, _OTHER_FOLDER, follows_link=False), text.encode()):
         print(escape_controls(f"  {note}"), flush=True)
     return folder / name
 
 
-def _is_companion(folder: Path, file: Path) -> bool:
-    """Return whether an earlier finding in the folder refers to this file."""
-    findings = filter(_is_finding, list_files(folder, SUFFIX))
-    return any(file.name.encode() in finding.read_bytes() for finding in findings)
+def _has_room(path: Path, content: bytes, schedule: Scenario) -> bool:
+    """Return whether nothing but earlier output is in the way of a finding and the files that it names."""
+    finding = Output(path, _OTHER_FOLDER, _is_finding, follows_link=False, may_replace_scenario=True)
+    files = {finding: content} | _describe_companions(path.parent, schedule)
+    return all(starmap(may_write, files.items()))
+
+
+def _describe_companions(folder: Path, schedule: Scenario) -> dict[Output, bytes]:
+    return {
+        Output(folder / name, _OTHER_FOLDER, follows_link=False, stamp="fuzz"): content
+        for name, content in list_companion_files(schedule)
+    }
 
 
 def _report_violations(

@@ -158,8 +158,8 @@ def _check_output_names(mapping: str, mapping_file: str, table_file: str) -> Non
 
 
 def _write_draft(name: str, content: bytes, *, force: bool) -> None:
-    """Write a file for the user to correct. An earlier one that differs may hold corrections, so it needs `force`."""
-    write_files({Output(Path(name), "another file", creates_folder=False): content}, force=force)
+    """Write a file for the user to correct. An earlier one with corrections needs `force`."""
+    write_files({Output(Path(name), "another file", creates_folder=False, stamp="import"): content}, force=force)
 
 
 @contextmanager

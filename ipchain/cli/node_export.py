@@ -56,7 +56,7 @@ def export(
             files = build_st96_export(extracts, page.on, {})
         else:
             files = build_table_export((build_table(extracts, {}) for build_table in REGISTER_TABLE_BUILDERS), to)
-        write_export(files, out, output, force=force)
+        write_export(files, out, output, force=force, command=f"node export {office}")
         warn_unless_current(status)
         return Exit.SUCCESS
 

@@ -6,6 +6,7 @@ A voucher is an office's confirmation that a certificate's entry took effect. `i
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from functools import partial
 from pathlib import Path
 from typing import Annotated
 
@@ -30,7 +31,7 @@ from ipchain.interop.certificate_file import UnreadableCertificate, format_certi
 from ipchain.interop.consortium_keys import SUFFIX, parse_keys_file
 from ipchain.node.certifying import add_member_voucher
 from ipchain.node.control_client import ControlClient
-from ipchain.report.certificate_files import recognise_keys_file
+from ipchain.report.certificate_files import is_earlier_keys_file
 from ipchain.report.verification import compute_keys_fingerprint, read_limited_bytes, verify_certificate
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.user_files import (
@@ -85,7 +86,7 @@ def keys(
             text = await client.keys_file()
         consortium_keys = parse_keys_file(text)
         path = out or Path(consortium_keys.network + SUFFIX)
-        output = Output(path, "another file with --out", recognise_keys_file(consortium_keys.network))
+        output = Output(path, "another file with --out", partial(is_earlier_keys_file, consortium_keys))
         write_files({output: text}, force=force)
         fingerprint = compute_keys_fingerprint(consortium_keys)
         print(escape_controls(f"made {path}, as of block {consortium_keys.height}; its fingerprint is {fingerprint}"))

@@ -5,13 +5,13 @@ The keys that verify a certificate are written next to it, for its holder. Third
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 from typing import Final
 
-from msgspec import Struct, structs
+from msgspec import DecodeError, Struct, structs
 
 from ipchain.errors import ComputerError, UsageError, require_posix
 from ipchain.experiment.certificates import export_certificates
@@ -23,14 +23,14 @@ from ipchain.interop.certificate_file import (
     format_certificate,
     read_certificate,
 )
-from ipchain.interop.consortium_keys import ConsortiumKeys, format_keys_file
+from ipchain.interop.consortium_keys import ConsortiumKeys, format_keys_file, parse_keys_file
 from ipchain.node.freshness import Freshness
 from ipchain.report.comparison.folder import is_comparison
 from ipchain.report.run_folder import read_scenario, read_summary
 from ipchain.report.verification import ASSUMED_LAW_WARNING, Verification, read_limited_bytes, verify_certificate
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.user_files import Output, recognise, write_files
+from ipchain.user_files import Output, write_files
 
 _MAX_NAME_BYTES: Final = 100
 
@@ -161,7 +161,7 @@ def _write(
         keys_text = format_keys_file(keys)
         files[Output(path, is_own=partial(_is_earlier_certificate, file), follows_link=False)] = certificate_text
         if all(certificate.keys_path != keys_path for certificate in written):
-            files[Output(keys_path, is_own=recognise_keys_file(keys.network), follows_link=False)] = keys_text
+            files[Output(keys_path, is_own=partial(is_earlier_keys_file, keys), follows_link=False)] = keys_text
         verification = verify_certificate(certificate_text, keys_text)
         written.append(WrittenCertificate(path, keys_path, verification, file.certificate.issuer, freshness))
 
@@ -169,9 +169,14 @@ def _write(
     return written
 
 
-def recognise_keys_file(network: str) -> Callable[[Path], bool]:
-    """Make a test of whether a file is a keys file of this network."""
-    return recognise(rf'\A\{{\s*"ipchain-keys": 1,\s*"network": "{re.escape(network)}"')
+def is_earlier_keys_file(new_keys: ConsortiumKeys, path: Path) -> bool:
+    """Return whether this is a keys file of the same network. A real network's namesake has no key in common."""
+    try:
+        old_keys = parse_keys_file(read_limited_bytes(path))
+    except (DecodeError, UsageError):
+        return False
+    common_keys = {record.key for record in old_keys.keys} & {record.key for record in new_keys.keys}
+    return old_keys.network == new_keys.network and (new_keys.is_simulated or bool(common_keys))
 
 
 def _is_earlier_certificate(new_file: CertificateFile, path: Path) -> bool:

@@ -40,10 +40,7 @@ class ExportFile(NamedTuple):
         return path.with_suffix(f".exported{path.suffix}")
 
     def supersedes(self, path: Path) -> bool:
-        """Return whether this file has all of the old one. A table of an older release lacks the last columns.
-
-        Nothing tells another run's table from one that the user has edited, so neither counts as earlier output.
-        """
+        """Return whether this file has all of the old one. A table of an older release lacks the last columns."""
         old_content = path.read_bytes()
         if not self.name.endswith(".csv"):
             return self.content == old_content
@@ -76,17 +73,20 @@ class Export(NamedTuple):
     files: Sequence[ExportFile]
     notes: Sequence[str] = ()
 
-    def write(self, folder: Path, *, force: bool) -> list[Path]:
+    def write(self, folder: Path, *, force: bool, command: str = "export") -> list[Path]:
         """Write the files and return their paths. Raises ComputerError if writing fails.
 
-        Without `force`, raises UsageError before writing anything if an existing file would lose content.
+        Without `force`, raises UsageError before writing anything if a file would lose content that this command
+        did not write.
         """
         paths = [file.choose_path(folder) for file in self.files]
         outputs = {}
         for path, file in zip(paths, self.files, strict=True):
             is_original = find_owning_folder(path) is not None
             if not file.is_stored_at(path) or (force and not is_original):
-                output = Output(path, "another folder with --out DIR", file.supersedes, follows_link=False)
+                output = Output(
+                    path, "another folder with --out DIR", file.supersedes, follows_link=False, stamp=command
+                )
                 outputs[output] = file.content
         write_files(outputs, force=force)
         return paths

@@ -1,16 +1,26 @@
 """Every command follows the one rule for existing files. The rule's corners are in `test_user_files.py`."""
 
+import dataclasses
+import os
 import shlex
 import tarfile
+import zipfile
 from pathlib import Path
 
 import pytest
-from commands import ipchain
+from commands import BROKEN, ipchain
 
 import ipchain as api
+from ipchain.cli import consortium, fuzz
 from ipchain.cli.ci_reports import CiReports
 from ipchain.consensus.pbft import committee
 from ipchain.errors import UsageError
+from ipchain.interop.consortium_keys import format_keys_file
+from ipchain.node.disclosure_file import parse_disclosure_file
+from ipchain.node.keys.consortium import encode_consortium, read_consortium, split_last_renewal
+from ipchain.report.certificate_files import is_earlier_keys_file
+from ipchain.scenario.loader import load
+from ipchain.scenario_driver.known_keys import export_initial_keys
 
 pytestmark = pytest.mark.slow
 
@@ -27,6 +37,7 @@ compare: {{axes: {{consensus: [raft, hub]}}, seeds: 1-2, metrics: [time_to_final
 """
 REGISTER = "Number,Mark,Owner,Filing date,Status\n1,LAMP,Ann,2020-01-15,Registered\n"
 RELEASED = Path(__file__).parents[1] / "released"
+DISCLOSURES = Path(__file__).parents[1] / "interop/disclosures"
 
 
 @pytest.fixture
@@ -35,6 +46,14 @@ def call(tmp_path, monkeypatch):
     for name in "ab":
         Path(f"{name}.ipchain.yaml").write_text(FILING)
     return lambda command: ipchain(*shlex.split(command), cwd=tmp_path)
+
+
+@pytest.fixture
+def _extended_attributes(tmp_path):
+    try:
+        os.setxattr(tmp_path, "user.probe", b"")
+    except (AttributeError, OSError):
+        pytest.skip("this file system has no extended attributes")
 
 
 @pytest.mark.parametrize("options", ["--junit", "--summary-md", "--force --junit", "--jobs 0 --force --junit"])
@@ -203,3 +222,111 @@ def test_python_replaces_any_file_but_a_scenario(call):
     assert page.save("out").read_text() == page.html
     with pytest.raises(UsageError, match="a scenario"):
         page.save("b.ipchain.yaml")
+
+
+@pytest.mark.usefixtures("_extended_attributes")
+@pytest.mark.parametrize(
+    ("command", "file"),
+    [
+        ("export {}-1 --out out", "out/runs.csv"),
+        ("export {}-1 --out out --to jsonl", "out/runs.jsonl"),
+        ("import {}.csv --office EM --write-table out.csv", "out.csv"),
+        ("import {}.csv --office EM --write-mapping out.yaml", "out.yaml"),
+    ],
+)
+def test_a_table_or_draft_needs_force_only_once_it_is_edited(call, command, file):
+    call("run -q a.ipchain.yaml b.ipchain.yaml --jobs 1")
+    Path("a.csv").write_text(REGISTER)
+    Path("b.csv").write_text(REGISTER.replace("LAMP", "DESK").replace("Owner", "Holder"))
+    contents = []
+    for name in "aba":
+        assert call(command.format(name)).code == 0
+        contents.append(Path(file).read_text())
+    assert contents[0] == contents[2] != contents[1]
+
+    Path(file).write_text(contents[0] + "my edit\n")
+    assert call(command.format("b")).code == 2
+    assert "my edit" in Path(file).read_text()
+
+
+@pytest.mark.parametrize("seeds", ["1", "1-2"])
+@pytest.mark.parametrize("layout", ["# My paper\n\nMy text.\n\n{}", "**Draft**\n\nMy text.\n\n{}", "{}\nMy text.\n"])
+def test_a_document_that_quotes_a_summary_is_no_earlier_output(call, layout, seeds):
+    command = f"run -q a.ipchain.yaml --jobs 1 --seeds {seeds} --summary-md paper.md"
+    call(command)
+    paper = Path("paper.md")
+    paper.write_text(layout.format(paper.read_text()))
+    assert (call(command).code, "My text" in paper.read_text()) == (2, True)
+
+
+@pytest.mark.parametrize("scenarios", ["failing", "failing a", "compared", "a compared", "a b compared"])
+def test_every_form_of_summary_is_earlier_output(call, scenarios):
+    Path("compared.ipchain.yaml").write_text(COMPARISON)
+    Path("failing.ipchain.yaml").write_text(BROKEN)
+    call(f"run -q --jobs 1 --summary-md out.md {' '.join(f'{name}.ipchain.yaml' for name in scenarios.split())}")
+    Path("copy.md").write_bytes(Path("out.md").read_bytes())  # without extended attributes
+    CiReports(None, Path("copy.md")).check_files(force=False)
+
+
+def test_the_latest_of_the_runs_made_inside_a_run_folder_can_be_used(call):
+    call("run -q a.ipchain.yaml")
+    for command in ("run -q scenario.yaml", "report latest --lang zh", "export latest"):
+        assert ipchain(*command.split(), cwd="runs/a-1").code == 0, command
+
+
+def test_nothing_is_printed_after_an_archive_on_a_redirected_descriptor(call):
+    call("run -q a.ipchain.yaml")
+    with Path("out.zip").open("wb") as file:
+        answer = call(f"archive latest --out /dev/fd/{file.fileno()}")
+    assert (answer.code, answer.out, zipfile.is_zipfile("out.zip")) == (0, "", True)
+
+
+@pytest.mark.usefixtures("_extended_attributes")
+def test_fuzzing_again_replaces_the_copy_of_an_input_unless_it_is_edited(call):
+    Path("a.ipchain.yaml").write_text(FILING + "holdings: {EM: marks.csv}\n")
+
+    def save_finding():
+        return fuzz._save_schedule("a.ipchain.yaml", load("a.ipchain.yaml"), 1, ("same-ledger",), fuzz.FuzzOptions())
+
+    for register in (REGISTER, REGISTER.replace("LAMP", "DESK")):
+        Path("marks.csv").write_text(register)
+        save_finding()
+        assert Path("found/marks.csv").read_text() == register
+
+    Path("found/marks.csv").write_text("my edit")
+    assert save_finding().parent == Path("found/2")
+    assert Path("found/marks.csv").read_text() == "my edit"
+
+
+def test_a_renewed_consortium_file_replaces_neither_a_namesake_nor_later_key_changes(tmp_path):
+    renewed = read_consortium(DISCLOSURES / "renewed.yaml")
+    earlier, _ = split_last_renewal(renewed)
+    first = dataclasses.replace(renewed, changes=())
+    out = tmp_path / "out.yaml"
+
+    def renew_over(old_file, new_file):
+        out.write_bytes(encode_consortium(old_file))
+        consortium._write_file(out, new_file, force=False, renewed_path=DISCLOSURES / "renewed.yaml")
+
+    renew_over(earlier, renewed)
+    renew_over(renewed, earlier)  # the last renewal is made anew
+    for old_file, new_file in ((read_consortium(DISCLOSURES / "unrelated.yaml"), renewed), (renewed, first)):
+        with pytest.raises(UsageError, match="--force"):
+            renew_over(old_file, new_file)
+
+
+def test_the_keys_file_of_a_namesake_network_is_no_earlier_output(tmp_path):
+    files = [read_consortium(DISCLOSURES / name) for name in ("renewed.yaml", "unrelated.yaml")]
+    keys, namesake_keys = (export_initial_keys(file.key_history, file.scenario) for file in files)
+    first_keys = export_initial_keys(files[0].initial_keys, files[0].scenario)
+    path = tmp_path / "pilot.keys.json"
+    path.write_bytes(format_keys_file(first_keys))
+    assert (is_earlier_keys_file(keys, path), is_earlier_keys_file(namesake_keys, path)) == (True, False)
+
+
+def test_the_proof_of_another_offices_text_with_the_same_reference_is_no_earlier_output(call):
+    proof = (DISCLOSURES / "before-rotation.json").read_bytes()
+    Path("proof.json").write_bytes(proof)
+    reference = parse_disclosure_file(proof, "proof").entry.content.reference
+    assert "--force" in call(f"contents read GB {reference} --out proof.json").err
+    assert "--force" not in call(f"contents read GB {reference} --entered-by EM --out proof.json").err
