@@ -86,10 +86,7 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.model import Scenario as ScenarioModel
 from ipchain.sentences.catalogue import Language, language_or_english, parse_language
 from ipchain.trace import Trace
-from ipchain.user_files import (
-    Output,
-    write_files,
-)
+from ipchain.user_files import Output, write_files
 from ipchain.vocabulary import to_id, to_name
 
 if TYPE_CHECKING:

@@ -24,10 +24,7 @@ from ipchain.report import tables
 from ipchain.report.tables import Kind, Value, encode_parquet, encode_table
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    write_files,
-)
+from ipchain.user_files import Output, write_files
 from ipchain.vocabulary import to_metric_id, to_metric_name
 
 if TYPE_CHECKING:

@@ -24,12 +24,7 @@ from ipchain.scenario.loader import load
 from ipchain.scenario.sections.costs import format_prices
 from ipchain.scenario.yaml.writing import quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    check_outputs,
-    recognise,
-    write_files,
-)
+from ipchain.user_files import Output, check_outputs, recognise, write_files
 
 _COST_LABELS: Final = {
     "sign_ns": "sign 300 bytes",

@@ -40,10 +40,7 @@ from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    write_files,
-)
+from ipchain.user_files import Output, write_files
 
 
 def check(

@@ -25,9 +25,7 @@ from ipchain.search.exploration.global_state import ExplorationLimits, Explorati
 from ipchain.search.exploration.search import Progress, SearchResult, StepNotEnabled
 from ipchain.search.exploration.story_file import describe_story_file, replay_story, save_story
 from ipchain.sentences.amounts import format_count
-from ipchain.user_files import (
-    check_outputs,
-)
+from ipchain.user_files import check_outputs
 
 DEFAULT_LIMITS: Final = ExplorationLimits()
 

@@ -30,12 +30,7 @@ from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import ENGLISH, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    check_outputs,
-    recognise,
-    write_files,
-)
+from ipchain.user_files import Output, check_outputs, recognise, write_files
 
 _say: Final = Section("terminal")
 _MAX_VARIATIONS: Final = 200

@@ -56,15 +56,7 @@ from ipchain.search.fuzz.overlay import is_kept
 from ipchain.search.fuzz.schedule import LATEST_DRAW, Draw, is_at_least, preload
 from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, name_check
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    check_folder,
-    check_outputs,
-    may_write,
-    recognise,
-    write_files,
-    write_with_backup,
-)
+from ipchain.user_files import Output, check_folder, check_outputs, may_write, recognise, write_files, write_with_backup
 from ipchain.vocabulary import to_name
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)

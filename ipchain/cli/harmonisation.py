@@ -19,12 +19,7 @@ from ipchain.report.page.words import Localizer
 from ipchain.scenario.describing.portable import make_portable
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    recognise,
-    write_files,
-    write_with_backup,
-)
+from ipchain.user_files import Output, recognise, write_files, write_with_backup
 
 _ALTERNATIVE: Final = "another folder with --table"
 

@@ -45,11 +45,7 @@ from ipchain.scenario.files import list_data_files
 from ipchain.scenario.yaml.values import parse_date
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean, format_short_list
-from ipchain.user_files import (
-    Output,
-    note_input,
-    write_files,
-)
+from ipchain.user_files import Output, note_input, write_files
 
 _KIND_NAMES: Final = tuple(kind.value for kind in Kind)
 

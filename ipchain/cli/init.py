@@ -12,10 +12,7 @@ from ipchain.cli.scenarios import SCHEMA_FILE, build_files_with_schema, read_exa
 from ipchain.errors import UsageError
 from ipchain.scenario.files import NEEDS_SUFFIX
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    write_files,
-)
+from ipchain.user_files import Output, write_files
 
 _DEFAULT_SCENARIO_FILE: Final = "my-question.ipchain.yaml"
 _DEFAULT_SCENARIO: Final = b"""\

@@ -26,9 +26,7 @@ from ipchain.node.keys.cards import CARD_FILE
 from ipchain.node.keys.key_file import MODERATE_COST
 from ipchain.node.keys.key_store import KEY_FILES, change_passphrase
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    write_files,
-)
+from ipchain.user_files import write_files
 
 node = App(
     name="node",

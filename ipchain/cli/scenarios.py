@@ -17,11 +17,7 @@ from ipchain.scenario.loader import load
 from ipchain.scenario.needs import reading
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean
-from ipchain.user_files import (
-    Output,
-    recognise,
-    write_files,
-)
+from ipchain.user_files import Output, recognise, write_files
 
 SCHEMA_FILE: Final = "ipchain.schema.json"
 
@@ -85,12 +81,10 @@ def copy(
 
     input_files: dict[Output, bytes] = {}
     if b"\nholdings:" in content:
-        input_files = {
-            Output(
-                target.parent / input_name, follows_link=False, may_replace_input=True, may_replace_scenario=True
-            ): input_bytes
-            for input_name, input_bytes in load(name).beside
-        }
+        for input_name, input_bytes in load(name).beside:
+            path = target.parent / input_name
+            output = Output(path, follows_link=False, may_replace_input=True, may_replace_scenario=True)
+            input_files[output] = input_bytes
     is_needs = file_name.endswith(NEEDS_SUFFIX)
     write_files(build_files_with_schema(target, content, is_needs=is_needs) | input_files, force=force)
     verb = "advise" if is_needs else "run"

@@ -34,10 +34,7 @@ from ipchain.node.control_client import ControlClient
 from ipchain.report.certificate_files import is_earlier_keys_file
 from ipchain.report.verification import compute_keys_fingerprint, read_limited_bytes, verify_certificate
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    write_files,
-)
+from ipchain.user_files import Output, write_files
 
 
 def vouch(

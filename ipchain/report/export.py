@@ -16,11 +16,7 @@ from ipchain.report.tables import Format, Table, encode_table
 from ipchain.rights.extracts import RegisterExtract
 from ipchain.sentences.amounts import format_count
 from ipchain.suggestions import format_short_list
-from ipchain.user_files import (
-    Output,
-    find_owning_folder,
-    write_files,
-)
+from ipchain.user_files import Output, find_owning_folder, write_files
 
 ExportFormat = Literal["csv", "excel", "jsonl", "parquet", "st96"]
 

@@ -23,10 +23,7 @@ from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import Reader
 from ipchain.report.result_folder import ResultFolder
 from ipchain.sentences.catalogue import Language
-from ipchain.user_files import (
-    Output,
-    write_files,
-)
+from ipchain.user_files import Output, write_files
 from ipchain.version import code_sha256
 
 _PageData = ComparisonPageData | ledgers.LedgersData | RunData

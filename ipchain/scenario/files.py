@@ -29,9 +29,7 @@ from ipchain.register_files.records import MAX_REGISTER_BYTES, is_data_file, sel
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.structs import replaceable
 from ipchain.suggestions import find_nearest_word, format_short_list
-from ipchain.user_files import (
-    note_input,
-)
+from ipchain.user_files import note_input
 
 SUFFIX = ".ipchain.yaml"
 """The suffix of scenario files. The part before it is the scenario's name."""

@@ -13,11 +13,7 @@ import pytest
 
 from ipchain.errors import ComputerError, UsageError
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import (
-    Output,
-    check_outputs,
-    write_files,
-)
+from ipchain.user_files import Output, check_outputs, write_files
 from ipchain.version import VERSION
 
 LOCK_FILE_NAME: Final = "ipchain.lock"

@@ -24,11 +24,7 @@ from ipchain.report.archive.manifest import (
     is_plain_path,
 )
 from ipchain.report.result_folder import DamagedRun
-from ipchain.user_files import (
-    PROVENANCE,
-    note_input,
-    translate_os_errors,
-)
+from ipchain.user_files import PROVENANCE, note_input, translate_os_errors
 
 _MAX_MANIFEST_BYTES: Final = 64 << 20
 _CHUNK_BYTES: Final = 1 << 20

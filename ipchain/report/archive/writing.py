@@ -20,11 +20,7 @@ from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder, read_chunks
 from ipchain.report.run_folder import read_scenario
 from ipchain.scenario.files import names_a_folder
-from ipchain.user_files import (
-    PROVENANCE,
-    Output,
-    open_output,
-)
+from ipchain.user_files import PROVENANCE, Output, open_output
 
 
 def find_run_folders(paths: Sequence[Path]) -> dict[str, Path]:

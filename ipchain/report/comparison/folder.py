@@ -63,10 +63,7 @@ from ipchain.scenario.loader import load_stored
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.user_files import (
-    Output,
-    write_files,
-)
+from ipchain.user_files import Output, write_files
 
 RUN_RECORDS_FILE: Final = "data/records.jsonl"
 COMPARISON_PAGE_DATA_FILE: Final = "data/comparison.json"
@@ -142,12 +139,11 @@ def write_analysis(
     is_occupied = folder.is_dir() and any(folder.iterdir())
     if folder.is_file() or (is_occupied and not is_earlier_analysis and not force):
         raise UsageError(f"{folder} is there already; name a new folder, or write into a folder with --force")
-    files = {
-        Output(folder / name, "another folder with --out", lambda _: is_earlier_analysis, follows_link=False): b"".join(
-            chunks
-        )
-        for name, chunks in contents
-    }
+
+    files: dict[Output, bytes] = {}
+    for name, chunks in contents:
+        output = Output(folder / name, "another folder with --out", lambda _: is_earlier_analysis, follows_link=False)
+        files[output] = b"".join(chunks)
     write_files(files, force=force)
 
 

@@ -19,11 +19,7 @@ from ipchain.search.exploration.global_state import LOST, SPLIT, ExplorationLimi
 from ipchain.search.exploration.search import StepNotEnabled
 from ipchain.search.exploration.transitions import MessageInFlight
 from ipchain.text_files import decode_text
-from ipchain.user_files import (
-    Output,
-    recognise,
-    write_files,
-)
+from ipchain.user_files import Output, recognise, write_files
 
 
 class SavedStep(msgspec.Struct, frozen=True, omit_defaults=True):
