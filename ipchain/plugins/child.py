@@ -25,6 +25,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.plugins.child_log import ChildLog
+from ipchain.user_files import note_input
 
 Command = tuple[str, ...]
 
@@ -130,6 +131,7 @@ def _is_code(word: str) -> bool:
 
 def _compute_checksum(path: str) -> str:
     file = Path(path).absolute()
+    note_input(file)
     return f"{_sha256(file, file.stat().st_ctime_ns)} {file.name}"
 
 

@@ -330,3 +330,11 @@ def test_the_proof_of_another_offices_text_with_the_same_reference_is_no_earlier
     reference = parse_disclosure_file(proof, "proof").entry.content.reference
     assert "--force" in call(f"contents read GB {reference} --out proof.json").err
     assert "--force" not in call(f"contents read GB {reference} --entered-by EM --out proof.json").err
+
+
+def test_the_program_behind_a_bridge_is_an_input(call):
+    with tarfile.open(RELEASED / "7d862bf3/samples.tar.xz") as archive:
+        for member in archive:
+            if Path(member.name).name in {"bridge.ipchain.yaml", "own.py", "version_1.py", "bridge_child.py"}:
+                Path(Path(member.name).name).write_bytes(archive.extractfile(member).read())
+    assert "an input" in call("run -q bridge.ipchain.yaml --allow-code --junit version_1.py --force").err
