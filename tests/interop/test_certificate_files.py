@@ -373,7 +373,7 @@ def test_the_commands_write_from_a_stored_run_and_answer_with_exit_codes(tmp_pat
     assert main(["verify", file, "--keys", keys, "--json", "--lang", "zh"]) == 0
     assert json.loads(capsys.readouterr().out) == written.verification.as_json("zh")
 
-    written.path.write_text("mine")
+    Path(file).write_text("mine")
     with pytest.raises(UsageError, match=r"already exists .* --force \(in Python, force=True\)"):
         ipchain.certify(scenario_of("pbft"))
     with pytest.raises(UsageError, match="its steps name mark"):
