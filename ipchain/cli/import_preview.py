@@ -45,11 +45,7 @@ from ipchain.scenario.files import list_data_files
 from ipchain.scenario.yaml.values import parse_date
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean, format_short_list
-from ipchain.user_files import (
-    Output,
-    note_input,
-    write_files,
-)
+from ipchain.user_files import Output, note_input, write_files
 
 _KIND_NAMES: Final = tuple(kind.value for kind in Kind)
 
@@ -158,8 +154,8 @@ def _check_output_names(mapping: str, mapping_file: str, table_file: str) -> Non
 
 
 def _write_draft(name: str, content: bytes, *, force: bool) -> None:
-    """Write a file for the user to correct. An earlier one that differs may hold corrections, so it needs `force`."""
-    write_files({Output(Path(name), "another file", creates_folder=False): content}, force=force)
+    """Write a file for the user to correct. An earlier one with corrections needs `force`."""
+    write_files({Output(Path(name), "another file", creates_folder=False, stamp="import"): content}, force=force)
 
 
 @contextmanager
