@@ -147,7 +147,7 @@ def recover(
         return Exit.NOT_TESTED
     print("\nBefore any office starts, each runs:")
     print(escape_controls(f"  ipchain node restore OFFICE BACKUP --consortium {quoted_file}"))
-    print(f"At least one needs a backup with block {longest.height}. An office without a backup starts with --new.")
+    print(f"At least one needs a backup with block {longest.height}. An office without a backup starts empty.")
     return Exit.SUCCESS
 
 

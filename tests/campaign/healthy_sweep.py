@@ -13,7 +13,7 @@ AMPLE    the timeout got a warning, although half of it never expires
 ADVICE   the timeout that the warning suggests does not suffice
 
 A warning about a timeout, or a saturated link, disk or processor, excuses the first three. An overload of the blocks
-excuses LEADER and STALL.
+excuses LEADER and STALL. On lossy links, so does the warning that a spacing needs every signer.
 """
 
 import json
@@ -336,9 +336,11 @@ def judge(case):
         return None
 
     flags = []
-    if observation.has_leader_change and not is_excused(observation):
+    needs_every_message = "network.loss" in case.settings and "W609" in observation.warnings
+    is_explained = is_excused(observation) or needs_every_message
+    if observation.has_leader_change and not is_explained:
         flags.append("LEADER")
-    if observation.has_stall and not is_excused(observation):
+    if observation.has_stall and not is_explained:
         flags.append("STALL")
     if timeout_codes := observation.warnings.keys() & TIMEOUT_CODES:
         flags += judge_warning(case, observation, *timeout_codes)

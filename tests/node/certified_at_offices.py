@@ -65,6 +65,6 @@ def play(folder, model):
         today = folder / "pacific.keys.json"
         assert [ipchain.verify(one.path, today).verdict for one in (first, second)] == ["not-proven", "genuine"]
         outdated = ipchain.verify(second.path, consortium)
-        assert (outdated.verdict, outdated.sections[0][1][-1].key) == ("not-genuine", "keys-older")
+        assert (outdated.verdict, outdated.reason) == ("not-proven", "needs-newer-keys")
         assert typed(network, "node", "vouch", "RU", first.path, "--data", network.data("RU")).returncode == 2
     return first.path.read_bytes(), consortium.read_bytes()

@@ -882,7 +882,10 @@ def test_a_written_mapping_serves_the_preview_a_scenario_and_its_archive(tmp_pat
     monkeypatch.chdir(tmp_path)
     (tmp_path / "g.xml").write_text(GAZETTE)
     writing = ["import", "g.xml", "--status", "filed", "--kind", "patent", "--write-mapping", "g.mapping.yaml"]
-    assert (main(writing), main(writing)) == (0, 2)
+    assert (main(writing), main(writing)) == (0, 0)
+    mapping = (tmp_path / "g.mapping.yaml").read_text()
+    (tmp_path / "g.mapping.yaml").write_text(f"{mapping}# corrected\n")
+    assert main(writing) == 2
     assert main(["import", "g.xml", "--office", "DE", "--mapping", "g.mapping.yaml"]) == 0
     (tmp_path / "s.yaml").write_text(SCENARIO + "{files: g.xml, mapping: g.mapping.yaml}")
     assert [len(one.owners) for one in load("s.yaml").holdings[0].rights] == [2, 1]
@@ -905,7 +908,7 @@ def test_a_folder_of_a_release_repeats_with_its_misreading_and_warns(tmp_path, m
     for name, times in (("runs/s-1", 1), ("all.zip", 2)):
         assert main(["run", name, "--runs", "again", "--jobs", "1"]) == 0
         out, err = capsys.readouterr()
-        assert (out.count(": same trace hash,"), err.count("as ipchain 0.2")) == (times, times)
+        assert (out.count(" are the same."), err.count("as ipchain 0.2")) == (times, times)
     assert main(["export", "runs/v", "--out", "tables"]) == 0
 
 

@@ -179,6 +179,10 @@ class CatchUpSession:
         self.asked = None
         if asked_member is not None:
             self._claims.pop(asked_member, None)
+        elif lacks_nodes(replica) and now - replica.progress_at < replica.seat.reordering_us:
+            # The gap for which the timer was set has closed, and this one may be an overtaken proposal.
+            out.append(SetTimer(timing.CATCH_UP, replica.seat.reordering_us))
+            return
         offices = replica.committee.offices
         start = offices.index(asked_member) + 1 if asked_member in offices else 0
         for offset in range(len(offices)):
