@@ -121,7 +121,7 @@ def test_a_hub_that_tells_before_it_writes_down_is_caught(monkeypatch):
             f"crash-{at}",
             "crash",
             Crash(TargetRole("leader")),
-            at * (1_007 + 9 * at) * MILLISECOND,
+            at * (1_127 + 9 * at) * MILLISECOND,
             None,
             SECOND // 5,
             "",

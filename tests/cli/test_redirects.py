@@ -5,10 +5,15 @@ import re
 import shlex
 import shutil
 import zipfile
+from functools import partial
 
 import pytest
 from commands import HEALTHY, WRONG, ipchain, write
 from releases import RELEASED, unpack
+
+from ipchain.live.in_process.event_loop import RunTimeLoop
+from ipchain.live.in_process.world import InProcessWorld
+from ipchain.scenario.loader import load
 
 NEEDS = "title: Three offices\nfilings: {JP: 1000, KR: 1000, GB: 1000}\n"
 COMPARISON = """\
@@ -38,12 +43,17 @@ def folder(tmp_path):
 
 @pytest.fixture(scope="module")
 def stored(tmp_path_factory):
-    """What commands write: runs, an archive, a certificate, and the network of a release."""
+    """What commands write: runs, an archive, a certificate, recordings, and the network of a release."""
     folder = tmp_path_factory.mktemp("stored")
     unpack(RELEASED / "02b1c81b" / "samples.tar.xz", folder / "old")
     shutil.move(folder / "old" / "pbft", folder / "net")
     shutil.copytree(folder / "net/offices/EM", folder / "EM")
     write(folder, mark=HEALTHY)
+    # Only the code that made a recording is sure to replay it without a difference.
+    shutil.rmtree(folder / "net/recordings")
+    scenario = load(folder / "mark.ipchain.yaml")
+    InProcessWorld(scenario, new_loop=partial(RunTimeLoop, skipping=True), recordings=folder / "net/recordings").run()
+
     (folder / "two.yaml").write_text(COMPARISON, encoding="utf-8")
     for command in ("run two.yaml --jobs 1", "run mark", "archive latest", "certify latest --right aurora-mark"):
         assert ipchain(*command.split(), cwd=folder).code == 0

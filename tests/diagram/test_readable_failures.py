@@ -163,10 +163,11 @@ def test_a_smaller_scenario_that_breaks_another_rule_is_not_the_same_failure(ski
 
 
 def test_a_diagram_has_each_counted_vote_and_none_of_an_idle_round(skip_counts_votes):
-    texts = [row.text.en for row in explain_violation(run(scenario_of(TWO_LIARS), measured=False)).rows]
+    scenario = scenario_of(TWO_LIARS.replace("seed: 3", "seed: 4"))  # QN leaves an idle round 0 on three votes
+    texts = [row.text.en for row in explain_violation(run(scenario, measured=False)).rows]
 
     assert [text for text in texts if "digest" in text and not text.startswith("QN")] == [
-        f"{vote} height=2 round=1 digest=nil" for vote in ("QQ Prevote", "QP Precommit", "QQ Precommit")
+        f"{vote} height=2 round=1 digest=nil" for vote in ("QP Prevote", "QQ Prevote", "QP Precommit")
     ]
 
 

@@ -18,6 +18,7 @@ def test_the_example_gives_the_latencies_that_its_timers_imply():
     assert comparison.ok
     assert round(runs["indy+none"]["time_to_final.median"] / SECOND) == 1
     for fault in ("killed", "frozen"):
-        assert round(runs[f"indy+{fault}"]["time_to_final.max"] / SECOND) == 60
+        # The timeout of 60 s begins when the block interval ends, here 2 s after the first request that waits.
+        assert round(runs[f"indy+{fault}"]["time_to_final.max"] / SECOND) == 62
         # An election begins 5 to 10 s after the last heartbeat, and the next request is due within a second.
         assert 3.5 < runs[f"etcd+{fault}"]["time_to_final.max"] / SECOND < 10.5

@@ -120,7 +120,7 @@ CASES = {
             "network.disk=1 ms",
             format_list("faults", US_CUT_OFF, "{at: 8 s, for: 1 s, disk: {office: US, what: lost}}"),
         ),
-        (4 * SECOND - 2 * MS,),  # the hub first stores the request, and then its block
+        (4 * SECOND - MS,),  # the hub stores the request and its block in one sync
     ),
     "an observer": Case((SOLD, FAR_US, "consensus.members=[EM, JP, DE]", "consensus.model=raft"), (300 * MS,)),
 }

@@ -50,8 +50,8 @@ language: fr
 calendar: 2027-03-04
 seed: 12
 offices:
-  EM: {weight: 2, review: 1.5 s}
-  RU: {}
+  EM: {weight: 2}
+  RU: {review: 1.5 s}
   AU: {}
   QX: {name: "Examplia: the office", near: SG, weight: 3}
 governance:

@@ -4,7 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.checkers.verdict import Finding
-from ipchain.trace import StepDecided
+from ipchain.trace import CertificateIssued, KeyChanged, StepDecided
 
 SCENARIO = """
 ipchain: 1
@@ -41,11 +41,18 @@ def test_a_certificate_verifies_if_the_new_key_takes_effect_during_a_long_wait_f
     file = tmp_path / "certificate.ipchain.yaml"
     text = SCENARIO.format(model="pbft").replace("[EM, JP, KR, US]", "[EM, JP, US, AU]")
     text = text.replace("at: 10 s 100 ms", "at: 20261 ms").replace("at: 10 s", "at: 20 s").replace("30 s", "40 s")
+    # The pause ends just after a request for vouchers, so the key changes before the next one.
     file.write_text(
-        text.replace("9 s 900 ms, for: 400 ms, pause: [JP, KR, US]", "20260 ms, for: 5 s, pause: [JP, US, AU]")
+        text.replace("9 s 900 ms, for: 400 ms, pause: [JP, KR, US]", "20260 ms, for: 5100 ms, pause: [JP, US, AU]")
     )
     result = ipchain.run(file)
     (written,) = ipchain.certify(result, out=tmp_path)
+    issuer_events = [
+        type(event)
+        for _, event in result.trace
+        if type(event) in (KeyChanged, CertificateIssued) and event.office == "EM"
+    ]
 
+    assert issuer_events == [KeyChanged, CertificateIssued]
     assert [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD] == []
     assert written.verification.verdict == "demonstration"

@@ -83,9 +83,13 @@ def test_a_transfer_does_not_lengthen_the_delay_of_a_byzantine_office(monkeypatc
 
 @pytest.mark.slow
 def test_without_flow_control_three_filings_prevent_an_election(monkeypatch):
+    # Resent entries must exceed the uplink, and an office waits for their transfer before it resends them.
+    text = (INPUTS / "three-filings-block-election.ipchain.yaml").read_text("utf-8").replace("400 kbit", "100 kbit")
+    assert run_scenario(text).ok
+
     monkeypatch.setattr(PacedSender, "try_queue", lambda *_: False)
     monkeypatch.setattr("ipchain.scenario_driver.network.SMALL_MESSAGE_BYTES", 0)
-    assert not run_input("three-filings-block-election").ok
+    assert not run_scenario(text).ok
 
 
 @pytest.mark.slow

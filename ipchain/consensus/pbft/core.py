@@ -113,7 +113,7 @@ class PbftCore:
         height = seat.history.height
         members = seat.roster.at(height)
         if seat.me not in members:
-            return PbftFollower(seat, self._reads, settings)
+            return PbftFollower(seat, self._reads, catch_up_wait_us(settings), settings.window)
         epoch_start = seat.roster.since(height)
         if epoch_start > 0:
             state_digest = state_digest_at(seat.history, self._base, epoch_start)

@@ -22,9 +22,11 @@ from ipchain.consensus.pbft.messages import (
 )
 from ipchain.consensus.pbft.overheard import OverheardVotes
 from ipchain.consensus.pbft.read_only import READ, ReadOnlyRequests
-from ipchain.consensus.pbft.settings import PbftSettings, catch_up_wait_us
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import QuorumReached
+
+AHEAD: Final = 64
+"""How many sequences above its ledger it buffers by default."""
 
 
 class PbftFollower:
@@ -46,17 +48,17 @@ class PbftFollower:
     is_behind: Final = False
     ends: Final = True
 
-    def __init__(self, seat: CoreContext, reads: ReadOnlyRequests, settings: PbftSettings) -> None:
+    def __init__(self, seat: CoreContext, reads: ReadOnlyRequests, answer_wait_us: Micros, window: int = AHEAD) -> None:
         self._seat = seat
         self._reads = reads
-        self._answer_wait_us = catch_up_wait_us(settings)
+        self._answer_wait_us = answer_wait_us
         self._heard_of: Height = 0
         """The highest sequence for which it has seen a quorum."""
         self._fetch_soon = False
         self._epoch = seat.roster.epoch_at(seat.history.height)
         self._began = seat.roster.since(seat.history.height)
         self._learner = PbftLearner(seat)
-        self._overheard = OverheardVotes(seat, settings.window)
+        self._overheard = OverheardVotes(seat, window)
 
     @property
     def is_over(self) -> bool:

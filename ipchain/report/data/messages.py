@@ -262,14 +262,19 @@ def _choose_first_window(
 
     if end_us <= focus_us:
         # For a failure at the very end, show the messages before it.
-        earliest_us = times[max(0, focus_index - MAX_STATIC_MESSAGES)] if times else since_us
+        earliest_us = _find_window_start(times, max(0, focus_index - MAX_STATIC_MESSAGES)) if times else since_us
         length_us = end_us - earliest_us
         if p90_delay is not None:
             length_us = min(length_us, MAX_WINDOW_IN_DELAYS * int(p90_delay))
         return max(0, end_us - max(1, length_us)), max(1, end_us)
 
-    earliest_us = times[focus_index - lead_in] if focus_index > lead_in else since_us
+    earliest_us = _find_window_start(times, focus_index - lead_in) if focus_index > lead_in else since_us
     return max(earliest_us, focus_us - (end_us - focus_us) // 10), end_us
+
+
+def _find_window_start(times: list[Micros], index: int) -> Micros:
+    """Find a start that leaves out all messages before `index`, even those sent at the same time as that one."""
+    return max(times[index], times[index - 1] + 1) if index else times[0]
 
 
 class MessageLog:
