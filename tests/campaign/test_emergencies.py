@@ -25,7 +25,7 @@ def test_the_oracle_notices_what_a_report_leaves_out(monkeypatch, name, wrong):
     assert any(judged("hub", seed)[1] for seed in range(1, 20))
 
 
-@pytest.mark.parametrize(("model", "seed"), [("authority", 694), ("hub", 280)])
+@pytest.mark.parametrize(("model", "seed"), [("authority", 1287), ("hub", 280)])
 def test_an_office_that_is_back_and_still_waits_for_its_peers_holds_a_second_ledger(model, seed):
     facts, wrong = judged(model, seed)
 
