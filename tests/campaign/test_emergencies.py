@@ -1,7 +1,9 @@
 """A slice of `emergencies.py`, and proof that its oracle notices a wrong report."""
 
+from dataclasses import replace
+
 import pytest
-from emergencies import judged
+from emergencies import draw_emergency_schedule, judged
 
 from ipchain.checkers.governance.held_blocks import BlockTree
 from ipchain.consensus.catalogue import MODELS
@@ -25,8 +27,10 @@ def test_the_oracle_notices_what_a_report_leaves_out(monkeypatch, name, wrong):
     assert any(judged("hub", seed)[1] for seed in range(1, 20))
 
 
-@pytest.mark.parametrize(("model", "seed"), [("authority", 1287), ("hub", 280)])
-def test_an_office_that_is_back_and_still_waits_for_its_peers_holds_a_second_ledger(model, seed):
+@pytest.mark.parametrize(("model", "seed", "run_seed"), [("authority", 694, 1), ("hub", 280, 280)])
+def test_an_office_that_is_back_and_still_waits_for_its_peers_holds_a_second_ledger(monkeypatch, model, seed, run_seed):
+    schedule = replace(draw_emergency_schedule(model, seed), seed=run_seed)
+    monkeypatch.setattr("emergencies.draw_emergency_schedule", lambda *_: schedule)
     facts, wrong = judged(model, seed)
 
     assert ("split" in facts, wrong) == (True, [])
