@@ -108,7 +108,7 @@ findings:
           faults.leader-stops.at: [19 s, 20 s 100 ms, 20 s 500 ms]   # not 21 s: see the next run
         values:
           renewals: {is: 300, story: load.marks.renewals.count}
-          by_entry: {is: 53, ask: {metric: lapsed_by_delay}, between: [1, 300]}
+          by_entry: {is: 55, ask: {metric: lapsed_by_delay}, between: [1, 300]}
       - run: renewal-storm                # a later crash, which delays no renewal past the deadline
         set: ["offices=[DE, EM, CH, FR]", consensus.protocol=tendermint, consensus.first_leader=DE, faults.leader-stops.at=21 s]
         seeds: 1008
@@ -452,7 +452,7 @@ findings:
         seeds: 1
         vary: {leader: all, faults.leader-stops.at: [30 s, 1 min, 80 s]}
         values:
-          pbft_data: {is: 15.7 kB, ask: {metric: wire_bytes_per_entry}, between: [12.0 kB, 18.0 kB]}
+          pbft_data: {is: 15.6 kB, ask: {metric: wire_bytes_per_entry}, between: [12.0 kB, 18.0 kB]}
       - run: larger-signatures
         where: {consensus: pbft, costs: ed25519}
         seeds: 1
@@ -601,7 +601,7 @@ findings:
           members: {is: 20, story: offices, count: all}
           validators: {is: 7, story: consensus.validators, count: all}
           stopped: {is: 3, fault: three-stop, pick: offices, count: all}
-          entered: {is: 54 s, step: second-filing, pick: decided, between: [50 s, 60 s]}
+          entered: {is: 51 s, step: second-filing, pick: decided, between: [50 s, 60 s]}
           back: {is: 50 s, fault: three-stop, pick: ended, incidental: true}
 
   # ---- use cases ------------------------------------------------------------------------------------
