@@ -27,7 +27,9 @@ def test_the_oracle_notices_what_a_report_leaves_out(monkeypatch, name, wrong):
     assert any(judged("hub", seed)[1] for seed in range(1, 20))
 
 
-@pytest.mark.parametrize(("model", "seed", "run_seed"), [("authority", 694, 1), ("hub", 280, 280)])
+@pytest.mark.parametrize(
+    ("model", "seed", "run_seed"), [("authority", 694, 1), ("authority", 1287, 1287), ("hub", 280, 280)]
+)
 def test_an_office_that_is_back_and_still_waits_for_its_peers_holds_a_second_ledger(monkeypatch, model, seed, run_seed):
     schedule = replace(draw_emergency_schedule(model, seed), seed=run_seed)
     monkeypatch.setattr("emergencies.draw_emergency_schedule", lambda *_: schedule)

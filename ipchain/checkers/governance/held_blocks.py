@@ -56,7 +56,9 @@ class BlockTree:
             self._stopped_offices.discard(event.office)
             self._set_head(now, event.office, event.head)
         elif type(event) is LedgerShown and event.up and event.office in self._stopped_offices:
-            self._set_head(now, event.office, event.head)  # it has started again, and still waits for its peers
+            # It has started again, and still waits for its peers.
+            self._add_unreported_refounding(event.head)
+            self._set_head(now, event.office, event.head)
         elif type(event) is OfficeStopped:
             self._stopped_offices.add(event.office)
         elif type(event) is Refounded:
@@ -97,6 +99,23 @@ class BlockTree:
         self.heads = {office: head for office, head in self.heads.items() if office not in self._stopped_offices}
         for office, head in self.heads.items():
             self._set_head(now, office, head)
+
+    def _add_unreported_refounding(self, head: str) -> None:
+        """Add a refounding's block if it is this head. No office reports it before the new ledger has started."""
+        for at, refounding in self.refoundings.values():
+            if refounding.block == head and head not in self.blocks:
+                self.blocks[head] = BlockCommitted(
+                    office=refounding.office,
+                    height=refounding.last_block + 1,
+                    block=head,
+                    previous=refounding.head,
+                    batch="",
+                    state_root="",
+                    proposer=refounding.by,
+                    entries=(),
+                    ledger_time=at,
+                    certified_by=(),
+                )
 
     def _set_head(self, now: Micros, office: OfficeId, head: str) -> None:
         """Record the office's last block, and look for the lowest height at which its chain forks from the others."""
