@@ -63,3 +63,14 @@ def test_an_old_or_absent_python_gets_the_remedy(variables, tmp_path):
     assert make.returncode != 0
     assert "make PYTHON=" in make.stderr
     assert "was chosen" not in make.stdout
+
+
+def test_an_existing_environment_keeps_its_python(tmp_path):
+    """`venv` over the environment of another Python would pair that program with this one's standard library."""
+    write_python(tmp_path, "python3", (3, 12))
+    environment_python = tmp_path / "venv/bin/python"
+    environment_python.parent.mkdir(parents=True)
+    environment_python.write_text('#!/bin/sh\n[ "$3" = --version ] && exit\necho "the environment was used"; exit 1\n')
+    environment_python.chmod(0o755)
+
+    assert "the environment was used" in make_demo(tmp_path).stdout
