@@ -29,6 +29,7 @@ _REGROUPED: Final = {
     ("scenario", "scenario.checking"): "advice limits placement references registry_rules times",
     ("scenario", "scenario.completing"): "captions display_names guarantees lone_server replayed_loads requirements",
     ("scenario", "scenario.describing"): "explain fit_forecast json_schema lexicon reference vote_forecast writer",
+    ("scenario_driver", "scenario"): "partitions",
     ("experiment", "answers"): "figures replays standard_questions suspects",
     ("report", "sentences"): "moments visible_text",
     ("experiment", "experiment.facts"): "imported joined_law overload run_facts run_law run_registers stalls",

@@ -104,9 +104,25 @@ It is the longest of these, and so about 2 to 4 s with the default settings:
   on a lossy network, plus half the leader's timeout;
 - three times the first decile of the latencies before the first fault, if there are ten or more.
 
-A queue lengthens latencies, but not the gaps between commits.
-So for `downtime` the last item is three times the median gap before the first fault, if there are five or more.
-If a gap includes a failover of the leader, only that item and 1 s then apply.
+## Downtime and the quorum
+
+Whether a quorum exists follows from the faults and the routes; whether it works must be observed.
+The ledger, or one office (`at_office`), is down in these periods:
+
+| Period | From | Until |
+| --- | --- | --- |
+| no quorum | too few offices run and reach one another, the office is outside the quorum, or a hub reaches under half of the running validators | that ends |
+| failover | the leader or the quorum is lost, and a request waits; under Raft also without one | the next commit |
+| no progress | requests wait inside the quorum and none is committed for `measure.deadline`; under a fault that slows or disturbs the quorum, for the ordinary latency of the settings | the next commit |
+
+The first election does not count, nor does a wait for a faulty endorser.
+Days that the calendar skips count without a quorum, and in a wait beyond the deadline.
+Reports give the office with the most downtime beside the ledger.
+
+PBFT, HotStuff, Tendermint and authority replace a leader only when a request waits, and only requests show the effect of loss or delay.
+If such a fault meets no request, the value is a lower bound.
+A limit is then NOT TESTED only if counting all of that time would break it.
+A rotating protocol meets a crashed leader more often under load, so compare `downtime.max` across loads.
 
 ## Statistics and filters
 
@@ -130,9 +146,7 @@ _NOTES: Final = {
     "throughput": "The minimum, the maximum and percentiles are over whole seconds. A limit whose window has no load "
     "uses all of its window. The detail `whole run` includes the time without load.",
     "availability": "`measure.deadline` sets this time.",
-    "downtime": "A period counts in full, and the wait for the first leader does not count. It is not measured "
-    "unless a request reaches a running office or all are down. It is a lower bound, even at 0, if a request waits at "
-    "the end and none was served since a fault last began or ended.",
+    "downtime": "See [downtime and the quorum](#downtime-and-the-quorum).",
     "messages_per_final": "Lost messages count too. With few requests, it describes an idle protocol.",
     "messages_per_decision": "With few requests, it describes an idle protocol. "
     "A comparison also has each kind of message, as in `messages_per_block.Prepare`.",

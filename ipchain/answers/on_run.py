@@ -541,7 +541,7 @@ def _name_metric(run: RunFacts, check: Limit) -> LocalizedText:
 
 def _describe_unfinished(check: Limit, reading: MetricReading) -> Sentence:
     """Say how many of the samples were not over, in the words of their subject."""
-    key = f"unfinished-{check.metric}"
+    key = f"unfinished-{check.metric}" if reading.unfinished else f"unobserved-{check.metric}"
     if key not in question_clause:
         key = "unfinished"
     return question_clause(key, count=Count(reading.unfinished), total=Count(reading.samples))

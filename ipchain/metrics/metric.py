@@ -312,6 +312,14 @@ def intersect_windows(first: Sequence[Window], second: Sequence[Window]) -> Iter
             second_index += 1
 
 
+def subtract_windows(windows: Sequence[Window], holes: Sequence[Window]) -> list[Window]:
+    """Remove the holes from the windows. Both are sorted and disjoint."""
+    if not windows:
+        return []
+    edges = [0, *(edge for hole in holes for edge in hole), windows[-1][1]]
+    return list(intersect_windows(windows, list(zip(edges[::2], edges[1::2], strict=True))))
+
+
 def measure_overlap(first: Micros, last: Micros, windows: Sequence[Window], clock: RunClock = CONTINUOUS) -> Micros:
     """Return how much of the span from `first` until `last` lies inside the sorted, disjoint windows."""
     overlap_us = 0

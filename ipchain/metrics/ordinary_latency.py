@@ -44,7 +44,7 @@ def estimate_ordinary_latency(scenario: Scenario) -> Micros:
     message_delays = 2 * max(1, model.delays_for(len(consensus.members))) + 2
     latency_us = interval_us + consensus.relay_window_us + message_delays * _estimate_message_delay(scenario)
     latency_us += _estimate_client_round_trip(scenario)
-    if _is_lossy(scenario.network):  # a lost message is sent again well before the leader is suspected
+    if is_lossy(scenario.network):  # a lost message is sent again well before the leader is suspected
         latency_us += model.message_table.leader_timeout_us(consensus.settings) // 2
     return max(MIN_ORDINARY_LATENCY_US, 2 * interval_us, latency_us)
 
@@ -85,6 +85,7 @@ def _estimate_message_delay(scenario: Scenario) -> Micros:
     return delay_us + _JITTER_MARGIN * jitter_us + transmission_us + processing_us + fixed_us
 
 
-def _is_lossy(network: Network) -> bool:
+def is_lossy(network: Network) -> bool:
+    """Return whether the network loses messages without any fault."""
     has_measured_loss = any(samples.loss for samples in network.samples.values())
     return bool(network.loss) or has_measured_loss or any(link.loss for link in network.links)

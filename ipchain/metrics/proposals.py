@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.metrics.downtime import bind_downtime
+from ipchain.metrics.downtime import create_service_folds, find_downtime
 from ipchain.metrics.metric import (
     BulkFold,
     Folds,
@@ -107,7 +107,7 @@ def _build_rule(folds: Folds, *, until_last_commit: bool) -> StatisticRule:
     """Build the rule for the time from a proposal until the first office has committed it, or until all have."""
     decisions = folds.get_or_create(DecisionLatencies)
     classifier = get_request_tracker(folds).classifier
-    get_downtime = bind_downtime(folds)
+    create_service_folds(folds)
 
     def compute(stat: str, sample_filter: SampleFilter) -> Reading:
         end = sample_filter.end
@@ -117,7 +117,7 @@ def _build_rule(folds: Folds, *, until_last_commit: bool) -> StatisticRule:
             waits = classifier.classify(finished, _add_omitted_time(decisions.list_open_waits(end), clock))
         else:
             waits = Waits(_add_omitted_time(decisions.to_first_commit, clock))
-        down_since = get_downtime(end).open_since
+        down_since = find_downtime(folds, end).open_since
         is_down = down_since is not None and measure_overlap(down_since, end, sample_filter.windows) > 0
         return read_durations(stat, *select_waits(waits, sample_filter), has_unseen_wait=is_down)
 

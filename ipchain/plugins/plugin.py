@@ -65,6 +65,7 @@ class Description(Struct, frozen=True, omit_defaults=True):
     - `takes_turns`: a governance rule has a `turn` parameter.
     - `chambers`: what a governance rule has returned so far in each turn, by the weights that it was given.
     - `programs`: the SHA-256 and name of each input file in the command of a protocol that runs in another process.
+    - `elects_when_idle`: a protocol replaces a lost leader even if no request waits.
     """
 
     meaning: str = ""
@@ -83,6 +84,7 @@ class Description(Struct, frozen=True, omit_defaults=True):
     takes_turns: bool = False
     chambers: dict[str, Annotated[tuple[tuple[StoredChamber, ...], ...], Meta(min_length=1)]] = {}
     programs: tuple[str, ...] = ()
+    elects_when_idle: bool = False
 
 
 @dataclass(frozen=True, slots=True)

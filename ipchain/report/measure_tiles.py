@@ -41,6 +41,7 @@ _QUALIFIED_FACTS: Final = {
     "at-first": "rule",
     "blocks-some": "clause",
     "undecided": "motions",
+    "with-worst-office": "clause",
     "on-all-ledgers": "clause",
 }
 """The clauses that qualify another clause, with the name of the fact that holds it."""

@@ -15,6 +15,7 @@ from msgspec import Struct
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import BufferedRandomStream, RandomStream
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.partitions import Pair
 from ipchain.scenario.sections.network import Jitter, Link, Network, compute_delays
 from ipchain.scenario_driver import network as model
 from ipchain.scenario_driver.network import DirectedLink, combine_probabilities, scale_probability
@@ -22,7 +23,6 @@ from ipchain.scenario_driver.network import DirectedLink, combine_probabilities,
 if TYPE_CHECKING:
     import networkx as nx
 
-Pair = tuple[OfficeId, OfficeId]
 Groups = tuple[tuple[OfficeId, ...], ...]
 
 

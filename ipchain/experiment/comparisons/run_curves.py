@@ -10,7 +10,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.downtime import find_downtime
+from ipchain.metrics.downtime import find_downtime, read_downtime
 from ipchain.metrics.entries import count_per_window
 from ipchain.metrics.metric import SampleFilter, Window, sum_window_lengths
 from ipchain.metrics.requests import RequestTracker, collect_waits, find_commit_time, get_request_tracker
@@ -37,6 +37,7 @@ class RunCurves(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `quantiles_us` are the commit latencies at the ranks `list_quantile_ranks(committed_count)`. They cover the same
       requests as the metric, of which `pending_count` were still stuck at the end.
     - `downtime` has the periods that the metric counts; with several ledgers, those of the one that was down longest.
+      `worst_office_downtime_us` is the greatest total of any office; None before release 0.6.0.
     - `at_crashed_office` counts the measured requests that were due at a crashed office. They are the majority of the
       requests at or above each statistic in `decided_by_crash`.
     """
@@ -51,6 +52,7 @@ class RunCurves(Struct, frozen=True, kw_only=True, omit_defaults=True):
     downtime: tuple[Window, ...] = ()
     at_crashed_office: int = 0
     decided_by_crash: tuple[str, ...] = ()
+    worst_office_downtime_us: Micros | None = None
 
 
 def list_quantile_ranks(count: int) -> list[int]:
@@ -92,6 +94,7 @@ def record_curves(facts: RunFacts) -> RunCurves:
         downtime=max(map(_list_downtime, ledgers), key=sum_window_lengths),
         at_crashed_office=len(crash_waits_us),
         decided_by_crash=_find_decided_statistics([*latencies_us, *open_waits_us], crash_waits_us),
+        worst_office_downtime_us=max(map(_measure_worst_office, ledgers)),
     )
 
 
@@ -157,3 +160,11 @@ def _list_downtime(ledger: RunFacts) -> tuple[Window, ...]:
     warm_up_us = ledger.scenario.warm_up_us
     periods = find_downtime(ledger.result.folds, ledger.end_us).periods
     return tuple((max(since, warm_up_us), until) for since, until in periods if until > warm_up_us)
+
+
+def _measure_worst_office(ledger: RunFacts) -> Micros:
+    """Measure the downtime, after the warm-up, of the office that had the most."""
+    end_us = ledger.end_us
+    after_warm_up = SampleFilter(((ledger.scenario.warm_up_us, end_us + 1),), end_us, clock=ledger.scenario.clock)
+    accounts = (find_downtime(ledger.result.folds, end_us, office) for office in ledger.profiles)
+    return max(int(read_downtime(account, "total", after_warm_up).value or 0) for account in accounts)

@@ -198,6 +198,8 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
         yield Paragraph(metric.definition)
         yield _build_estimate_table(metric, interval_heading)
         yield SentenceLines(tuple(describe_cell_outliers(metric, Localizer(ENGLISH))))
+        if metric.metric == "downtime" and any(cell.worst_office_downtime_us for cell in summary.cells):
+            yield _build_worst_office_table(summary)
 
         if metric.differences:
             headings = (f"Minus {summary.name_baseline()}", "Pairs", "Mean difference", interval_heading, "p, adjusted")
@@ -206,6 +208,15 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
         effect_rows = [_format_effect_row(effect, metric) for effect in summary.only if effect.figure == metric.name]
         if effect_rows:
             yield Table(("When only this changes", "and this stays", "Mean change", interval_heading), effect_rows)
+
+
+def _build_worst_office_table(summary: ComparisonSummary) -> Table:
+    rows = [
+        (cell.name, format_table_amount(cell.worst_office_downtime_us, unit="us"))
+        for cell in summary.cells
+        if cell.worst_office_downtime_us is not None
+    ]
+    return Table(("Cell", "Mean downtime of the worst office"), rows)
 
 
 def _build_estimate_table(metric: FigureTold, interval_heading: str) -> Table:

@@ -144,6 +144,9 @@ def _list_first_columns(
     compared_names = {compared.metric for compared in (*asked_metrics, *summary.figures) if compared}
     if has_downtime and _DOWNTIME.metric not in compared_names and set(cells) <= page_data.curves.keys():
         yield _Column(_build_downtime_column(page_data, cells, words), _DOWNTIME)
+    shows_downtime = has_downtime or _DOWNTIME.metric in compared_names
+    if shows_downtime and any(cell.worst_office_downtime_us for cell in summary.cells):
+        yield _Column(_build_worst_office_column(summary, words))
     if any(cell.offered_load is not None and cell.requests for cell in summary.cells):
         yield _Column(_build_committed_column(summary, words), COMMITTED_SHARE)
 
@@ -180,6 +183,15 @@ def _build_downtime_column(page_data: ComparisonPageData, cells: Sequence[str], 
             text = mark_lower_bound(text)
         fields[cell] = GridCell(text, bar=AmountBar(fmean(totals_us), run_values=totals_us if len(runs) > 1 else ()))
     return words.say("comparison.head-mean-downtime"), fields
+
+
+def _build_worst_office_column(summary: ComparisonSummary, words: Localizer) -> GridColumn:
+    fields = {}
+    for cell in summary.cells:
+        mean_us = cell.worst_office_downtime_us
+        text = words.say("charts.no_samples") if mean_us is None else format_localized_amount(mean_us, "us", words)
+        fields[cell.name] = GridCell(text)
+    return words.say("comparison.head-worst-office"), fields
 
 
 def _build_committed_column(summary: ComparisonSummary, words: Localizer) -> GridColumn:

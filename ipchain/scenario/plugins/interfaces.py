@@ -164,7 +164,7 @@ def _inspect_protocol(plugin: Plugin, definition: Any) -> dict[str, object]:
         "quorums": [call_plugin(name, quorum, members) for members in sizes],
         "tolerated": tolerated,
     }
-    for key in ("smallest", "changes_members", "reports_quorums", "leader_timeout_us"):
+    for key in ("smallest", "changes_members", "reports_quorums", "leader_timeout_us", "elects_when_idle"):
         if hasattr(definition, key):
             facts[key] = getattr(definition, key)
     return facts

@@ -1,0 +1,36 @@
+"""How long a protocol's own timers let a failover take."""
+
+from collections.abc import Iterator
+from dataclasses import fields, is_dataclass
+from typing import Any
+
+from msgspec import Struct
+
+from ipchain.consensus.catalogue import MODELS
+from ipchain.names import Micros
+from ipchain.scenario.model import Scenario
+
+
+def iter_durations(settings: Any, suffix: str = "_us") -> Iterator[Micros]:
+    """Yield the values of the fields whose names end so: the timers of a protocol, or the delays of a fault."""
+    if isinstance(settings, Struct):
+        names = settings.__struct_fields__
+    else:
+        names = tuple(field.name for field in fields(settings)) if is_dataclass(settings) else ()
+
+    for name in names:
+        if name.endswith(suffix):
+            value = getattr(settings, name)
+            yield from value if isinstance(value, tuple) else (value or 0,)
+
+
+def find_first_timeout(scenario: Scenario) -> Micros:
+    """Find the longest that the offices of one ledger wait for a leader or a vote, before any backoff."""
+    settings = scenario.consensus.settings
+    leader_timeout_us = MODELS[scenario.consensus.model].message_table.leader_timeout_us(settings)
+    return max(leader_timeout_us, *iter_durations(settings, "_timeout_us"), *iter_durations(settings, "_step_us"), 0)
+
+
+def find_timeout_cap(scenario: Scenario) -> Micros:
+    """Find the longest timeout that backoff can reach; 0 if the protocol has no such setting."""
+    return max(iter_durations(scenario.consensus.settings, "_cap_us"), default=0)
