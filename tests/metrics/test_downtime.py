@@ -3,7 +3,8 @@
 import pytest
 
 import ipchain
-from ipchain.names import SECOND
+from ipchain.names import DAY, SECOND
+from ipchain.trace import LeaderChosen
 
 PROTOCOLS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 LOAD = {"register": {"kind": "trade-mark"}, "share": "equal", "rate": "4 / s", "model": "evenly-spaced"}
@@ -40,17 +41,116 @@ def test_a_partition_without_a_quorum_is_downtime_whoever_believes_that_it_leads
     assert 10 * SECOND - SECOND // 4 <= result.metrics["downtime"].max <= 20 * SECOND
 
 
-def test_every_office_down_is_downtime_without_any_request():
-    downtime = run(duration="6 s", faults=[{"at": "3 s", "for": "500 ms", "crash": "all"}]).metrics["downtime"]
-    assert (downtime.total, downtime.samples) == (SECOND // 2, 1)
+def test_every_office_down_is_downtime_until_there_is_a_leader_again_without_any_request():
+    result = run(duration="8 s", faults=[{"at": "3 s", "for": "500 ms", "crash": "all"}])
+    downtime = result.metrics["downtime"]
+    assert (downtime.samples, downtime.lower_bounds) == (1, ())
+    assert SECOND // 2 + SECOND <= downtime.total <= SECOND // 2 + 3 * SECOND
 
 
-def test_a_fault_that_no_request_meets_is_not_observed():
-    limit = {"limit": {"metric": "downtime", "exactly": "0 s"}}
-    faults = [{"id": "cut", "at": "5 s", "for": "5 s", "partition": HALVES}]
-    expect = [limit, {**limit, "during": "cut"}]
-    result = run(duration="12 s", parties=["Ann"], steps=[file_at("QM", "3 s")], faults=faults, expect=expect)
-    assert [verdict.finding.name for verdict in result.verdicts[:2]] == ["HOLDS", "NOT_TESTED"]
+def list_findings(result, count):
+    return [verdict.finding.name for verdict in result.verdicts[:count]]
+
+
+def limit_downtime(**keys):
+    return {"limit": {"metric": "downtime", **keys}}
+
+
+def test_a_lost_quorum_is_downtime_without_any_request():
+    faults = [{"at": "2 s", "for": "3 min", "crash": ["QM", "QN", "QO"]}]
+    result = run(duration="190 s", consensus="pbft", faults=faults)
+    assert result.metrics["downtime"].total == 180 * SECOND
+
+
+def test_unobserved_time_leaves_a_limit_untested_only_if_all_of_it_would_break_the_limit():
+    faults = [{"at": "2 s", "for": "4 s", "crash": "leader"}]
+    expect = [limit_downtime(at_most="4 s"), limit_downtime(below="4 s"), limit_downtime(above="4 s")]
+    result = run(duration="8 s", consensus="pbft", faults=faults, expect=expect)
+    assert list_findings(result, 3) == ["HOLDS", "NOT_TESTED", "DOES_NOT_HOLD"]
+    assert (result.metrics["downtime"].total, result.metrics["downtime"].lower_bounds) == (0, ("total", "max"))
+
+
+def test_loss_that_no_request_meets_is_unobserved():
+    faults = [{"at": "4 s", "for": "4 s", "loss": "90 %"}]
+    expect = [limit_downtime(below="1 s"), limit_downtime(below="5 s")]
+    steps = [file_at("QM", "1 s"), file_at("QN", "9 s")]
+    result = run(duration="12 s", consensus="pbft", parties=["Ann"], steps=steps, faults=faults, expect=expect)
+    assert list_findings(result, 2) == ["NOT_TESTED", "HOLDS"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(1, 4))
+@pytest.mark.parametrize("load", [[], [{**LOAD, "until": "9 s"}]], ids=["idle", "loaded"])
+def test_the_crash_of_a_raft_leader_is_downtime_until_the_next_election(seed, load):
+    result = run(duration="12 s", seed=seed, load=load, faults=[{"at": "4 s", "for": "5 s", "crash": "leader"}])
+    elected_us = max(at for at, _ in result.trace.only(LeaderChosen))
+    assert 0 <= result.metrics["downtime"].total - (elected_us - 4 * SECOND) < SECOND
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("rate", ["12 / min", "4 / s"])
+def test_a_follower_that_is_cut_off_is_down_but_the_ledger_is_not(rate):
+    faults = [{"at": "2 s", "for": "20 s", "partition": {"isolate": "QP"}}]
+    expect = [limit_downtime(exactly="0 s"), limit_downtime(at_office="QP", below="20 s")]
+    load = [{**LOAD, "rate": rate}]
+    result = run(duration="30 s", consensus={"first_leader": "QM"}, load=load, faults=faults, expect=expect)
+    assert list_findings(result, 2) == ["HOLDS", "DOES_NOT_HOLD"]
+    assert result.metrics["downtime"].detail["QN"] == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", [{"crash": "QM"}, {"partition": {"isolate": "QM"}}])
+def test_a_hub_that_serves_at_most_itself_leaves_the_ledger_down(fault):
+    load = [{**LOAD, "rate": "1 / s", "at_offices": ["QM"]}]
+    faults = [{"at": "2 s", "for": "10 s", **fault}]
+    result = run(duration="15 s", consensus={"protocol": "hub", "first_leader": "QM"}, load=load, faults=faults)
+    assert 10 * SECOND <= result.metrics["downtime"].total <= 11 * SECOND
+
+
+def test_days_that_are_skipped_without_a_quorum_are_downtime():
+    steps = [file_at("QP", "2 s"), {"at": "3 s", "jump": "30 days"}]
+    faults = [{"at": "1 s", "for": "4 s", "crash": ["QM", "QN", "QO"]}]
+    result = run(duration="12 s", consensus="pbft", parties=["Ann"], steps=steps, faults=faults)
+    assert result.metrics["downtime"].total // DAY == 30
+
+
+def test_a_crashed_follower_does_not_make_the_first_election_downtime():
+    assert run(duration="5 s", faults=[{"at": "0 s", "crash": "QP"}]).metrics["downtime"].total == 0
+
+
+def link(*pairs):
+    return {"topology": "links", "links": [{"between": list(pair)} for pair in pairs]}
+
+
+STAR = link(("QP", "QM"), ("QP", "QN"), ("QP", "QO"))
+RING = link(("QM", "QN"), ("QN", "QO"), ("QO", "QP"), ("QP", "QM"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("network", "fault", "down_s"),
+    [
+        (STAR, {"crash": "QP"}, 10),
+        (STAR, {"pause": "QP"}, 10),
+        (STAR, {"partition": {"isolate": "QP"}}, 10),
+        (STAR, {"loss": {"office": "QP", "share": "100 %"}}, 10),
+        (STAR, {"crash": "QO"}, 0),
+        (RING, {"crash": "QP"}, 0),
+    ],
+)
+def test_the_quorum_follows_the_routes(network, fault, down_s):
+    faults = [{"at": "2 s", "for": "10 s", **fault}]
+    keys = {"duration": "25 s", "consensus": {"protocol": "pbft", "first_leader": "QM"}, "network": network}
+    assert run(**keys, faults=faults).metrics["downtime"].total == down_s * SECOND
+
+    probed = run(**keys, faults=faults, parties=["Ann"], steps=[file_at("QN", "3 s")])
+    assert (probed.metrics["time_to_final"].max > 9 * SECOND) == bool(down_s)
+
+
+def test_an_office_that_is_excluded_for_its_clock_is_down():
+    faults = [{"at": "2 s", "for": "5 s", "clock_skew": {"office": "QP", "by": "1 h"}}]
+    downtime = run(duration="10 s", consensus="pbft", faults=faults).metrics["downtime"]
+    assert (downtime.total, downtime.detail["QP"]) == (0, 5 * SECOND)
 
 
 def test_a_request_at_a_crashed_office_is_no_downtime():
@@ -86,23 +186,17 @@ def test_a_queue_before_the_fault_hides_no_outage():
     assert result.metrics["downtime"].max >= 8 * SECOND
 
 
-def test_a_quorum_lost_just_before_the_end_decides_no_limit():
+def test_a_quorum_lost_just_before_the_end_passes_no_limit():
     limits = [
         {"metric": "downtime", "exactly": "0 s"},
+        {"metric": "downtime", "below": "1 min"},
         {"metric": "proposal_to_first_commit", "stat": "max", "below": "1 s"},
     ]
     faults = [{"at": "5 s", "crash": ["QM", "QN"]}]
     expect = [{"limit": limit} for limit in limits]
     result = run(duration="6 s", consensus="pbft", load=[LOAD], faults=faults, expect=expect)
-    assert [verdict.finding.name for verdict in result.verdicts[:2]] == ["NOT_TESTED", "NOT_TESTED"]
-    assert (result.metrics["downtime"].total, "total" in result.metrics["downtime"].lower_bounds) == (0, True)
-
-
-def test_requests_at_a_crashed_office_do_not_observe_its_peers():
-    faults = [{"id": "outage", "at": "3 s", "for": "5 s", "crash": ["QM", "QN", "QO"]}]
-    expect = [{"limit": {"metric": "downtime", "exactly": "0 s"}, "during": "outage"}]
-    result = run(duration="15 s", parties=["Ann"], steps=[file_at("QM", "4 s")], faults=faults, expect=expect)
-    assert result.verdicts[0].finding.name == "NOT_TESTED"
+    assert list_findings(result, 3) == ["DOES_NOT_HOLD", "NOT_TESTED", "NOT_TESTED"]
+    assert (result.metrics["downtime"].total, "total" in result.metrics["downtime"].lower_bounds) == (SECOND, True)
 
 
 @pytest.mark.parametrize(

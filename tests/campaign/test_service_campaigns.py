@@ -1,0 +1,37 @@
+"""Samples of the campaigns on downtime and liveness, and a wrong account that the probes must expose."""
+
+from itertools import product
+
+import downtime_probes
+import permanent_faults
+import pytest
+from downtime_probes import FAULTS, LOADS, PROTOCOLS, Case
+
+from ipchain.metrics.service import Service
+
+pytestmark = pytest.mark.slow
+
+CASES = [Case(*choice) for choice in product(PROTOCOLS, FAULTS, LOADS)]
+
+
+def judge(case):
+    return downtime_probes.judge_probes(case, downtime_probes.send_probes(case))
+
+
+@pytest.mark.sampled_in_ci(16)
+@pytest.mark.parametrize("case", CASES, ids=lambda case: "-".join(case[:3]))
+def test_probes_agree_with_the_account_of_their_office(case):
+    verdicts = judge(case)
+    assert sum(verdict.endswith("downtime") for verdict in verdicts) == KNOWN_DISAGREEMENTS.get(case[:3], 0)
+
+
+def test_the_probes_expose_an_account_without_failovers(monkeypatch):
+    monkeypatch.setattr(Service, "_iter_failovers", lambda *_: ())
+    monkeypatch.setattr(Service, "_leaderless", [])
+    assert "missed downtime" in judge(Case("pbft", "leader crash", "6/min"))
+
+
+@pytest.mark.sampled_in_ci(5)
+@pytest.mark.parametrize("seed", range(1, 31))
+def test_tolerated_permanent_faults_raise_no_false_alarm(seed):
+    assert permanent_faults.judge_liveness(permanent_faults.draw_scenario(seed)).finding.name == "HOLDS"

@@ -1,0 +1,165 @@
+"""`liveness` on whole runs: under faults that last, with long timeouts, and with failovers that a bug disables."""
+
+import pytest
+
+from ipchain.consensus.authority.core import AuthorityCore
+from ipchain.consensus.hotstuff.core import HotStuffCore
+from ipchain.consensus.pbft.view_timer import ViewTimer
+from ipchain.consensus.raft import election
+from ipchain.consensus.tendermint.core import TendermintCore
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.facts.stalls import has_stalled
+from ipchain.experiment.runner import run as simulate
+from ipchain.scenario.loader import parse
+
+LIVENESS = "registers-agree-after-faults"
+FOUR_OFFICES = "offices: [EM, GB, JP, US]\n"
+WITH_INVENTED_OFFICE = "offices: {EM: {}, GB: {}, JP: {}, QM: {name: Examplia, near: US}}\n"
+
+
+def run(text):
+    scenario, problems = parse(f"ipchain: 1\ntitle: Liveness\n{text}", "liveness")
+    assert scenario, problems
+    return simulate(scenario, keep_messages=False)
+
+
+def find_liveness(result):
+    return next(verdict for verdict in result.verdicts if verdict.id in {LIVENESS, "live"})
+
+
+def judge(text):
+    """Return the findings of the run and of its liveness check."""
+    result = run(text)
+    return result.finding.name, find_liveness(result).finding.name
+
+
+def disable_failover(protocol, monkeypatch):
+    def do_nothing(*_):
+        return None
+
+    on_timeout = election.on_timeout
+
+    def campaign_only_at_start(replica, now, effects):
+        if replica.term == 0:
+            on_timeout(replica, now, effects)
+
+    target, name, replacement = {
+        "raft": (election, "on_timeout", campaign_only_at_start),
+        "pbft": (ViewTimer, "on_timer", do_nothing),
+        "hotstuff": (HotStuffCore, "_check_progress", do_nothing),
+        "tendermint": (TendermintCore, "_proposal_is_late", do_nothing),
+        "authority": (AuthorityCore, "_check_progress", do_nothing),
+    }[protocol]
+    monkeypatch.setattr(target, name, replacement)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["raft", "pbft", "hotstuff", "tendermint", "authority"])
+def test_a_disabled_failover_fails_without_any_expectation(protocol, monkeypatch):
+    text = FOUR_OFFICES + f"consensus: {protocol}\nload: {{rate: 6/min, until: 30 s}}\n"
+    text += "faults: [{at: 10 s, crash: leader}]"
+    assert judge(text) == ("HOLDS", "HOLDS")
+    disable_failover(protocol, monkeypatch)
+    assert judge(text) == ("DOES_NOT_HOLD", "DOES_NOT_HOLD")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "fault",
+    [
+        "{at: 0 s, byzantine: {office: QM, behaviour: silent}}",
+        "{at: 5 s, pause: QM}",
+        "{at: 5 s, partition: {isolate: QM}}",
+        "{at: 5 s, disk: {office: QM, what: full}}",
+        "{at: 5 s, for: 135 s, crash: QM}",
+    ],
+)
+def test_a_disabled_failover_fails_under_every_tolerated_fault_even_if_that_ends(fault, monkeypatch):
+    disable_failover("pbft", monkeypatch)
+    text = WITH_INVENTED_OFFICE + "consensus: {protocol: pbft, first_leader: QM}\nduration: 160 s\n"
+    text += f"load: {{rate: 12/min, at_offices: [GB], until: 30 s}}\nfaults: [{fault}]"
+    assert judge(text) == ("DOES_NOT_HOLD", "DOES_NOT_HOLD")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "text",
+    [
+        FOUR_OFFICES + "consensus: pbft\nduration: 200 s\nload: {rate: 0.2/s, at_offices: [GB, JP]}\n"
+        "faults: [{at: 10 s, crash: EM}]",
+        "offices: [EM, GB, JP, US, KR]\nload: {rate: 0.5/s, until: 30 s}\nfaults: [{at: 10 s, crash: leader}]",
+        WITH_INVENTED_OFFICE + "consensus: {protocol: pbft, first_leader: QM}\nduration: 2 min\n"
+        "load: {rate: 1/s, until: 30 s}\nfaults: [{at: 5 s, byzantine: {office: QM, behaviour: equivocate}}]",
+        "offices: [EM, GB, JP, US, KR]\nduration: 60 s\nload: {rate: 2/s}\nfaults: [{at: 10 s, for: 15 s, crash: leader}]",
+        FOUR_OFFICES + "duration: 10 s\nload: {rate: 1/s}\nfaults: [{at: 2 s, loss: 5%}]",
+        FOUR_OFFICES
+        + "duration: 20 s\nload: {rate: 1/s}\nfaults: [{at: 2 s, partition: {isolate: JP, every: 1500 ms}}]",
+    ],
+    ids=["primary-crashes", "leader-crashes", "always-byzantine", "one-minute", "lasting-loss", "flapping"],
+)
+def test_it_holds_as_soon_as_the_quorum_makes_progress(text):
+    assert judge(f"{text}\nexpect: [{{id: live, always: liveness}}]") == ("HOLDS", "HOLDS")
+
+
+@pytest.mark.slow
+def test_a_quorum_that_stands_still_never_passes_even_within_its_timeouts():
+    text = FOUR_OFFICES + "consensus: {first_leader: EM, election_timeout: [10 min, 20 min]}\nduration: 200 s\n"
+    result = run(text + "load: {rate: 0.2/s, at_offices: [GB, JP]}\nfaults: [{at: 10 s, crash: leader}]")
+    assert (result.finding.name, find_liveness(result).finding.name) == ("NOT_TESTED", "NOT_TESTED")
+    assert has_stalled(RunFacts(result))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("end", ["", ", for: 20 s"], ids=["permanent", "passing"])
+@pytest.mark.parametrize(
+    "settings",
+    [
+        "protocol: raft, election_timeout: [3 min, 4 min], heartbeat: 10 s",
+        "protocol: pbft, view_change_timeout: 3 min, view_change_timeout_cap: 5 min",
+        "protocol: hotstuff, pacemaker_timeout: 3 min, pacemaker_timeout_cap: 5 min",
+        "protocol: tendermint, propose_timeout: 3 min",
+        "protocol: authority, turn_timeout: 3 min, turn_timeout_cap: 5 min",
+    ],
+)
+def test_a_failover_within_long_timeouts_does_not_fail(settings, end):
+    text = FOUR_OFFICES + f"consensus: {{{settings}, first_leader: EM}}\nduration: 8 min\n"
+    text += f"load: {{rate: 6/min, at_offices: [GB], until: 40 s}}\nfaults: [{{at: 10 s{end}, crash: leader}}]"
+    assert judge(text) == ("HOLDS", "HOLDS")
+
+
+def test_a_stated_bound_applies_under_a_permanent_fault():
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 12 s\nload: {rate: 1/s, at_offices: [GB]}\n"
+    text += "faults: [{at: 2 s, crash: EM}]\nexpect: [{id: live, always: liveness, within: LIMIT}]"
+    assert judge(text.replace("LIMIT", "3 s")) == ("DOES_NOT_HOLD", "DOES_NOT_HOLD")
+    assert judge(text.replace("LIMIT", "6 s")) == ("HOLDS", "HOLDS")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", ["loss: 95%", "latency: {delay: 10 min}", "crash: [EM, GB]"])
+def test_a_stall_under_a_fault_that_no_protocol_tolerates_fails_no_run(fault):
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 200 s\nload: {rate: 6/min, until: 30 s}\n"
+    result = run(text + f"faults: [{{at: 10 s, {fault}}}]")
+    assert (result.finding.name, find_liveness(result).finding.name) == ("HOLDS", "NOT_TESTED")
+    assert has_stalled(RunFacts(result))
+
+
+def test_a_permanent_fault_that_no_request_meets_is_not_tested():
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 20 s\nload: {rate: 1/s, until: 3 s}\n"
+    liveness = find_liveness(run(text + "faults: [{at: 10 s, crash: leader}]"))
+    assert (liveness.finding.name, liveness.observed.key) == ("NOT_TESTED", "agree.no-request")
+
+
+@pytest.mark.slow
+def test_a_wait_for_a_faulty_endorser_is_neither_a_violation_nor_downtime():
+    text = FOUR_OFFICES + "consensus: {first_leader: EM}\nduration: 200 s\ngovernance: {endorse: {register: 4}}\n"
+    result = run(text + "load: {rate: 6/min, until: 40 s}\nfaults: [{at: 10 s, crash: US}]")
+    liveness = find_liveness(result)
+    assert (liveness.finding.name, liveness.observed.key) == ("NOT_TESTED", "agree.no-endorser")
+    assert RunFacts(result).ledger_downtime.periods == []
+
+
+@pytest.mark.slow
+def test_a_backlog_that_drains_under_a_permanent_fault_is_progress():
+    text = FOUR_OFFICES + "consensus: {protocol: pbft, block_size: 1}\nduration: 200 s\n"
+    text += "load: {rate: 8/s, at_offices: [GB, JP], until: 10 s}\nfaults: [{at: 2 s, crash: US}]"
+    assert judge(text) == ("HOLDS", "HOLDS")
