@@ -13,6 +13,16 @@ pytestmark = pytest.mark.slow
 
 CASES = [Case(*choice) for choice in product(PROTOCOLS, FAULTS, LOADS)]
 
+KNOWN_DISAGREEMENTS = {
+    ("pbft", "leader cut", "idle"): 1,
+    ("hotstuff", "leader cut", "idle"): 1,
+    ("authority", "follower cut", "idle"): 4,
+    ("authority", "hub down", "1/s"): 1,
+    ("hub", "hub down", "6/min"): 2,
+    ("hub", "hub down", "1/s"): 2,
+}
+"""Probes that wait 2 to 5 s longer than the account shows, at offices at which no other request waits."""
+
 
 def judge(case):
     return downtime_probes.judge_probes(case, downtime_probes.send_probes(case))

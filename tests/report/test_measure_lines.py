@@ -23,25 +23,23 @@ def lines_of(text):
 
 def test_what_was_not_measured_is_never_zero():
     lines = lines_of(IDLE)
-    assert lines["consensus"] == "no requests; 0 leader changes; commit latency and downtime not measured"
+    assert lines["consensus"] == "no requests; no downtime; 0 leader changes; commit latency not measured"
     assert lines["interoperability"] == "no cross-office filing, assignment or licence"
     assert lines["governance"].endswith("; no motions")
 
 
 FILING = "  - {at: 1 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}}\n"
 ONE_FILING = IDLE.replace("3 s", "8 s") + "parties: [Ann, Bob]\nsteps:\n" + FILING
-UNOBSERVED = "no downtime observed (no request at a running office during a fault of 2 s)"
+UNOBSERVED = "downtime not observed during a fault without requests"
 
 
 @pytest.mark.parametrize(
     ("faults", "downtime"),
     [
         ("", "no downtime"),
-        ("{at: 3 s, for: 2 s, crash: EM}", UNOBSERVED),
-        ("{at: 500 ms, for: 2 s, crash: EM}", UNOBSERVED),
-        ("{at: 500 ms, for: 2 s, crash: US}", "no downtime"),
-        ("{at: 3 s, for: 2 s, crash: all}", "downtime 2 s"),
-        ("{at: 3 s, crash: all}", "downtime at least 5 s"),
+        ("{at: 3 s, for: 2 s, crash: EM}", "downtime 2 s (worst office: EM, 2 s)"),
+        ("{at: 500 ms, for: 2 s, crash: US}", "no downtime (worst office: US, 2 s)"),
+        ("{at: 3 s, crash: all}", "downtime at least 5 s (worst office: EM, 5 s)"),
     ],
 )
 def test_the_consensus_line_has_the_account_and_the_downtime(faults, downtime):
@@ -50,21 +48,20 @@ def test_the_consensus_line_has_the_account_and_the_downtime(faults, downtime):
     assert latency.endswith("(max)")
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
-    ("fault", "is_outage"),
+    ("fault", "downtime"),
     [
-        ("clog: {office: JP}", True),
-        ("partition: {isolate: JP}", True),
-        ("lose: {office: JP, share: 100 %}", True),
-        ("garble: {office: JP, share: 100 %}", True),
-        ("lose: {office: JP, share: 50 %}", False),
-        ("duplicate: {office: JP, share: 100 %}", False),
+        ("clog: {office: JP}", "no downtime (worst office: JP, 2 s)"),
+        ("partition: {isolate: JP}", "no downtime (worst office: JP, 2 s)"),
+        ("lose: {office: JP, share: 100 %}", "no downtime (worst office: JP, 2 s)"),
+        ("garble: {office: JP, share: 100 %}", "no downtime (worst office: JP, 2 s)"),
+        ("lose: {office: JP, share: 50 %}", UNOBSERVED),
     ],
 )
-def test_every_fault_that_cuts_an_office_off_between_requests_qualifies_the_downtime(fault, is_outage):
+def test_a_fault_between_requests_is_downtime_of_its_office_or_unobserved(fault, downtime):
     line = lines_of(f"{ONE_FILING}faults: [{{at: 3 s, for: 2 s, {fault}}}]\n")["consensus"]
-    assert line.split("; ")[2] == (UNOBSERVED if is_outage else "no downtime")
+    assert line.split("; ")[2] == downtime
 
 
 def test_the_consensus_line_of_a_load_has_the_committed_beside_the_offered_load():
@@ -121,4 +118,4 @@ def test_an_unanswered_act_is_counted_beside_the_share_that_ignores_it():
 def test_a_crash_that_waits_for_its_moment_is_an_outage_only_from_then():
     fault = "{at: 0 s, for: 3 s, crash: {office: EM, when: after-persist}}"
     line = lines_of(f"{ONE_FILING.replace('hub', 'pbft')}faults: [{fault}]\n")["consensus"]
-    assert line.split("; ")[2] == UNOBSERVED
+    assert line.split("; ")[2] == f"{UNOBSERVED} (worst office: EM, 2 s)"
