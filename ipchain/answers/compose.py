@@ -27,6 +27,7 @@ from ipchain.answers.following import describe_registry_steps
 from ipchain.answers.model import Answer, AnswerDraft, Asked, QuestionReply, StepLine, Tone, Topic, TopicStatement
 from ipchain.answers.remarks import collect_remarks
 from ipchain.answers.replies import localize_reply, reply_to
+from ipchain.answers.settings import describe_pending_endorsements
 from ipchain.answers.steps import describe_step, format_decision_time, list_refusal_rules
 from ipchain.experiment.facts.bottlenecks import list_bottlenecks
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -288,5 +289,6 @@ def _find_caveat(run: RunFacts, failure: TopicStatement | None) -> Sentence | No
     if failure is not None or run.ledgers:
         return None
     if waiting_requests := list_undecided_requests(run):
-        return failures.describe_waiting_requests(run, waiting_requests)
+        requirement = next(describe_pending_endorsements(run), None)
+        return join_clauses((failures.describe_waiting_requests(run, waiting_requests), requirement))
     return faults.describe_untested_fault(run)

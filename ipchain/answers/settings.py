@@ -105,7 +105,7 @@ def add_cause_to_failure(run: RunFacts, failure: TopicStatement) -> TopicStateme
         for statement in list_setting_statements(run):
             if statement.topic != "right":
                 return replace(failure, extra_clause=join_clauses((failure.extra_clause, statement.main_clause)))
-        if requirement := next(_describe_pending_endorsements(run), None):
+        if requirement := next(describe_pending_endorsements(run), None):
             return replace(failure, extra_clause=join_clauses((requirement, failure.extra_clause)))
     return failure
 
@@ -331,7 +331,7 @@ def _describe_missing_endorsements(run: RunFacts, step: Step) -> TopicStatement 
     return TopicStatement("right", summary, detail, source, step.id, result.decided_us)
 
 
-def _describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
+def describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
     """Yield, for each undecided step that needs endorsements, how many offices must sign it."""
     endorsed_verbs = find_acts_needing_endorsement(run.scenario)
     for step in run.scenario.steps:

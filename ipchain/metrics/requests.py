@@ -8,7 +8,7 @@ without an entry, such as a forgery under a revoked key, is decided at its refus
 """
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final, Literal
 
@@ -176,6 +176,10 @@ class RequestTracker(BulkFold):
     def iter_with_references(self) -> Iterator[tuple[str, RequestTimeline]]:
         """Yield each request after its reference, which for a step is the step's id."""
         return ((reference, request) for (_, reference), request in self._by_reference.items())
+
+    def is_executed_only_by(self, request: RequestTimeline, offices: Iterable[OfficeId]) -> bool:
+        """Return whether no other office has executed the request."""
+        return not request.executed_mask & ~sum(self._bits.get(office, 0) for office in offices)
 
     def _close_step(self, now: Micros, event: StepDecided) -> None:
         """If the step was refused, decide those of its requests that no office has executed."""

@@ -15,6 +15,8 @@ from itertools import pairwise
 from operator import attrgetter
 from typing import Final, NamedTuple
 
+from msgspec.structs import replace
+
 from ipchain.consensus.catalogue import MODELS
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.legal_calendar import build_legal_calendar
@@ -68,8 +70,12 @@ class Service:
         forged_steps = find_forged_steps(scenario)
         self._requests: defaultdict[OfficeId, list[RequestTimeline]] = defaultdict(list)
         for reference, request in requests.iter_with_references():
-            if request.office not in byzantine and reference not in forged_steps:
-                self._requests[request.office].append(request)
+            if request.office in byzantine or reference in forged_steps:
+                continue
+            is_unconfirmed = byzantine and requests.is_executed_only_by(request, byzantine)
+            self._requests[request.office].append(
+                replace(request, first_executed_at=None) if is_unconfirmed else request
+            )
 
         self._phases = list(_correct_by_commits(list_phases(scenario, log, end), requests))
         self._start = self._find_end_of_start_up()

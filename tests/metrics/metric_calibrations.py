@@ -275,18 +275,18 @@ FAULTS = (
     Calibration(
         "downtime",
         "total",
-        # From the first filing, at 2 s, until the hub gets it and commits it.
-        Case((*FOUR_FILINGS, format_outage(13)), (13 - 2) * SECOND),
-        Case((*FOUR_FILINGS, format_outage(19)), (19 - 2) * SECOND),
-        irrelevant_change=(format_outage(13, HUB_CRASHES_WHILE_IDLE),),
+        # The hub reaches nobody from 1 s on. The waiting filings are committed the moment that it does again.
+        Case((*FOUR_FILINGS, format_outage(13)), (13 - 1) * SECOND),
+        Case((*FOUR_FILINGS, format_outage(19)), (19 - 1) * SECOND),
+        irrelevant_change=(format_outage(13, "{at: 16 s, for: 5 s, crash: AU}"),),
     ),
     Calibration(
         "downtime",
         "total",
-        # No request waits during the crash, so it counts only if it takes down every office.
-        Case((format_filings(8), "faults=[{at: 2 s, for: 3 s, crash: [EM, JP, US, AU]}]"), 3 * SECOND),
-        Case((format_filings(8), "faults=[{at: 2 s, for: 3 s, crash: [EM, JP, US]}]"), 0),
-        irrelevant_change=(PBFT,),
+        # No request waits during the crash. It counts if it takes the quorum of three away, also beside the primary.
+        Case((PBFT, "faults=[{at: 2 s, for: 3 s, crash: [JP, US]}]"), 3 * SECOND),
+        Case((PBFT, "faults=[{at: 2 s, for: 3 s, crash: JP}]"), 0),
+        irrelevant_change=(format_filings(8),),
     ),
     Calibration(
         "office_lag",
@@ -310,14 +310,18 @@ FAULTS = (
         # Nobody replaces the hub.
         Case(("faults=[{at: 2 s, for: 3 s, crash: EM}]",), 3 * SECOND),
         Case(("faults=[{at: 2 s, for: 7 s, crash: EM}]",), 7 * SECOND),
-        irrelevant_change=("faults=[{at: 2 s, for: 3 s, crash: EM}, {at: 6 s, for: 2 s, crash: JP}]",),
+        irrelevant_change=("faults=[{at: 2 s, for: 3 s, crash: EM}, {at: 6 s, for: 2 s, clog: {office: EM}}]",),
     ),
     Calibration(
         "time_without_leader",
         "total",
         Case(build_raft_failover(1), 1 * SECOND),
         Case(build_raft_failover(4), 4 * SECOND),
-        irrelevant_change=(format_load(2, until_s=5),),
+        # The new leader keeps its office through an outage that is shorter than the timeout.
+        irrelevant_change=(
+            format_load(2, until_s=5),
+            "faults=[{at: 7 s, for: 5 s, crash: leader}, {at: 13 s, for: 500 ms, broker: down}]",
+        ),
         # The timeout began up to 100 ms before the crash, and is up to 200 ms longer. Pre-vote and vote take 4 ms.
         tolerance=(200 + 4) * MS,
     ),

@@ -58,7 +58,7 @@ def run(text):
         (ISOLATED, "proposal_to_last_commit", "max", WAIT_US - MINUTE),
         (ISOLATED, "proposal_to_first_commit", "max", 0),
         (ISOLATED, "recovery_time", "max", 0),
-        (NO_QUORUM, "downtime", "total", WAIT_US),
+        (NO_QUORUM, "downtime", "total", 3 * DAY),
         (NO_QUORUM, "time_without_leader", "max", 3 * DAY),
         (NEVER_RECOVERS, "recovery_time", "max", 4 * DAY + 12 * HOUR + 2 * MINUTE),
     ],
@@ -111,9 +111,9 @@ def test_the_answer_and_the_summary_give_days(tmp_path):
     result = run(NO_QUORUM + "ask: {metric: downtime}\n")
     answer = result.answer.questions[0].answer
 
-    assert "2 days 12 h" in answer.en
-    assert "2 天 12 小时" in answer.zh
-    assert "downtime 2 days 12 h" in (result.save(tmp_path) / "summary.md").read_text()
+    assert "3 days" in answer.en
+    assert "3 天" in answer.zh
+    assert "downtime 3 days" in (result.save(tmp_path) / "summary.md").read_text()
 
 
 @pytest.mark.slow

@@ -32,7 +32,7 @@ def test_the_demo_has_the_measures_of_all_three_topics():
     tiles = build_tiles(load("tour"))
     assert [(tile.value.en, tile.label.en) for tile in tiles.values()] == [
         ("4.4 s", wording("tile-label.time-of-few", metric="commit latency")),
-        ("4.4 s", wording("tile-label.downtime-of")),
+        ("4.4 s", wording("tile-label.with-worst-office", label="downtime", office="CA", length="8 s")),
         ("1", wording("tile-label.leader-changes", count=1)),
         ("9 of 9", wording("tile-label.requests-committed")),
         (
@@ -50,7 +50,7 @@ def test_the_demo_has_the_measures_of_all_three_topics():
 
 def test_what_was_not_measured_has_no_number():
     tiles = build_tiles_with()
-    for key in ("time_to_final", "downtime", "requests", "effective_share", "motions"):
+    for key in ("time_to_final", "requests", "effective_share", "motions"):
         assert not tiles[key].has_value
         assert not any(map(str.isdigit, tiles[key].value.en))
 

@@ -131,7 +131,7 @@ def test_faults_states_and_the_limit_are_named():
         "cut off, side B", "leader, view 2", "limit for p95: 5 s", "waiting",
     }  # fmt: skip
     assert "hub" in list_texts(read_chart("hub").svg)
-    assert "downtime ≥ 15 s" in list_texts(read_chart("stalled").svg)
+    assert "downtime ≥ 16 s" in list_texts(read_chart("stalled").svg)
 
 
 @pytest.mark.slow

@@ -235,11 +235,12 @@ def test_an_act_that_needs_more_offices_than_may_write_is_refused():
     assert not broken(facts)
 
 
-def test_a_stall_names_the_signatures_that_an_act_needs():
+def test_a_wait_for_an_endorser_names_the_signatures_that_the_act_needs():
     gone = "{at: 4 s, crash: US, for: 56 s}"
     facts = played(filing("mark", 1), sale("sale", 5), governance="{endorse: {assign: 5}}", faults=[gone])
 
-    assert "endorsed-needs" in told(facts)
+    draft = build_draft(facts)
+    assert (draft.failure, "endorsed-needs" in keys(draft.caveat)) == (None, True)
 
 
 @pytest.mark.slow
