@@ -9,7 +9,7 @@
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import pairwise
 from operator import attrgetter
@@ -143,24 +143,28 @@ class Service:
         return self._select(lambda conditions: not conditions.is_clean)
 
     @cached_property
-    def _leaderless(self) -> list[Window]:
-        """When the newest leader was outside the quorum, or had resigned. Never under a protocol without leaders."""
+    def _terms(self) -> Mapping[OfficeId, Sequence[Window]]:
+        """By office, when it was the newest leader. Where leaders are elected while idle, only until it resigned."""
         tenures = self._tenures
-        if not tenures:
-            is_electing = self._elects_when_idle and self._first_fault_at < self._end
-            return [(self._first_fault_at, self._end)] if is_electing else []
-
-        starts = [tenures[0].since]
+        starts = [tenure.since for tenure in tenures[:1]]
         for previous, tenure in pairwise(tenures):  # a turn begins when the one before it is over
             starts.append(previous.until if previous.ended_by_rotation and previous.until else tenure.since)
 
-        terms: defaultdict[OfficeId, list[Window]] = defaultdict(list)
+        terms: dict[OfficeId, list[Window]] = {}
         for tenure, (since, next_start) in zip(tenures, pairwise((*starts, self._end)), strict=True):
             until = tenure.until if self._elects_when_idle and tenure.until is not None else next_start
-            terms[tenure.office].append((since, until))
+            terms.setdefault(tenure.office, []).append((since, until))
+        return terms
 
-        led = [(0, tenures[0].since)] if self._is_first_election_ordinary() else []
-        for office, windows in terms.items():
+    @cached_property
+    def _leaderless(self) -> list[Window]:
+        """When the newest leader was outside the quorum, or had resigned. Never under a protocol without leaders."""
+        if not self._tenures:
+            is_electing = self._elects_when_idle and self._first_fault_at < self._end
+            return [(self._first_fault_at, self._end)] if is_electing else []
+
+        led = [(0, self._tenures[0].since)] if self._is_first_election_ordinary() else []
+        for office, windows in self._terms.items():
             led += intersect_windows(windows, self._select_in_quorum(office))
         return subtract_windows([(self._start, self._end)], merge_windows(led))
 
@@ -183,17 +187,20 @@ class Service:
     # ---- requests --------------------------------------------------------------------------------
 
     def _list_ledger_gaps(self) -> list[Window]:
-        """List the periods in which requests waited at healthy offices of the quorum, and no office committed one."""
+        """List the periods in which requests waited inside the quorum, and no office committed one."""
         waits: list[Window] = []
         commit_times: list[Micros] = []
         for office, requests in self._requests.items():
             ends = [request.first_executed_at or request.decided_at or self._end for request in requests]
-            waits += self._select_waits(requests, ends, self._select_healthy(office))
+            waits += self._select_waits(requests, ends, self._select_representative(office))
             commit_times += (request.first_executed_at for request in requests if request.first_executed_at)
         return _split_at(merge_windows(waits), commit_times)
 
-    def _select_healthy(self, office: OfficeId) -> list[Window]:
-        return self._select(lambda conditions: office in conditions.quorum and office not in conditions.impaired)
+    def _select_representative(self, office: OfficeId) -> list[Window]:
+        """Select the time in which a wait at this office is one of the ledger: it is healthy, or leads the quorum."""
+        healthy = self._select(lambda conditions: office in conditions.healthy)
+        impaired = self._select(lambda conditions: office in conditions.impaired - conditions.key_faulted)
+        return merge_windows((*healthy, *intersect_windows(impaired, self._terms.get(office, ()))))
 
     def _list_office_gaps(self, office: OfficeId) -> list[Window]:
         """List the periods in which requests waited at this office inside the quorum, and it committed none of them."""

@@ -118,6 +118,16 @@ def test_a_crashed_follower_does_not_make_the_first_election_downtime():
     assert run(duration="5 s", faults=[{"at": "0 s", "crash": "QP"}]).metrics["downtime"].total == 0
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("office", "is_ledger_down"), [("QM", True), ("QP", False)])
+def test_a_wait_at_a_slow_office_is_downtime_of_the_ledger_only_if_it_leads(office, is_ledger_down):
+    faults = [{"at": "1 s", "for": "20 s", "latency": {"office": office, "delay": "6 s"}}]
+    consensus = {"protocol": "pbft", "first_leader": "QM"}
+    result = run(duration="40 s", consensus=consensus, parties=["Ann"], steps=[file_at(office, "2 s")], faults=faults)
+    downtime = result.metrics["downtime"]
+    assert (downtime.total > 0, downtime.detail[office] > 0) == (is_ledger_down, True)
+
+
 def link(*pairs):
     return {"topology": "links", "links": [{"between": list(pair)} for pair in pairs]}
 
