@@ -34,19 +34,19 @@ OVERRIDE_SOURCE: Final = "--set"
 """The `Source.name` of a value that was overridden on the command line."""
 
 IGNORED_OPTION_CODE: Final = "W621"
-"""The code of the advice that an option or change has no effect. Whoever loads a scenario for a user shows it."""
+"""The code of the advice that an option or change has no effect."""
 
 COST_ADVICE_CODE: Final = "W627"
-"""The code of the advice on a faster way to write the scenario. It is shown before a run; `--strict` lets it pass."""
+"""The code of the advice on a faster way to write the scenario."""
 
 SPELLING_CODE: Final = "W607"
-"""The code of the advice on another accepted spelling. The file is valid, so `--strict` lets it pass."""
+"""The code of the advice on another accepted spelling."""
 
 SHORT_TIMEOUT_CODE: Final = "W652"
-"""The code of the warning about a short timeout. Released scenarios may get it, so `--strict` lets it pass."""
+"""The code of the warning about a short timeout."""
 
 REFUSED_LOAD_CODE: Final = "W632"
-"""The code of the warning that an office will refuse a load. A scenario may intend that, so `--strict` lets it pass."""
+"""The code of the warning that an office will refuse a load."""
 
 _NAME_ERROR_CODES: Final = frozenset({"E308", "E401", "E402", "E403", "E404"})
 _WRAPPED_CODES: Final = frozenset({"E320", "E321", "W630"})

@@ -35,7 +35,7 @@ from ipchain.api.comparison_tables import (
 from ipchain.api.handover import PluginArguments, PluginSources, is_placeholder_source
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.play import ScenarioInput, asked_of
-from ipchain.api.scenario import Scenario
+from ipchain.api.scenario import Scenario, log_warnings
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons import comparison as experiment
@@ -49,6 +49,7 @@ from ipchain.experiment.plan import is_stored_run
 from ipchain.experiment.processes import can_fork
 from ipchain.experiment.runner import Signatures
 from ipchain.names import Micros
+from ipchain.problems import Problem
 from ipchain.report.comparison import progress as comparison_progress
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.build_summary import summarize_comparison
@@ -71,7 +72,7 @@ ComparisonProgress = bool | Callable[[Standing], None] | None
 _PUBLIC_NAMES: Final = (
     "answer", "baseline", "cells", "difference", "downtime", "ended", "expectations", "figures",
     "latency_distribution", "left_over", "made", "ok", "plot", "runs", "scenario", "seeds", "summary", "throughput",
-    "verdict", "verdict_of",
+    "verdict", "verdict_of", "warnings",
 )  # fmt: skip
 
 
@@ -190,6 +191,7 @@ def _open_stored(folder: Path, run_options: Sequence[str]) -> "Comparison":
             "to run it again, pass the opened comparison's .scenario to ipchain.compare"
         )
     results = read_comparison(folder)
+    log_warnings(results.scenario.warnings)
     return Comparison(results, Scenario(results.scenario, allow_large=True, seeds=results.seeds))
 
 
@@ -215,6 +217,11 @@ class Comparison:
     def scenario(self) -> Scenario:
         """The scenario that was compared."""
         return self._scenario
+
+    @property
+    def warnings(self) -> tuple[Problem, ...]:
+        """The warnings on the scenario and its cells; of a stored comparison, those in its report."""
+        return self._scenario.warnings
 
     @property
     def cells(self) -> tuple[str, ...]:

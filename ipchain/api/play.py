@@ -15,16 +15,16 @@ from typing import Literal, get_args
 from ipchain.api.arguments import parse_speed, require_int, require_one_of
 from ipchain.api.handover import NO_PLUGINS, PluginArguments, PluginSources
 from ipchain.api.result import Result
-from ipchain.api.scenario import Scenario, load, log_ignored, with_handed
+from ipchain.api.scenario import Scenario, load, log_warnings, with_handed
 from ipchain.experiment import runner
 from ipchain.experiment.runner import Progress, Signatures
-from ipchain.experiment.transports import PROCESS_TRANSPORTS, Transport
+from ipchain.experiment.transports import Transport
 from ipchain.names import Micros
 from ipchain.report import progress as progress_output
 from ipchain.report.provenance import Stopwatch
+from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.scenario import model
 from ipchain.scenario.loader import load_for_real_time
-from ipchain.scenario.modes.live import find_live_warnings
 
 ScenarioInput = Scenario | model.Scenario | str | Path | Mapping[str, object]
 """A loaded scenario, or anything that `load` accepts."""
@@ -115,8 +115,7 @@ def run(
         handed=PluginArguments(models, checks, metrics, governance, loads, delays, liars, voters),
     )
     transport = require_one_of(transport, "transport", get_args(Transport))
-    if transport != "simulated":
-        log_ignored(find_live_warnings(loaded.value, has_processes=transport in PROCESS_TRANSPORTS))
+    log_warnings(find_transport_warnings(loaded.value, transport))
 
     is_real_time = transport != "simulated" and speed != "max"
 

@@ -51,6 +51,7 @@ from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions
+from ipchain.problems import Problem
 from ipchain.report import office_tables, run_tables, tables
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
@@ -74,6 +75,7 @@ from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.provenance import Invocation, Provenance, encode_provenance, format_command_for_summary
 from ipchain.report.run_files import write_run_folder
 from ipchain.report.run_lookup import find_run_folder
+from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.report.summary import (
     CHECK_VERDICT_BY_FINDING,
     CheckVerdictName,
@@ -229,7 +231,7 @@ _PUBLIC_NAMES: Final = (
     "answer", "ask", "assert_holds", "at", "bottlenecks", "decisions", "ended", "ended_at_us", "events", "expectations",
     "governance", "ledger", "metrics", "offices", "ok", "parts", "path", "plot", "provenance", "report",
     "request_counts", "requests", "right", "save", "scenario", "scenario_hash", "scorecard", "seed", "series", "trace",
-    "trace_hash", "verdict", "verdicts", "votes",
+    "trace_hash", "verdict", "verdicts", "votes", "warnings",
 )  # fmt: skip
 
 
@@ -259,6 +261,13 @@ class Result:
         """The scenario's questions with their answers. Print it, or call `.text("zh")` for Chinese."""
         assert self._summary.answer is not None
         return self._summary.answer
+
+    @property
+    def warnings(self) -> tuple[Problem, ...]:
+        """The scenario's warnings and, for a live run, those on the settings that it ignored."""
+        scenario = self._played.scenario.whole
+        live = self._played.live
+        return *scenario.warnings, *find_transport_warnings(scenario, live.transport if live else "simulated")
 
     @overload
     def ask(self, kind: str = "", /) -> Offers: ...

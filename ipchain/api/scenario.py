@@ -23,8 +23,9 @@ from ipchain.api.scenario_data import format_scenario_yaml, to_yaml_data
 from ipchain.api.sweep import build_sweep_overrides
 from ipchain.errors import UsageError
 from ipchain.names import Micros
-from ipchain.problems import IGNORED_OPTION_CODE, Problem, ScenarioError
+from ipchain.problems import Problem, ScenarioError
 from ipchain.scenario import model
+from ipchain.scenario.checking.warning_codes import is_shown_with_run
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import (
@@ -48,7 +49,7 @@ Scalar = str | int | float | bool
 
 _PUBLIC_NAMES = (
     "cells", "compares", "description", "duration_us", "explain", "name", "offices", "overrides", "path",
-    "resolved", "seed", "seeds", "set", "sweep", "tags", "title", "to_yaml", "value", "with_seeds",
+    "resolved", "seed", "seeds", "set", "sweep", "tags", "title", "to_yaml", "value", "warnings", "with_seeds",
 )  # fmt: skip
 
 
@@ -126,6 +127,11 @@ class Scenario:
         return self._value.overrides
 
     @property
+    def warnings(self) -> tuple[Problem, ...]:
+        """The warnings of `ipchain check`, each with `code`, `message` and `line`; see also the logger `ipchain`."""
+        return self._value.warnings
+
+    @property
     def allow_large(self) -> bool:
         """True if the scenario may exceed the usual size limits."""
         return self._allow_large
@@ -190,7 +196,7 @@ class Scenario:
             raise UsageError(f"'{path}' is no path of keys: write set('network.loss', '1 %')")
 
         text = to_scenario_text(self._value, allow_large=self._allow_large)
-        changed = _reload(replace(text, overrides=(*text.overrides, f"{path}={_format_override_value(value)}")))
+        changed = _reload(replace(text, overrides=(*text.overrides, f"{path}={_format_override_value(value)}")), self)
         if self._value.cell:
             changed = load_cell(to_scenario_text(changed, allow_large=self._allow_large), self._value.cell)
         if path.strip() != "seed" and changed.seed != self._value.seed:
@@ -244,7 +250,7 @@ class Scenario:
             metric_names = [metrics] if isinstance(metrics, str) else metrics
             overrides.append(f"compare.metrics={format_inline_yaml(to_yaml_data(metric_names))}")
         text = to_scenario_text(self._value, allow_large=self._allow_large)
-        changed = _reload(replace(text, overrides=(*text.overrides, *overrides)))
+        changed = _reload(replace(text, overrides=(*text.overrides, *overrides)), self)
         return Scenario(replace(changed, seed=self._value.seed), allow_large=self._allow_large)
 
     def with_seeds(self, seeds: Iterable[int]) -> "Scenario":
@@ -340,7 +346,7 @@ def load(
         overrides=[*handover.overrides, *overrides],
         allow_large=allow_large,
         code=code_access,
-        on_advice=log_ignored,
+        on_advice=log_warnings,
     )
     scenario = Scenario(value, allow_large=allow_large)
     return _apply_overrides(scenario, handover.list_activating_overrides(value), code_access)
@@ -378,7 +384,7 @@ def load_text(
         overrides=[overrides] if isinstance(overrides, str) else overrides,
         allow_large=allow_large,
         code=source.code_access,
-        on_advice=log_ignored,
+        on_advice=log_warnings,
     )
     return Scenario(value, allow_large=allow_large)
 
@@ -445,34 +451,43 @@ def _apply_overrides(scenario: Scenario, overrides: Sequence[str], code_access: 
         return scenario
 
     text = to_scenario_text(value, allow_large=scenario.allow_large)
-    changed = _reload(replace(text, overrides=(*text.overrides, *overrides), code=code_access))
+    changed = _reload(replace(text, overrides=(*text.overrides, *overrides), code=code_access), scenario)
     if value.cell:
         changed = load_cell(to_scenario_text(changed, allow_large=scenario.allow_large), value.cell)
     seeds = scenario.seeds if scenario.compares else ()
     return Scenario(replace(changed, seed=value.seed), allow_large=scenario.allow_large, seeds=seeds)
 
 
-def _reload(text: ScenarioText) -> model.Scenario:
-    """Parse the text again from memory.
+def _reload(text: ScenarioText, original: Scenario) -> model.Scenario:
+    """Parse the changed text of `original` from memory, and log the warnings that the change brings.
 
     The disk is read only if an override names a new neighbouring file and the scenario file is unchanged.
     """
     try:
-        return load_again(text, log_ignored)
+        changed = load_again(text)
     except ScenarioError:
         if not text.code.reads_disk or (text.path != GENERATED_SCENARIO_PATH and not _is_unchanged(text)):
             raise
         source = make_source_from_code(text.source) if text.path == GENERATED_SCENARIO_PATH else text.path
-        return load_value(
-            source, overrides=text.overrides, allow_large=text.allow_large, code=text.code, on_advice=log_ignored
-        )
+        changed = load_value(source, overrides=text.overrides, allow_large=text.allow_large, code=text.code)
+
+    known_headings = {warning.heading for warning in original.warnings}
+    log_warnings([warning for warning in changed.warnings if warning.heading not in known_headings])
+    return changed
 
 
-def log_ignored(advice: Sequence[Problem]) -> None:
-    """Log the settings that have no effect. `warnings.warn` would stop a program that treats warnings as errors."""
-    for problem in advice:
-        if problem.code == IGNORED_OPTION_CODE:
-            logging.getLogger("ipchain").warning("%s", problem.text())
+def log_warnings(advice: Sequence[Problem]) -> None:
+    """Log these warnings. `warnings.warn` would stop a program that treats warnings as errors.
+
+    Those that `ipchain run` does not print get the level INFO.
+    """
+    for warning in advice:
+        level = logging.WARNING if is_shown_with_run(warning) else logging.INFO
+        logging.getLogger("ipchain").log(level, "%s", warning.text())
+
+
+# The released name.
+log_ignored = log_warnings
 
 
 def _is_unchanged(text: ScenarioText) -> bool:

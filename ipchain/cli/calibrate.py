@@ -12,7 +12,7 @@ from typing import Annotated, Final, Literal
 
 import msgspec
 
-from ipchain.cli.diagnostics import print_ignored_settings
+from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
@@ -63,7 +63,7 @@ def calibrate(
     if not disk.is_dir():
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")
 
-    scenarios = [load(name, overrides=overrides, on_advice=print_ignored_settings) for name in against]
+    scenarios = [load(name, overrides=overrides, on_advice=print_warnings) for name in against]
     costs_output = Output(costs_file, "another file with --costs", _is_costs_file) if costs_file else None
     report_output = Output(out, "another file with --out", _is_markdown_report) if out else None
     check_outputs(filter(None, (costs_output, report_output)), force=force)

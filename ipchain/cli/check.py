@@ -14,19 +14,11 @@ from ipchain.cli.options import DEFAULT_OUTPUT, AllowLarge, OutputOptions, flag
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.errors import NothingToRun
 from ipchain.experiment.plan import find_scenario_files
-from ipchain.problems import (
-    COST_ADVICE_CODE,
-    IGNORED_OPTION_CODE,
-    REFUSED_LOAD_CODE,
-    SHORT_TIMEOUT_CODE,
-    SPELLING_CODE,
-    Problem,
-    has_errors,
-    in_order,
-)
+from ipchain.problems import SPELLING_CODE, Problem, has_errors, in_order
 from ipchain.report.github import is_github_actions
 from ipchain.scenario.checking.estimate import estimate_comparison_cost, estimate_run_cost
 from ipchain.scenario.checking.left_out import describe_law_simplifications
+from ipchain.scenario.checking.warning_codes import fails_strict
 from ipchain.scenario.describing.explain import describe_date_jumps, describe_votes
 from ipchain.scenario.describing.law_changes import describe_law_changes
 from ipchain.scenario.files import NEEDS_SUFFIX, SUFFIX, find_scenario, is_needs_file
@@ -48,7 +40,7 @@ def check(
     *files: Annotated[
         str, Parameter(help="Files (*.ipchain.yaml, *.needs.yaml), folders, or names of shipped scenarios.")
     ],
-    strict: Annotated[bool, flag("--strict", help="Treat warnings as errors, except those on spellings.")] = False,
+    strict: Annotated[bool, flag("--strict", help="Treat most warnings as errors.")] = False,
     fix: Annotated[bool, flag("--fix", help="Rewrite the files as they were understood; comments stay.")] = False,
     allow_large: AllowLarge = False,
     form: Annotated[ProblemFormat | None, flag("--format", help="The format of the messages.")] = None,
@@ -80,10 +72,7 @@ def check(
             else:
                 _print_scenario_summary(name, content)
 
-    if has_errors(problems):
-        return Exit.USAGE_ERROR
-    tolerated_codes = {COST_ADVICE_CODE, IGNORED_OPTION_CODE, REFUSED_LOAD_CODE, SHORT_TIMEOUT_CODE, SPELLING_CODE}
-    if strict and any(problem.code not in tolerated_codes for problem in problems):
+    if has_errors(problems) or (strict and fails_strict(problems, "check")):
         return Exit.USAGE_ERROR
     return Exit.SUCCESS
 

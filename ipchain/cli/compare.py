@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from ipchain.answers.what_changed import WhatChanged, what_changed
 from ipchain.cli.comparisons import find_comparison_exit_code
+from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, RunsFolder, flag
@@ -146,6 +147,7 @@ def _reanalyse_comparison(
     force: bool,
 ) -> Exit:
     comparison = read_comparison(folder)
+    print_warnings(comparison.scenario.warnings)
     language = language or language_or_english(comparison.scenario.language)
     selected_baseline = _parse_baseline(baseline, comparison) if baseline else None
     selected_metrics = _parse_metrics(metrics, list_metric_names(comparison.runs)) or None

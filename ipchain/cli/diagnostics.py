@@ -7,15 +7,16 @@ from typing import Literal
 import msgspec
 
 from ipchain.cli.json_output import print_json
-from ipchain.problems import COST_ADVICE_CODE, IGNORED_OPTION_CODE, Problem, render
+from ipchain.problems import Problem, render
+from ipchain.scenario.checking.warning_codes import is_shown_with_run
 from ipchain.sentences.visible_text import escape_controls
 
 ProblemFormat = Literal["text", "json", "github"]
 
 
-def print_ignored_settings(advice: Sequence[Problem]) -> None:
-    """Print only the advice on options and changes that have no effect."""
-    print_problems([problem for problem in advice if problem.code in {COST_ADVICE_CODE, IGNORED_OPTION_CODE}], "text")
+def print_warnings(warnings: Sequence[Problem]) -> None:
+    """Print the warnings that concern whoever runs the scenario."""
+    print_problems([warning for warning in warnings if is_shown_with_run(warning)], "text")
 
 
 def print_problems(problems: Sequence[Problem], form: ProblemFormat) -> None:

@@ -11,6 +11,7 @@ import msgspec
 from msgspec.structs import replace
 
 from ipchain.answers.model import OutcomeDifference
+from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.play import RunBatch, RunSettings
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.replays import is_replay
@@ -25,6 +26,7 @@ from ipchain.report.outcomes import compare_advice, compare_outcomes, encode_cel
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.run_folder import EVENTS, load_scenario_to_repeat, read_summary
+from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.report.summary import Summary
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
@@ -53,6 +55,7 @@ class StoredRun:
             print(f"warning: {OLD_READING_NOTE}", file=sys.stderr)
 
         origin = summary.made_from
+        print_warnings((*scenario.warnings, *find_transport_warnings(scenario, origin.transport)))
         settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
         stored_files = self._provenance.files_sha256
         for page_data_file in {FILE, COMPARISON_PAGE_DATA_FILE, ledgers.FILE} & stored_files.keys():

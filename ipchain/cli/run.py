@@ -39,6 +39,7 @@ from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
 from ipchain.metrics.warm_up import choose_warm_up
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.run_lookup import resolve_run_name
+from ipchain.report.scenario_warnings import collect_warnings
 from ipchain.report.summary import combine_summaries
 from ipchain.scenario.checking.estimate import (
     RunCostEstimate,
@@ -69,8 +70,8 @@ def print_plan(
     """Print the plan for `--dry-run`: every run, the timeline of each scenario once, and the estimated cost."""
     comparison_costs = [_estimate_comparison(comparison, settings) for comparison in comparisons]
     if as_json:
-        rows = [_build_run_row(run, scenario) for run, scenario in planned]
-        rows += map(_build_comparison_row, comparisons, comparison_costs)
+        rows = [_build_run_row(run, scenario, settings.transport) for run, scenario in planned]
+        rows += map(partial(_build_comparison_row, transport=settings.transport), comparisons, comparison_costs)
         print_json(msgspec.json.format(msgspec.json.encode(rows), indent=2))
         return Exit.SUCCESS
     described_scenarios: set[str] = set()
@@ -120,7 +121,9 @@ def _estimate_comparison(comparison: PlannedComparison, settings: RunSettings) -
     return estimate_comparison_cost(cells, len(comparison.seeds), keeps_all_traces=settings.keep_trace == "all")
 
 
-def _build_comparison_row(comparison: PlannedComparison, cost: RunCostEstimate) -> dict[str, object]:
+def _build_comparison_row(
+    comparison: PlannedComparison, cost: RunCostEstimate, transport: Transport
+) -> dict[str, object]:
     return {
         "scenario": comparison.name_or_path,
         "name": comparison.scenario.name,
@@ -130,10 +133,11 @@ def _build_comparison_row(comparison: PlannedComparison, cost: RunCostEstimate) 
         "baseline": comparison.plan.baseline.name,
         "metrics": [metric.name for metric in comparison.plan.figures],
         "estimate": cost._asdict(),
+        "warnings": collect_warnings(comparison.scenario, transport),
     }
 
 
-def _build_run_row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
+def _build_run_row(run: PlannedRun, scenario: Scenario, transport: Transport) -> dict[str, object]:
     office_codes = [office.code for office in scenario.offices]
     step_ids = [step.id for step in scenario.steps]
     fault_ids = [fault.id for fault in scenario.faults]
@@ -150,6 +154,7 @@ def _build_run_row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
         "faults": fault_ids,
         "expect": expectation_ids,
         "estimate": estimate_run_cost(scenario)._asdict(),
+        "warnings": collect_warnings(scenario, transport),
     }
 
 

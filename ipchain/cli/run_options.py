@@ -112,7 +112,7 @@ class RunFlags:
             "--strict",
             group=_CI,
             help="Require optional ('should') checks too, judge the expectations that name nothing under "
-            "'switched_off', and treat warnings as errors. Without it, a fork beyond the "
+            "'switched_off', and treat most warnings as errors. Without it, a fork beyond the "
             "protocol's fault tolerance can exit 0.",
         ),
     ] = False

@@ -12,18 +12,9 @@ from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.folder_search import find_files, is_foreign_folder, is_skipped_folder
-from ipchain.problems import (
-    IGNORED_OPTION_CODE,
-    REFUSED_LOAD_CODE,
-    SHORT_TIMEOUT_CODE,
-    SPELLING_CODE,
-    InvalidValue,
-    Problem,
-    ScenarioError,
-    has_errors,
-)
+from ipchain.problems import InvalidValue, Problem, ScenarioError, has_errors
 from ipchain.scenario.checking.ignored import build_ignored_override_warning, split_override_path
-from ipchain.scenario.checking.warning_codes import BEARS_ON_RESULT
+from ipchain.scenario.checking.warning_codes import fails_strict, is_shown_with_run
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX, names_a_folder, strip_scenario_suffix
 from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
@@ -102,7 +93,7 @@ def plan_runs(
 
     `has_processes` says whether the offices of a live run are separate processes.
     `on_corrections` receives the warnings of the selected scenarios that bear on the result, and those on spellings.
-    Raises ScenarioError with the problems of all files (under `strict`, also if there are only warnings), and
+    Raises ScenarioError with the problems of all files (under `strict`, also for most warnings), and
     NothingToRun if the selection leaves no scenario.
     """
     selected, warnings = _load_scenarios(find_scenario_files(named), selection, strict=strict)
@@ -110,7 +101,7 @@ def plan_runs(
         warnings += _find_overruled(selection)
         for _, scenario in selected if is_live else ():
             warnings += find_live_warnings(scenario, has_processes=has_processes)
-        on_corrections([warning for warning in dict.fromkeys(warnings) if _is_printed_before_run(warning)])
+        on_corrections([warning for warning in dict.fromkeys(warnings) if is_shown_with_run(warning)])
 
     if not selected:
         raise NothingToRun(_describe_no_match(named, selection))
@@ -133,10 +124,6 @@ def plan_runs(
     if run_count > MAX_RUNS and not selection.allow_large:
         raise UsageError(f"{run_count} runs are too many for one command; at most {MAX_RUNS}. Split the seeds.")
     return tuple(runs), tuple(comparisons)
-
-
-def _is_printed_before_run(warning: Problem) -> bool:
-    return warning.code == SPELLING_CODE or BEARS_ON_RESULT[warning.code]
 
 
 def _find_overruled(selection: RunSelection) -> Iterator[Problem]:
@@ -258,16 +245,6 @@ def _is_exclusion(file: Path) -> bool:
     return file.parent.name == EXCLUSIONS_FOLDER and is_stored_run(file.parent.parent)
 
 
-_TOLERATED_UNDER_STRICT: Final = frozenset(
-    {"W601", "W660", IGNORED_OPTION_CODE, REFUSED_LOAD_CODE, SHORT_TIMEOUT_CODE, SPELLING_CODE}
-)
-"""Warnings that do not stop a run under `strict`.
-
-Guarantees are then enforced anyway, the run itself shows whether its budget and its leaders hold and what was refused,
-and neither an accepted spelling nor a setting without effect changes a verdict.
-"""
-
-
 def _load_scenarios(
     locations: Iterable[str], selection: RunSelection, *, strict: bool
 ) -> tuple[list[tuple[str, Scenario]], list[Problem]]:
@@ -289,8 +266,7 @@ def _load_scenarios(
             scenarios.append((location, scenario))
             selected_warnings += file_problems
 
-    is_stopped_by_strict = strict and any(problem.code not in _TOLERATED_UNDER_STRICT for problem in problems)
-    if has_errors(problems) or is_stopped_by_strict:
+    if has_errors(problems) or (strict and fails_strict(problems, "run")):
         raise ScenarioError(problems)
     return scenarios, selected_warnings
 

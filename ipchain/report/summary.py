@@ -36,6 +36,7 @@ from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
 from ipchain.report.measures import MeasureLine, describe_measures
 from ipchain.report.metric_summary import Measured as Measured  # noqa: PLC0414 - part of this contract
 from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, measure_fits, measure_registry
+from ipchain.report.scenario_warnings import ScenarioWarning, collect_warnings
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.timeline.model import Timeline
 from ipchain.run_clock import CONTINUOUS, RunClock
@@ -256,6 +257,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     measures: Annotated[tuple[MeasureLine, ...], Meta(description="the main metrics in words")] = ()
     bottlenecks: Annotated[tuple[Bottleneck, ...], Meta(description="what was saturated, the longest first")] = ()
     requests: Annotated[RequestCounts | None, Meta(description="over all ledgers; null before version 0.5.0")] = None
+    warnings: Annotated[tuple[ScenarioWarning, ...], Meta(description="on the scenario; since version 0.6.0")] = ()
 
     @property
     def clock(self) -> RunClock:
@@ -425,6 +427,7 @@ def summarise(
         measures=describe_measures(run),
         bottlenecks=list_bottlenecks(run),
         requests=run.request_counts,
+        warnings=collect_warnings(scenario.whole, origin.transport),
     )
 
 

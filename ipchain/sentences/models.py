@@ -25,7 +25,7 @@ def _describe_promise(name: str, tolerance: FaultTolerance) -> Sentence:
     max_down = tolerance.max_down
     max_byzantine = min(tolerance.max_byzantine, max_down)
     if tolerance.hub:
-        return say("promise-rests-on-one")
+        return say("promise-rests-on-one", hub=tolerance.hub)
     if tolerance.is_weighted:
         votes = {"votes": tolerance.byzantine_power, "total": tolerance.total_power}
         if max_byzantine:

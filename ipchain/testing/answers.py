@@ -4,7 +4,7 @@ Tests pass their answers as user properties, so this works under xdist too.
 """
 
 from collections import Counter
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Generator, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final, Literal
 
@@ -12,17 +12,30 @@ import pytest
 
 if TYPE_CHECKING:  # pytest loads this module at every start
     from ipchain.answers.model import Answer
+    from ipchain.problems import Problem
 
 _COUNTED_AS: Final = {state: f"with a {state} register" for state in ("split", "broken", "stalled")}
 """pytest's last line has these counts beside its own: `181 passed, 60 with a split register`."""
 
 _MAX_ANSWERS_PER_FILE: Final = 3
 
-IGNORED: Final = "ignored"
-"""The user property for a setting without effect. A pytest warning would fail a session under `-W error`."""
+WARNINGS: Final = pytest.StashKey[list[str]]()
+"""The warnings on a test's scenarios. As warnings of pytest they would fail a session under `-W error`."""
 
 SOURCE: Final = pytest.StashKey[Literal["file", "fixture"]]()
 """How a test runs scenarios. Unrelated tests have no source, and may use the names of our properties for their own."""
+
+
+def record_warnings(item: pytest.Item, warnings: "Iterable[Problem]") -> None:
+    """Keep the warnings that `ipchain run` prints for the session's summary, and as properties of the test."""
+    from ipchain.problems import IGNORED_OPTION_CODE  # noqa: PLC0415 - see above
+    from ipchain.scenario.checking.warning_codes import is_shown_with_run  # noqa: PLC0415 - see above
+    from ipchain.sentences.visible_text import escape_controls  # noqa: PLC0415 - see above
+
+    for warning in filter(is_shown_with_run, warnings):
+        text = "\n".join(map(escape_controls, warning.text().split("\n")))
+        item.stash.setdefault(WARNINGS, []).append(text)
+        item.user_properties.append(("ignored" if warning.code == IGNORED_OPTION_CODE else "warning", text))
 
 
 def build_answer_properties(answer: "Answer | None") -> list[tuple[str, object]]:
@@ -61,20 +74,20 @@ class AnswerReporter:
 
     def __init__(self) -> None:
         self._by_file: dict[str, list[_RunAnswer]] = {}
-        self._ignored_settings: set[str] = set()
+        self._warnings: set[str] = set()
 
     @pytest.hookimpl(wrapper=True)
     def pytest_runtest_makereport(self, item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
-        """Copy the test's source to its report, which xdist sends with all attributes."""
+        """Copy the test's source and warnings to its report, which xdist sends with all attributes."""
         report = yield
         if SOURCE in item.stash:
             vars(report)["ipchain_source"] = item.stash[SOURCE]
+            vars(report)["ipchain_warnings"] = list(item.stash.get(WARNINGS, ()))
         return report
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        """Keep the answers of a test, and the warnings of its file."""
-        if getattr(report, "ipchain_source", None) == "file":
-            self._ignored_settings |= {str(text) for name, text in report.user_properties if name == IGNORED}
+        """Keep the answers of a test, and the warnings on its scenarios."""
+        self._warnings.update(getattr(report, "ipchain_warnings", ()))
         for answer in _read_answers(report):
             self._by_file.setdefault(report.nodeid.partition("::")[0], []).append(answer)
 
@@ -88,10 +101,10 @@ class AnswerReporter:
         return "passed", "!", (f"PASSED {_COUNTED_AS[failed.register]}", {"yellow": True})
 
     def pytest_terminal_summary(self, terminalreporter: "pytest.TerminalReporter") -> None:
-        """Print the answers. Under `-q` only failed registers are shown; they come last."""
-        if self._ignored_settings:
-            terminalreporter.section("settings without effect")
-        for text in sorted(self._ignored_settings):
+        """Print the warnings, then the answers. Under `-q` only failed registers are shown; they come last."""
+        if self._warnings:
+            terminalreporter.section("warnings about scenarios")
+        for text in sorted(self._warnings):
             terminalreporter.line(text, yellow=True)
 
         verbosity = terminalreporter.config.getoption("verbose")

@@ -24,7 +24,6 @@ from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.explanation import explain_violation
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import is_stored_input, parse_seeds, select_cells
-from ipchain.problems import IGNORED_OPTION_CODE, Problem
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
@@ -37,7 +36,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.testing.answers import IGNORED, SOURCE, build_answer_properties
+from ipchain.testing.answers import SOURCE, build_answer_properties, record_warnings
 from ipchain.testing.lock import describe_difference, format_update_command
 from ipchain.testing.unmet import MustCheckFailed, WishUnmet
 from ipchain.version import VERSION
@@ -72,11 +71,9 @@ class ScenarioFile(pytest.File):
             return
         try:
             code = CodeAccess(allows_all=self.config.getoption("ipchain_allow_code"))
-            warnings: list[Problem] = []
-            scenario = load(_format_relative_path(self.path), code=code, on_advice=warnings.extend)
-            properties = [(IGNORED, warning.text()) for warning in warnings if warning.code == IGNORED_OPTION_CODE]
+            scenario = load(_format_relative_path(self.path), code=code)
             for item in self._items(scenario):
-                item.user_properties += properties
+                record_warnings(item, scenario.warnings)
                 yield item
         except NothingToRun:
             return

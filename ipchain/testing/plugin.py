@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from ipchain.folder_search import is_foreign_folder, is_metadata_file
-from ipchain.testing.answers import SOURCE, AnswerReporter, build_answer_properties
+from ipchain.testing.answers import SOURCE, AnswerReporter, build_answer_properties, record_warnings
 from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
 from ipchain.version import VERSION
 
@@ -157,6 +157,7 @@ def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
             ("trace_sha256", result.trace_hash),
             *build_answer_properties(result.answer),
         ]
+        record_warnings(request.node, result.warnings)
         return result
 
     return run

@@ -30,7 +30,7 @@ def test_two_quorums_share_an_honest_member_and_one_vote_less_would_not_do():
         ("raft", 1, "raft with 1 office tolerates no crashed office and no dishonest one."),
         ("raft", 3, "raft with 3 offices tolerates 1 crashed office, but no dishonest one."),
         ("raft", 5, "raft with 5 offices tolerates 2 crashed offices, but no dishonest one."),
-        ("hub", 3, "hub with 3 offices works as long as the hub is up, and tolerates no dishonest office."),
+        ("hub", 3, "hub with 3 offices works as long as the hub, 0, is up, and tolerates no dishonest office."),
         ("pbft", 6, "pbft with 6 offices tolerates 2 faulty offices, of which 1 may be dishonest."),
         ("tendermint", 4, "tendermint with 4 offices tolerates 1 dishonest or crashed office."),
     ],

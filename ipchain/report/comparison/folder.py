@@ -176,8 +176,11 @@ def read_comparison(folder: Path) -> Comparison:
     text = msgspec.structs.replace(
         text, stored_registers=result_folder.read_stored_registers(), reader_release=find_reader_release(result_folder)
     )
+    scenario = _keep_stored_metrics(load_stored(text, resolved_yaml), summary)
+    if summary.warnings:  # a stored scenario is loaded with fewer checks
+        scenario = replace(scenario, warnings=tuple(warning.to_problem(scenario.path) for warning in summary.warnings))
     return rebuild_comparison(
-        _keep_stored_metrics(load_stored(text, resolved_yaml), summary),
+        scenario,
         tuple(runs),
         cells=origin.cells,
         seeds=origin.seeds,

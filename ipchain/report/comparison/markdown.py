@@ -51,6 +51,7 @@ from ipchain.report.document.blocks import (
 from ipchain.report.document.markdown import render_markdown
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
+from ipchain.report.scenario_warnings import build_warning_blocks
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
@@ -71,6 +72,7 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str, language: Language
     yield Heading(translate_text(summary.title, language), level=1)
     answer = build_comparison_answer(summary)
     yield from _build_answer_blocks(summary, answer, language)
+    yield from build_warning_blocks((warning.text() for warning in summary.warnings), language)
     if summary.figures:
         methods = find_interval_methods(summary.figures, summary.only)
         title = "Estimates" if _has_medians(summary) else "Means"

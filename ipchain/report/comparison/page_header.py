@@ -68,6 +68,7 @@ def build_header(page_data: ComparisonPageData, answer: ComparisonAnswer, words:
         is_alarm=has_failed,
         banner=choose_banner(summary.note, words, is_live=summary.made_from.transport != "simulated"),
         verdict=_build_verdict_bar(summary, answer, words),
+        warnings=summary.warnings,
     )
     caveat = words.said(answer.caveat) if answer.caveat else ""
     remarks = (*_qualify_first_answer(page_data, words), *statements, caveat, *_list_notices(summary, words))

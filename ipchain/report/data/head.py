@@ -10,6 +10,7 @@ from ipchain.checkers.dated_findings import add_dates
 from ipchain.checkers.ledger.true_dates import describe_skipped_time
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.localized import localize_sentence
+from ipchain.report.scenario_warnings import ScenarioWarning
 from ipchain.report.summary import PlayedLive, Summary
 from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.model import Scenario
@@ -72,6 +73,7 @@ class RunHeader(Struct, frozen=True, kw_only=True):
     live: PlayedLive | None = None
     notices: tuple[LocalizedText, ...] = ()
     clock: RunClock = CONTINUOUS
+    warnings: tuple[ScenarioWarning, ...] = ()
 
 
 def gather_scenario_names(scenario: Scenario) -> ScenarioNames:
@@ -129,4 +131,5 @@ def gather_run_header(run: RunFacts, summary: Summary) -> RunHeader:
         live=summary.live,
         notices=tuple(map(localize_sentence, notices)),
         clock=scenario.clock,
+        warnings=summary.warnings,
     )

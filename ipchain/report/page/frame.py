@@ -26,6 +26,7 @@ from ipchain.report.document.blocks import Block, Content, SectionFinding, TextW
 from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page import glossary
 from ipchain.report.page.words import Localizer
+from ipchain.report.scenario_warnings import ScenarioWarning
 from ipchain.sentences.catalogue import get_language_tag
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION
@@ -53,8 +54,9 @@ class PageHeader(Struct, frozen=True):
     """The header of a page: what a reader sees first.
 
     `tab` is the title of the browser's tab, and `question` the author's title. `answer` is followed by the questions
-    in `asked`, by `lines`, which are pairs of label and text, and by `summary`. `is_alarm` means that the register has
-    failed. `banner` replaces the notice that the run is simulated. A page with a `verdict` begins with that bar.
+    in `asked`, by `lines`, which are pairs of label and text, by `summary` and by `warnings`. `is_alarm` means that the
+    register has failed. `banner` replaces the notice that the run is simulated. A page with a `verdict` begins with
+    that bar.
     """
 
     tab: str
@@ -66,6 +68,7 @@ class PageHeader(Struct, frozen=True):
     asked: Sequence[QuestionLayout] = ()
     verdict: VerdictBar | None = None
     summary: Markup = Markup()
+    warnings: Sequence[ScenarioWarning] = ()
 
 
 class PageSection(Struct, frozen=True):

@@ -87,6 +87,7 @@ def _build_overview(data: LedgersData, answer: Answer, say: SectionLocalizer) ->
         states_law=bool(data.steps),
         picture=picture_html,
         notices=overview.describe_early_end(summary, say),
+        scenario_warnings=summary.warnings,
     )
 
 

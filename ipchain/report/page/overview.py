@@ -23,6 +23,7 @@ from ipchain.report.page.failure_summary import find_first_failed_check, format_
 from ipchain.report.page.frame import PageHeader, render_template
 from ipchain.report.page.verdict import build_verdict_bar, choose_banner, find_ledger_state, translate_territorial_note
 from ipchain.report.page.writer import SectionLocalizer
+from ipchain.report.scenario_warnings import ScenarioWarning
 from ipchain.report.summary import Summary
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_run_time
@@ -76,6 +77,7 @@ class RunOverview(Struct, frozen=True, kw_only=True):
     picture: Markup
     notices: Sequence[str] = ()
     law_notes: Sequence[str] = ()
+    scenario_warnings: Sequence[ScenarioWarning] = ()
 
     @property
     def layout(self) -> AnswerLayout:
@@ -130,6 +132,7 @@ def build_header(run: RunOverview, say: SectionLocalizer) -> PageHeader:
         banner=choose_banner(run.note, say, is_live=run.is_live),
         verdict=bar,
         summary=summary,
+        warnings=run.scenario_warnings,
     )
 
 

@@ -78,6 +78,7 @@ def _build_overview(run: RunData, say: SectionLocalizer) -> RunOverview:
         states_law=states_law(run),
         picture=picture_html,
         notices=(*map(say.said, head.notices), *overview.describe_early_end(head, say)),
+        scenario_warnings=head.warnings,
         law_notes=(examination_note,) if examination_note else (),
     )
 

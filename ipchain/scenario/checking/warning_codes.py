@@ -1,7 +1,9 @@
-"""Decides for each warning code whether it bears on the result of a run. `ipchain run` prints those that do."""
+"""Decides for each warning code whether it is shown with a run, and whether it fails `--strict`."""
 
-from collections.abc import Mapping
-from typing import Final
+from collections.abc import Iterable, Mapping
+from typing import Final, Literal
+
+from ipchain.problems import COST_ADVICE_CODE, SPELLING_CODE, Problem
 
 BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W601": False,  # every result under such a protocol says that it assumes honest offices
@@ -36,4 +38,25 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W652": True,
     "W660": True,
 }
-"""By code. `error_pages.toml` explains each."""
+"""By code. Reports carry the warnings that bear on the result. `error_pages.toml` explains each."""
+
+_FAILING_BOTH_COMMANDS: Final = frozenset({
+    "W602", "W603", "W604", "W605", "W608", "W609", "W610", "W611", "W612", "W613", "W614", "W615", "W616", "W617",
+    "W618", "W619", "W620", "W630", "W631", "W640", "W641", "W642", "W650", "W651",
+})  # fmt: skip
+
+STRICT_CODES: Final[Mapping[str, frozenset[str]]] = {
+    "check": _FAILING_BOTH_COMMANDS | {"W601", "W660"},  # a run shows for itself whether these matter
+    "run": _FAILING_BOTH_COMMANDS | {COST_ADVICE_CODE},
+}
+"""By command: the warnings that failed `--strict` in release 0.5.0. Closed: another code would break users' builds."""
+
+
+def fails_strict(problems: Iterable[Problem], command: Literal["check", "run"]) -> bool:
+    """Return whether `--strict` makes an error of any of these warnings."""
+    return any(problem.code in STRICT_CODES[command] for problem in problems)
+
+
+def is_shown_with_run(warning: Problem) -> bool:
+    """Return whether to show this warning to whoever runs the scenario. `ipchain check` shows all."""
+    return warning.code == SPELLING_CODE or BEARS_ON_RESULT[warning.code]

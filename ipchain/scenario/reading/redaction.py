@@ -61,6 +61,11 @@ def redact_override(override: str) -> str:
     return override
 
 
+def is_redacted(override: str) -> bool:
+    """Return whether this override may stand for one with a confidential text."""
+    return _WITHHELD in override
+
+
 def redact_argument(argument: str) -> str:
     """Return an argument of a command without confidential texts, which only the value of `--set` can have."""
     override = argument.removeprefix("--set=")
