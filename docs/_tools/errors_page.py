@@ -9,6 +9,7 @@ from typing import Final
 from markdown_text import escape, format_fence, format_page, format_table
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.scenario.checking.warning_codes import STRICT_CODES
 from ipchain.scenario.describing.error_pages import ErrorPage, load_error_pages
 from ipchain.scenario.describing.lexicon import collect_reason_texts
 
@@ -17,7 +18,7 @@ This page explains the codes that ipchain reports:
 
 - the [exit code](#exit-codes) of a command;
 - an [error](#errors-in-the-file-and-its-yaml) such as E104, which stops a scenario before it runs;
-- a [warning](#warnings) such as W601, which stops it only under `--strict`;
+- a [warning](#warnings) such as W603, which can stop it only under `--strict`;
 - the [reason](#reason-codes) why a request was refused or has no legal effect, such as `not-owner`.
 
 `ipchain explain` prints the entry for an error, a warning or a reason:
@@ -55,12 +56,22 @@ def format_errors_page() -> str:
     pages = load_error_pages()
     for family, codes in groupby(sorted(pages), key=lambda code: code[:2]):
         blocks.append(f"## {_TITLE_BY_FAMILY[family]}")
+        if family == "W6":
+            blocks.append(_describe_strict_codes())
         for code in codes:
             blocks += _format_error(code, pages[code])
 
     reasons = [(f"`{code}`", escape(" Or: ".join(texts))) for code, texts in sorted(collect_reason_texts().items())]
     blocks += [_REASONS_INTRODUCTION, format_table(("Code", "Meaning"), reasons)]
     return format_page("Errors and exit codes", blocks)
+
+
+def _describe_strict_codes() -> str:
+    shared_codes = STRICT_CODES["check"] & STRICT_CODES["run"]
+    lines = [f"`--strict` fails on {', '.join(sorted(shared_codes))}."]
+    for command, codes in STRICT_CODES.items():
+        lines.append(f"`ipchain {command} --strict` also fails on {' and '.join(sorted(codes - shared_codes))}.")
+    return "\n".join(lines)
 
 
 def _list_exit_codes() -> Iterator[tuple[str, str]]:

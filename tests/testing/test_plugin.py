@@ -42,6 +42,21 @@ BROKEN = HEALTHY + "".join(
 )
 WISH = HEALTHY + "  - {id: wish, limit: {metric: time_to_final, stat: max, below: 1 ms}, severity: should}\n"
 UNTESTED = HEALTHY + "  - {id: no-sale, limit: {metric: time_to_final, of: assign, stat: max, below: 1 s}}\n"
+ABSTENTION = """\
+ipchain: 1
+title: Korea is admitted and files
+offices: [EM, GB, JP, US, KR]
+consensus: {protocol: pbft, validators: [EM, GB, JP, US]}
+parties: [Min]
+steps:
+  - {id: join, propose: {at_office: JP, decision: admit-office, office: KR}}
+  - vote: {proposal: join, ballots: {EM: yes, GB: yes, JP: yes, US: abstain}}
+  - register: {right: hana, kind: trade-mark, at_office: KR, owner: Min}
+    expect: committed
+expect:
+  - decision: {proposal: join, is: adopted}
+  - agreement
+"""
 COMPARED = (
     HEALTHY
     + """\
@@ -76,6 +91,24 @@ def test_a_setting_without_effect_is_shown_once_and_fails_no_test(tests):
 
     ran.assert_outcomes(passed=3)
     assert ran.stdout.str().count("compared.ipchain.yaml:4:1  warning W621  'seed'") == 1
+
+
+@pytest.mark.slow
+def test_a_warning_of_a_file_or_of_the_fixture_is_shown_and_fails_no_test(tests, pytester):
+    pytester.makepyfile(
+        test_own="""
+        def test_own(ipchain_run):
+            ipchain_run({"offices": 3, "duration": "1 s", "network": {"delay": "600 ms"}})
+        """
+    )
+    ran = tests("-W", "error", "--ipchain-strict", "-q", "--junitxml=junit.xml", abstention=ABSTENTION)
+
+    ran.assert_outcomes(passed=2)
+    assert ran.ret == 0
+    assert re.findall(r"warning (W60[23])", ran.stdout.str()).count("W602") == 1
+    assert "warning W603" in ran.stdout.str()
+    properties = ET.parse(pytester.path / "junit.xml").iterfind(".//property[@name='warning']")
+    assert {re.search(r"W\d+", element.get("value"))[0] for element in properties} == {"W602", "W603"}
 
 
 def test_what_holds_passes_and_what_does_not_or_was_not_tested_fails(tests, pytester):

@@ -22,6 +22,7 @@ class ProtocolFacts(Struct, frozen=True, kw_only=True):
     max_down: int
     max_byzantine: int
     leader_timeout_us: Annotated[tuple[Micros, Micros] | None, Meta(description="a range; null: it has no election")]
+    hub: Annotated[str, Meta(description="the office that orders all entries, if the protocol has one")] = ""
 
 
 def collect_protocol_facts(cell: Scenario) -> ProtocolFacts:
@@ -31,6 +32,7 @@ def collect_protocol_facts(cell: Scenario) -> ProtocolFacts:
         max_down=tolerance.max_down,
         max_byzantine=tolerance.max_byzantine,
         leader_timeout_us=None if tolerance.hub else _find_leader_timeout(cell),
+        hub=tolerance.hub or "",
     )
 
 
@@ -60,6 +62,8 @@ def build_tolerance_column(facts_by_cell: Mapping[str, ProtocolFacts], words: Lo
 
 
 def _describe_tolerance(facts: ProtocolFacts, words: Localizer) -> str:
+    if facts.hub:
+        return words.say("comparison.tolerates-hub", hub=facts.hub)
     if not facts.max_byzantine and not facts.max_down:
         return words.say("comparison.tolerates-none")
     if not facts.max_byzantine:
