@@ -66,3 +66,19 @@ def list_resources(folder: "Traversable", suffix: str = "") -> "list[Traversable
     """List the entries with this suffix in a folder of shipped data, sorted. Such a folder may be in a ZIP file."""
     entries = (entry for entry in folder.iterdir() if entry.name.endswith(suffix) and not entry.name.startswith("."))
     return sorted(entries, key=lambda entry: entry.name)
+
+
+def is_stored_run(folder: Path) -> bool:
+    """Return whether this is the output folder of a run or comparison, even if one of its files is missing."""
+    return sum((folder / name).is_file() for name in ("provenance.json", "scenario.resolved.yaml", "summary.json")) > 1
+
+
+def is_archive(file: Path) -> bool:
+    """Return whether this file has the content or the suffix of a ZIP file."""
+    if not file.is_file():
+        return False
+    try:
+        with file.open("rb") as stream:
+            return file.suffix.lower() == ".zip" or stream.read(4) == b"PK\x03\x04"
+    except OSError:
+        return False

@@ -45,20 +45,21 @@ from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings
 from ipchain.experiment.comparisons.tally import VerdictWord
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.plan import is_stored_run
 from ipchain.experiment.processes import can_fork
 from ipchain.experiment.runner import Signatures
+from ipchain.folder_search import is_stored_run
 from ipchain.names import Micros
 from ipchain.problems import Problem
 from ipchain.report.comparison import progress as comparison_progress
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.build_summary import summarize_comparison
-from ipchain.report.comparison.folder import is_comparison, read_comparison
+from ipchain.report.comparison.folder import read_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.comparison.tables import build_expectations_table, build_runs_table
 from ipchain.report.comparison.wording import format_verdict_label
 from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.result_folder import is_comparison
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.scenario.files import find_scenario
 from ipchain.vocabulary import to_metric_id

@@ -84,6 +84,7 @@ from ipchain.report.summary import (
     summarise,
 )
 from ipchain.report.tables import Column, Value
+from ipchain.scenario.check_names import find_invariant_expectations
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.model import Scenario as ScenarioModel
 from ipchain.sentences.catalogue import Language, language_or_english, parse_language
@@ -718,9 +719,15 @@ def explain(result: Result, check: str = "") -> Diagram | None:
         return result._diagram  # noqa: SLF001 - beside its class
     check_ids = [verdict.id for verdict in result.verdicts]
     check_id = check if check in check_ids else to_id("invariant", check)
-    if check_id not in check_ids:
+    raw_result = result._played  # noqa: SLF001 - beside its class
+    if check_id in check_ids:
+        return explain_violation(raw_result, check_id)
+
+    expectations = find_invariant_expectations(raw_result.scenario, check)
+    if not expectations:
         raise NoSuchName("check in this run", check, check_ids, lambda known_id: to_name("invariant", known_id))
-    return explain_violation(result._played, check_id)  # noqa: SLF001 - beside its class
+    diagrams = (explain_violation(raw_result, expectation.id) for expectation in expectations)
+    return next(filter(None, diagrams), None)
 
 
 def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:

@@ -9,12 +9,12 @@ from typing import Final
 
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
-from ipchain.experiment.plan import is_stored_run
+from ipchain.folder_search import is_stored_run
 from ipchain.report import run_tables, tables
 from ipchain.report.comparison import tables as comparison_tables
-from ipchain.report.comparison.folder import is_comparison, read_comparison
+from ipchain.report.comparison.folder import read_comparison
 from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS
-from ipchain.report.result_folder import ResultFolder
+from ipchain.report.result_folder import ResultFolder, is_comparison
 from ipchain.report.run_folder import read_summary
 from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.tables import Column, Value

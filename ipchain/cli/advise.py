@@ -6,9 +6,7 @@ It writes a one-page report, and a scenario for each configuration that it exclu
 import shlex
 import sys
 from pathlib import Path
-from typing import Annotated
 
-from cyclopts import Parameter
 from msgspec.structs import replace
 
 from ipchain.cli.comparisons import build_cache_path, open_progress_display, print_advice
@@ -16,9 +14,9 @@ from ipchain.cli.deadline import treat_termination_as_interrupt
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, check_jobs, check_seed, flag
+from ipchain.cli.options import OutputOptions, check_jobs, check_seed
 from ipchain.cli.printer import RunPrinter, print_kept_edits
-from ipchain.cli.report import Lang, Open, try_open_in_browser
+from ipchain.cli.report import try_open_in_browser
 from ipchain.experiment.advice import search
 from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.workers import WorkerPool
@@ -31,18 +29,17 @@ from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import encode_json_file
 
 
-def advise(
-    file: Annotated[str, Parameter(help="A needs file (*.needs.yaml), or a name of 'ipchain list needs'.")],
-    /,
+def recommend_configuration(
+    file: str,
     *,
-    seed: Annotated[int | None, flag("--seed", help="The first seed, instead of the file's.", whole=True)] = None,
-    jobs: Annotated[int | None, flag("--jobs", help="Parallel runs. Default: one per CPU.", whole=True)] = None,
-    scheduler: Annotated[str, flag("--scheduler", help="Run on the Dask cluster at this address.")] = "",
-    fresh: Annotated[bool, flag("--fresh", help="Ignore the cached runs.")] = False,
-    runs: RunsFolder = Path("runs"),
-    lang: Lang = "",
-    open_it: Open = False,
-    output: OutputOptions = DEFAULT_OUTPUT,
+    seed: int | None,
+    jobs: int | None,
+    scheduler: str,
+    fresh: bool,
+    runs: Path,
+    lang: str,
+    open_it: bool,
+    output: OutputOptions,
 ) -> Exit:
     """Recommend a configuration for the needs of a consortium."""
     language = parse_language(lang) if lang else None

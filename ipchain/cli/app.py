@@ -1,7 +1,7 @@
 """The entry point of the command line: the table of commands, dispatch and error handling.
 
 A user's mistake gets a message; only a bug in ipchain gets a traceback. A verb's module is imported when the verb is
-called.
+named, also for its help. So that module imports the runner and the reports only inside its functions.
 """
 
 import errno
@@ -49,7 +49,7 @@ VERBS: Final = (
     CliCommand("init", "ipchain.cli.init:init", "Start here", "Create a folder with a short example scenario."),
     CliCommand(
         "run",
-        "ipchain.cli.run:run",
+        "ipchain.cli.run_command:run",
         "Start here",
         "Run scenarios, check their expectations and save the results.",
         "Exit codes: 0 holds, 1 does not hold, 2 wrong usage or scenario, 3 not tested, 4 disk or memory problem, 5 "
@@ -81,7 +81,7 @@ VERBS: Final = (
     ),
     CliCommand(
         "advise",
-        "ipchain.cli.advise:advise",
+        "ipchain.cli.advise_command:advise",
         "Scenarios",
         "Recommend a configuration for a consortium's requirements.",
         "Exit codes: 0 one fits, 1 nothing fits, 2 wrong usage or needs file, 4 disk or memory problem, 130 "
@@ -96,7 +96,7 @@ VERBS: Final = (
     ),
     CliCommand(
         "ask",
-        "ipchain.cli.ask:ask",
+        "ipchain.cli.ask_command:ask",
         "Results",
         "Ask a question about a stored run, or list possible questions.",
         "Exit codes: 0 answered, whatever the answer is, 2 wrong question or damaged run folder, 4 disk or memory "
@@ -104,7 +104,7 @@ VERBS: Final = (
     ),
     CliCommand(
         "compare",
-        "ipchain.cli.compare:compare",
+        "ipchain.cli.compare_command:compare",
         "Results",
         "Show what changed between stored runs, or reanalyse a comparison.",
         "Exit codes: 0 done or holds, 1 does not hold, 2 wrong usage, 3 not tested.",
@@ -125,14 +125,14 @@ VERBS: Final = (
     ),
     CliCommand(
         "findings",
-        "ipchain.cli.findings:findings",
+        "ipchain.cli.findings_command:findings",
         "Results",
         "Print or verify the findings of the shipped scenarios, or write the briefing.",
         "Exit codes: 0 done, 1 a run contradicts a finding, 2 wrong usage, 4 disk problem, 130 interrupted.",
     ),
     CliCommand(
         "fuzz",
-        "ipchain.cli.fuzz:fuzz",
+        "ipchain.cli.fuzz_command:fuzz",
         "Protocol testing",
         "Run random fault schedules and look for invariant violations.",
         "Exit codes: 0 all hold, 1 a violation was found, 2 wrong usage or scenario, 3 not everything was run or "
@@ -140,7 +140,7 @@ VERBS: Final = (
     ),
     CliCommand(
         "shrink",
-        "ipchain.cli.shrink:shrink_scenario",
+        "ipchain.cli.shrink_command:shrink_scenario",
         "Protocol testing",
         "Reduce a failing scenario to the smallest one that fails the same check.",
         "Exit codes: 0 written, 2 wrong usage or scenario, 3 no check fails, 70 a bug in ipchain.",

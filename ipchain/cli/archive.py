@@ -7,8 +7,6 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, Quiet, RunsFolder, flag
-from ipchain.report.archive.citation import format_bibtex
-from ipchain.report.archive.writing import build_citation, find_run_folders, write_archive
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.user_files import is_stream
@@ -24,6 +22,9 @@ def archive(
     quiet: Quiet = False,
 ) -> Exit:
     """Pack runs with their scenarios, inputs, versions and a citation into one file."""
+    from ipchain.report.archive.citation import format_bibtex  # noqa: PLC0415 - not for --help
+    from ipchain.report.archive.writing import build_citation, find_run_folders, write_archive  # noqa: PLC0415
+
     paths = [find_run_folder(run, runs_folder) for run in runs]
     folders = find_run_folders(paths or [runs_folder])
     stem = next(iter(folders)) if len(folders) == 1 else "runs"

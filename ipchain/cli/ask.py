@@ -6,9 +6,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
-from typing import Annotated, Final
+from typing import Final
 
-from cyclopts import Parameter
 from msgspec.structs import replace
 
 from ipchain.answers.asking import (
@@ -22,13 +21,13 @@ from ipchain.answers.compose import list_warnings
 from ipchain.answers.model import Asked, Rerun
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
+from ipchain.cli.options import OutputOptions
 from ipchain.cli.printer import RunPrinter
 from ipchain.errors import UsageError
 from ipchain.report.data.stored import StoredRunLoader
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
-from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
+from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.terminal_answer import format_explained_question
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
@@ -39,38 +38,26 @@ from ipchain.sentences.visible_text import encode_json_file
 from ipchain.vocabulary import to_name
 
 _MAX_QUESTIONS_PER_KIND: Final = 4
-_KIND_NAMES: Final = ", ".join(to_name("question", kind) for kind in QUESTION_SLOTS)
 _say: Final = Section("asking")
 
 
-def ask(
-    run: Annotated[Path, Parameter(help="The folder of a run, or its name, such as latest.")],
-    kind: Annotated[str, Parameter(help=f"{_KIND_NAMES}. Without it, the questions are listed.")] = "",
-    value: Annotated[
-        str, Parameter(help="The right, step, party, invariant or metric. Without it, those of this kind are listed.")
-    ] = "",
-    /,
+def ask_stored_run(
+    run: Path,
+    kind: str,
+    value: str,
     *,
-    at_office: Annotated[str, flag("--at-office", help="Only at this office.")] = "",
-    as_of: Annotated[
-        str, flag("--as-of", help="The day: 2046-03-01. Nothing is added to the ledger after the run.")
-    ] = "",
-    right: Annotated[str, flag("--right", help="With owed: only for this right.")] = "",
-    deal: Annotated[str, flag("--deal", help="With outcome: a deal in place of a step.")] = "",
-    stat: Annotated[str, flag("--stat", help="With metric: the statistic, such as max or p95.")] = "",
-    except_hit_by: Annotated[
-        str, flag("--except-hit-by", help="With metric: without the requests at the offices that this fault hit.")
-    ] = "",
-    of: Annotated[str, flag("--of", help="With metric: only the requests or transactions with this verb.")] = "",
-    but_for: Annotated[
-        Sequence[str],
-        flag("--but-for", help="Rerun without this step or fault, or with a changed setting. Repeatable."),
-        Parameter(consume_multiple=True),
-    ] = (),
-    why: Annotated[bool, flag("--why", help="Search for the steps, faults and settings that decide.")] = False,
-    lang: Annotated[str, flag("--lang", help="The language of the answer: en or zh.")] = "",
-    runs: RunsFolder = DEFAULT_RUNS,
-    output: OutputOptions = DEFAULT_OUTPUT,
+    at_office: str,
+    as_of: str,
+    right: str,
+    deal: str,
+    stat: str,
+    except_hit_by: str,
+    of: str,
+    but_for: Sequence[str],
+    why: bool,
+    lang: str,
+    runs: Path,
+    output: OutputOptions,
 ) -> Exit:
     """Put a question to a stored run, or list the questions that it can answer."""
     requested_language = parse_language(lang) if lang else None

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import asdict
 from fractions import Fraction
 from pathlib import Path
-from typing import Annotated, Final, Literal
+from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 import msgspec
 
@@ -17,7 +17,6 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.calibration import LatencyComparison, LatencyPair, compare_ledgers
 from ipchain.experiment.transports import Speed
 from ipchain.node.measured_costs import ROUNDS, MeasuredCosts, measure_costs
 from ipchain.scenario.loader import load
@@ -25,6 +24,9 @@ from ipchain.scenario.sections.costs import format_prices
 from ipchain.scenario.yaml.writing import quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.user_files import Output, check_outputs, recognise, write_files
+
+if TYPE_CHECKING:
+    from ipchain.experiment.calibration import LatencyComparison, LatencyPair
 
 _COST_LABELS: Final = {
     "sign_ns": "sign 300 bytes",
@@ -60,6 +62,8 @@ def calibrate(
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Measure what signing, the disk and the broker cost here, for simulations."""
+    from ipchain.experiment.calibration import compare_ledgers  # noqa: PLC0415 - not for --help
+
     if not disk.is_dir():
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")
 
@@ -127,7 +131,7 @@ def _format_duration(ns: int) -> str:
     return f"{ns / 1000:.1f} us" if ns < 1_000_000 else f"{ns / 1_000_000:.2f} ms"
 
 
-def _format_latency_table(comparisons: list[LatencyComparison], transport: str) -> Iterator[str]:
+def _format_latency_table(comparisons: list["LatencyComparison"], transport: str) -> Iterator[str]:
     yield "Commit latency:"
     yield f"  {'scenario':<26} {'':<7} {'simulated':>12} {'live':>12} {'off by':>8}"
     for comparison in comparisons:
@@ -140,19 +144,19 @@ def _format_latency_table(comparisons: list[LatencyComparison], transport: str) 
             yield "  This computer could not keep up with the live run: the difference is meaningless."
 
 
-def _format_latency_cells(pair: LatencyPair) -> str:
+def _format_latency_cells(pair: "LatencyPair") -> str:
     simulated = _format_duration(pair.simulated_us * 1000)
     live = _format_duration(pair.live_us * 1000)
     deviation = f"{float(pair.relative_error):+.1%}"
     return f"{simulated:>12} {live:>12} {deviation:>8}"
 
 
-def _format_deviation_flag(pair: LatencyPair) -> str:
+def _format_deviation_flag(pair: "LatencyPair") -> str:
     return "  too far" if pair.is_within_tolerance is False else ""
 
 
 def _format_markdown_report(
-    costs: MeasuredCosts, comparisons: list[LatencyComparison], transport: str
+    costs: MeasuredCosts, comparisons: list["LatencyComparison"], transport: str
 ) -> Iterator[str]:
     yield "# What offices cost here, and how near the simulation comes"
     yield ""

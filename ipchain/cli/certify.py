@@ -11,7 +11,6 @@ from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Force, Json, RequireCurrent, RunsFolder, flag
 from ipchain.cli.verify import EXITS, Lang
-from ipchain.report.certificate_files import write_certificates
 from ipchain.report.run_lookup import DEFAULT_RUNS, resolve_run_name
 from ipchain.report.verification import say
 from ipchain.sentences.catalogue import ENGLISH, parse_language
@@ -35,6 +34,8 @@ def certify(
     require_current: RequireCurrent = False,
 ) -> Exit:
     """Write certificates with Ed25519 signatures. A run is repeated for that."""
+    from ipchain.report.certificate_files import write_certificates  # noqa: PLC0415 - not for --help
+
     language = parse_language(lang)
     source = resolve_run_name(source, runs)
     certificates = write_certificates(

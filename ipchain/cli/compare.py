@@ -4,9 +4,8 @@ import shlex
 import sys
 from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import Annotated, Final
+from typing import Final
 
-from cyclopts import Parameter
 from msgspec.structs import replace
 
 from ipchain.answers.what_changed import WhatChanged, what_changed
@@ -14,13 +13,13 @@ from ipchain.cli.comparisons import find_comparison_exit_code
 from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, RunsFolder, flag
+from ipchain.cli.options import OutputOptions
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.build_summary import summarize_comparison
-from ipchain.report.comparison.folder import is_comparison, read_comparison, write_analysis
+from ipchain.report.comparison.folder import read_comparison, write_analysis
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
 from ipchain.report.comparison.side_by_side import compare_stored_runs, format_cell_verdict_lines, with_printed_names
 from ipchain.report.comparison.terminal import (
@@ -33,9 +32,9 @@ from ipchain.report.data.stored import restore_facts
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK, TerminalRenderer
 from ipchain.report.page.words import Localizer
-from ipchain.report.result_folder import DamagedRun
+from ipchain.report.result_folder import DamagedRun, is_comparison
 from ipchain.report.run_folder import read_run, read_summary
-from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
+from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.stored_differences import describe_stored_differences
 from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.comparison import Compared, add_qualifying_shares
@@ -51,22 +50,18 @@ _MAX_CHANGES_LISTED: Final = 8
 _say: Final = Section("what-changed")
 
 
-def compare(
-    *runs: Annotated[Path, Parameter(help="Runs, or one comparison, by folder or name.")],
-    baseline: Annotated[
-        str, flag("--baseline", help="The cell the others are compared with, or a comparison's variant: offices=four.")
-    ] = "",
-    metrics: Annotated[str, flag("--metrics", help="The metrics to compare: commit_latency.p95,throughput.")] = "",
-    out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
-    lang: Annotated[str, flag("--lang", help="The language of the answers: en or zh.")] = "",
-    force: Force = False,
-    runs_folder: RunsFolder = DEFAULT_RUNS,
-    output: OutputOptions = DEFAULT_OUTPUT,
+def compare_stored(
+    runs: Sequence[Path],
+    *,
+    baseline: str,
+    metrics: str,
+    out: Path | None,
+    lang: str,
+    force: bool,
+    runs_folder: Path,
+    output: OutputOptions,
 ) -> Exit:
-    """Compare stored runs with confidence intervals, or analyse a stored comparison again.
-
-    Two single runs begin with the answers that differ.
-    """
+    """Compare stored runs with confidence intervals, or analyse a stored comparison again."""
     language = parse_language(lang) if lang else None
     if not runs:
         raise UsageError(f"say what to compare: {_ARGUMENTS_HINT}\nMore: ipchain compare --help")

@@ -1,21 +1,20 @@
 """`ipchain export`: write the data of a run or a comparison in formats that other programs read."""
 
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 from cyclopts import Parameter
 
+from ipchain.choices import ExportFormat
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, RunsFolder, flag
 from ipchain.errors import UsageError
-from ipchain.report.comparison.folder import is_comparison, read_comparison
-from ipchain.report.comparison.tables import build_comparison_tables
-from ipchain.report.data.stored import restore_facts
-from ipchain.report.export import Export, ExportFormat, build_run_export, build_table_export
-from ipchain.report.run_folder import read_run
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.visible_text import escape_controls
+
+if TYPE_CHECKING:
+    from ipchain.report.export import Export
 
 ExportFormatOption = Annotated[
     ExportFormat, flag("--to", help="The format; excel is CSV for Excel, st96 the registers as WIPO's XML.")
@@ -33,6 +32,13 @@ def export(
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Write the tables of a run or of a comparison as CSV, JSON lines or Parquet, or a run's registers as ST.96."""
+    from ipchain.report.comparison.folder import read_comparison  # noqa: PLC0415 - not for --help
+    from ipchain.report.comparison.tables import build_comparison_tables  # noqa: PLC0415
+    from ipchain.report.data.stored import restore_facts  # noqa: PLC0415
+    from ipchain.report.export import build_run_export, build_table_export  # noqa: PLC0415
+    from ipchain.report.result_folder import is_comparison  # noqa: PLC0415
+    from ipchain.report.run_folder import read_run  # noqa: PLC0415
+
     run = find_run_folder(run, runs)
     if not is_comparison(run):
         with gc_paused():
@@ -47,7 +53,7 @@ def export(
 
 
 def write_export(
-    export_files: Export, folder: Path, output: OutputOptions, *, force: bool, command: str = "export"
+    export_files: "Export", folder: Path, output: OutputOptions, *, force: bool, command: str = "export"
 ) -> None:
     """Write the files, then print what each contains and any notes on what is missing."""
     paths = export_files.write(folder, force=force, command=command)

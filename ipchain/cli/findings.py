@@ -4,15 +4,14 @@ import sys
 from collections.abc import Iterator, Sequence
 from functools import partial
 from pathlib import Path
-from typing import Annotated, Final
+from typing import Final
 
 import msgspec
-from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.harmonisation import describe_table, describe_table_file, save_table
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
+from ipchain.cli.options import OutputOptions
 from ipchain.cli.printer import RunPrinter
 from ipchain.cli.report import open_in_browser
 from ipchain.errors import UsageError
@@ -27,7 +26,7 @@ from ipchain.report.findings.runs import list_commands
 from ipchain.report.findings.shown import LocalizedFinding, localize_findings
 from ipchain.report.findings.terminal import describe_findings
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.catalogue import ENGLISH, parse_language
+from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.user_files import Output, check_outputs, recognise, write_files
@@ -38,32 +37,17 @@ _MAX_VARIATIONS: Final = 200
 _is_briefing: Final = recognise(r"(?s)\A<!doctype html>.* · ipchain</title>.*<article id=")
 
 
-def findings(
-    *which: Annotated[str, Parameter(help="Only these, by number or id, with their values and commands.")],
-    checks: Annotated[
-        bool,
-        flag("--check", help="Run the scenarios, and compare every stated value with them. Takes one or two minutes."),
-    ] = False,
-    variation_count: Annotated[
-        int | None,
-        flag(
-            "--vary",
-            help="Check that the claims survive this many variations of seed, leader, protocol and timing. "
-            "Each takes about half a minute.",
-            whole=True,
-            metavar="N",
-        ),
-    ] = None,
-    briefing_file: Annotated[
-        Path | None, flag("--briefing", help="Write the briefing, two pages of A4 and an annex, to this HTML file.")
-    ] = None,
-    table_folder: Annotated[
-        Path | None, flag("--table", help="Write the harmonisation table as TSV, and its scenarios, to this folder.")
-    ] = None,
-    lang: Annotated[str, flag("--lang", help="The language: en or zh.")] = ENGLISH,
-    open_it: Annotated[bool, flag("--open", help="Open the briefing when it is written.")] = False,
-    force: Force = False,
-    output: OutputOptions = DEFAULT_OUTPUT,
+def present_findings(
+    which: Sequence[str],
+    *,
+    checks: bool,
+    variation_count: int | None,
+    briefing_file: Path | None,
+    table_folder: Path | None,
+    lang: str,
+    open_it: bool,
+    force: bool,
+    output: OutputOptions,
 ) -> Exit:
     """Print what the shipped scenarios show, verify it by rerunning them, or write the briefing."""
     language = parse_language(lang)

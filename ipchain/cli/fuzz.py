@@ -11,25 +11,24 @@ import sys
 import traceback
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import nullcontext, redirect_stdout
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from hashlib import sha256
 from itertools import chain, starmap
 from pathlib import Path
 from time import monotonic_ns
-from typing import Annotated, Final
-
-from cyclopts import Parameter
+from typing import Final
 
 from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_as_interrupt
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, check_jobs, flag
+from ipchain.cli.fuzz_options import FuzzOptions
+from ipchain.cli.options import OutputOptions, check_jobs
+from ipchain.cli.shrink_command import REGRESSIONS
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.plan import select_cells
 from ipchain.experiment.processes import ProcessPool
-from ipchain.experiment.runner import Signatures
 from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import BrokenProgram, PluginError, make_nondeterminism_error
 from ipchain.problems import truncate
@@ -76,61 +75,7 @@ _OTHER_FOLDER: Final = "another folder with --found DIR"
 _is_finding: Final = recognise(r"\A# Written by ipchain fuzz ")
 
 
-@Parameter(name="*")
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FuzzOptions:
-    """The options of `ipchain fuzz`: which fault schedules to run, for how long, and what to write."""
-
-    seeds: Annotated[
-        str | None,
-        flag("--seeds", help="One seed (7) or a range (1-10). By default 0-999, or as many as the time allows."),
-    ] = None
-    cell_filters: Annotated[
-        tuple[str, ...], flag("--where", help="Only these cells of a comparison: --where consensus=raft. Repeatable.")
-    ] = ()
-    always_byzantine: Annotated[
-        bool, flag("--liars", help="Add Byzantine nodes to every schedule, not to a third. BFT protocols only.")
-    ] = False
-    guided: Annotated[
-        bool, flag("--guided", help="Coverage-guided: half of the schedules mutate those that reached a rare state.")
-    ] = False
-    generator_version: Annotated[
-        Draw,
-        flag("--draw", help="The version of the generator. Only a numbered one keeps its schedules in later releases."),
-    ] = LATEST_DRAW
-    shard: Annotated[str, flag("--shard", help="Run only this shard of the seeds: 1/4, 2/4, ... on four machines.")] = (
-        ""
-    )
-    time_budget: Annotated[
-        str, flag("--time-budget", help="Start no new schedule after this wall-clock time: 8min.")
-    ] = ""
-    jobs: Annotated[int | None, flag("--jobs", help="Parallel processes. Default: one per CPU.", whole=True)] = None
-    signatures: Annotated[
-        Signatures, flag("--signatures", help="Simulated signatures (ideal, the default) or real ones (ed25519).")
-    ] = "ideal"
-    fail_fast: Annotated[bool, flag("--fail-fast", help="Stop at the first violation.")] = False
-    failures_folder: Annotated[Path, flag("--found", help="The folder for failing scenarios.")] = Path("found")
-    shrink: Annotated[
-        bool, flag("--shrink", help="Also shrink each failure into 'regressions'; a minute for each.")
-    ] = False
-    results_file: Annotated[Path | None, flag("--record", help="Also write the results to this JSON file.")] = None
-    digests_file: Annotated[Path | None, flag("--digests", help="Also write the hash of every trace here.")] = None
-    coverage_file: Annotated[
-        Path | None,
-        flag("--coverage", help="Also write the coverage here: every pair of state and event that was reached."),
-    ] = None
-    force: Force = False
-
-
-_DEFAULT_OPTIONS: Final = FuzzOptions()
-
-
-def fuzz(
-    target: Annotated[str, Parameter(help="A protocol (raft, my.py:Class), 'ledgers', 'law', or a scenario.")],
-    *,
-    search: FuzzOptions = _DEFAULT_OPTIONS,
-    output: OutputOptions = DEFAULT_OUTPUT,
-) -> Exit:
+def run_campaign(target: str, *, search: FuzzOptions, output: OutputOptions) -> Exit:
     """Run random fault schedules and look for violations."""
     is_open_ended = bool(search.time_budget) and search.seeds is None
     default_seeds = _OPEN_ENDED_SEEDS if is_open_ended else "0-999"
@@ -528,7 +473,7 @@ def _shrink_findings(
     search: FuzzOptions,
 ) -> None:
     """Shrink the first schedule that showed each kind of finding, and save the result as a regression test."""
-    from ipchain.cli.shrink import REGRESSIONS, describe_shrunk_scenario, save_shrunk_scenario  # noqa: PLC0415 - few campaigns shrink
+    from ipchain.cli.shrink import describe_shrunk_scenario, save_shrunk_scenario  # noqa: PLC0415 - few campaigns shrink
     from ipchain.search.shrinking.shrink import shrink  # noqa: PLC0415 - the same
 
     for (check, _), lineage in findings.items():

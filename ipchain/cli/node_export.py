@@ -21,8 +21,6 @@ from ipchain.cli.running_office import (
 )
 from ipchain.errors import ComputerError
 from ipchain.node.local_network.state import format_status_advice
-from ipchain.report.export import build_st96_export, build_table_export
-from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS
 from ipchain.rights.extracts import RegisterExtract
 
 
@@ -39,6 +37,9 @@ def export(
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Write a running office's register as WIPO ST.96, or as tables of rights, licences and other interests."""
+    from ipchain.report.export import build_st96_export, build_table_export  # noqa: PLC0415 - not for --help
+    from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS  # noqa: PLC0415
+
     data_folder = resolve_data_folder(office, folder, data)
     today = datetime.now(UTC).date()
 

@@ -17,8 +17,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import IpchainError, UsageError
-from ipchain.experiment.plan import is_archive, is_stored_run
-from ipchain.folder_search import list_files, walk_folder
+from ipchain.folder_search import is_archive, is_stored_run, list_files, walk_folder
 from ipchain.register_files.records import is_data_file
 from ipchain.report.folder import LATEST, resolve_latest
 from ipchain.report.run_lookup import DEFAULT_RUNS
@@ -119,7 +118,7 @@ def _describe_scenario(text: str) -> Operand:
 
 
 def _describe_run(text: str, folder: Path) -> Operand:
-    from ipchain.report.comparison.folder import is_comparison  # noqa: PLC0415 - slow to load
+    from ipchain.report.result_folder import is_comparison  # noqa: PLC0415 - slow to load
 
     # The stored copy of a scenario does not find the input files, which are stored under `beside`.
     resolved_file = folder / "scenario.resolved.yaml"

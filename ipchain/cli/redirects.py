@@ -146,13 +146,14 @@ def _redirect_operands(invocation: _Invocation, refusal: str, app: "App") -> Red
     command = invocation.command
     if command not in _REDIRECTED_COMMANDS or not invocation.operands:
         return None
-    from ipchain.cli.operands import identify  # noqa: PLC0415 - a wrong option is answered without it
 
     for argument in invocation.operands[:1] if command == "ask" else invocation.operands:
         # A word may be anything, so it counts only if it was itself refused.
         is_path = _exists(argument)
         if argument in _OWN_KEYWORDS.get(command, ()) or not (is_path or truncate(argument) in refusal):
             continue
+        from ipchain.cli.operands import identify  # noqa: PLC0415 - a wrong option is answered without it
+
         readings = identify(argument)
         if not readings or any(reading.is_taken_by(command) or command in reading.explained_by for reading in readings):
             continue

@@ -18,13 +18,13 @@ from ipchain.experiment.advice.replays import is_replay
 from ipchain.experiment.plan import PlannedComparison, PlannedRun, RunSelection
 from ipchain.register_files.records import OLD_READING_NOTE
 from ipchain.report.advice.sheet import ADVICE_JSON, render_advice_page
-from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE, is_comparison
+from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
 from ipchain.report.outcomes import compare_advice, compare_outcomes, encode_cell_verdicts
 from ipchain.report.provenance import Provenance
-from ipchain.report.result_folder import DamagedRun, ResultFolder
+from ipchain.report.result_folder import DamagedRun, ResultFolder, is_comparison
 from ipchain.report.run_folder import EVENTS, load_scenario_to_repeat, read_summary
 from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.report.summary import Summary

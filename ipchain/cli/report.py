@@ -7,11 +7,10 @@ from typing import Annotated
 
 from cyclopts import Parameter
 
+from ipchain.choices import Reader
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, RunsFolder, flag
 from ipchain.errors import UsageError
-from ipchain.report.page.sections import Reader
-from ipchain.report.rewrite import regenerate_report
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import escape_controls
@@ -32,6 +31,8 @@ def report(
     runs: RunsFolder = DEFAULT_RUNS,
 ) -> Exit:
     """Regenerate a run's HTML report for another language or audience."""
+    from ipchain.report.rewrite import regenerate_report  # noqa: PLC0415 - not for --help
+
     language = parse_language(lang) if lang else None
     path = regenerate_report(find_run_folder(run, runs), language, reader, output, force=force)
     print(escape_controls(str(path)))

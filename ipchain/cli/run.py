@@ -7,35 +7,26 @@ from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Final
+from typing import TYPE_CHECKING, Final
 
 import msgspec
-from cyclopts import Parameter
 
 from ipchain.cli.ci_reports import CiReports
 from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_as_interrupt
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit, apply_exit_zero, pick_most_severe
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, check_jobs, check_seed
+from ipchain.cli.options import OutputOptions, check_jobs, check_seed
 from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, run_sequentially
 from ipchain.cli.printer import RunPrinter, print_kept_edits
 from ipchain.cli.run_modes import check_flags
-from ipchain.cli.run_options import OUTPUT, SCENARIO, FileFlags, RunFlags, SelectionFlags
+from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.errors import UsageError
 from ipchain.experiment.cpu_count import count_usable_cpus
-from ipchain.experiment.plan import (
-    Plan,
-    PlannedComparison,
-    PlannedRun,
-    RunSelection,
-    is_archive,
-    is_stored_run,
-    parse_seeds,
-    plan_runs,
-)
+from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun, RunSelection, parse_seeds, plan_runs
 from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
+from ipchain.folder_search import is_archive, is_stored_run
 from ipchain.metrics.warm_up import choose_warm_up
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.run_lookup import resolve_run_name
@@ -185,24 +176,8 @@ def _parse_speed(text: str) -> Speed:
     return speed
 
 
-_CHOICE: Final = SelectionFlags()
-_RUN_FLAGS: Final = RunFlags()
-_FILE_FLAGS: Final = FileFlags()
-
-
-def run(
-    *scenarios: Annotated[
-        str,
-        Parameter(
-            help="Scenario files, folders, or names from 'ipchain list examples'; or an archive or a run, such as "
-            "latest, to repeat.",
-            group=SCENARIO,
-        ),
-    ],
-    choice: SelectionFlags = _CHOICE,
-    flags: RunFlags = _RUN_FLAGS,
-    output: Annotated[OutputOptions, Parameter(group=OUTPUT)] = DEFAULT_OUTPUT,
-    files: FileFlags = _FILE_FLAGS,
+def run_scenarios(
+    scenarios: Sequence[str], *, choice: SelectionFlags, flags: RunFlags, output: OutputOptions, files: FileFlags
 ) -> Exit:
     """Run scenarios, check their expectations and save the results."""
     reports = CiReports(files.junit, files.summary_md)
@@ -338,7 +313,7 @@ def _open_archive(
 
 
 def _refuse_changes(name: str, choice: SelectionFlags) -> None:
-    if replace(choice, allow_large=False) != _CHOICE:
+    if replace(choice, allow_large=False) != SelectionFlags():
         raise UsageError(f"{name} is repeated as it was; for other seeds, cells or settings, run its scenario file")
 
 

@@ -2,15 +2,16 @@
 
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Annotated, Final, Literal
+from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 from cyclopts import Group, Parameter
 
+from ipchain.choices import Signatures, Transport
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import AllowLarge, RunsFolder, flag
-from ipchain.cli.play import FinishedComparison, FinishedRun
-from ipchain.experiment.runner import Signatures
-from ipchain.experiment.transports import Transport
+
+if TYPE_CHECKING:
+    from ipchain.cli.play import FinishedComparison, FinishedRun
 
 SCENARIO: Final = Group("Scenario", sort_key=0)
 OUTPUT: Final = Group("Output", sort_key=1)
@@ -121,7 +122,7 @@ class RunFlags:
         bool, flag("--exit-zero", group=_CI, help="Exit 0 whatever the verdict; 2, 4 and 70 remain.")
     ] = False
 
-    def should_stop_after(self, result: FinishedRun | FinishedComparison) -> bool:
+    def should_stop_after(self, result: "FinishedRun | FinishedComparison") -> bool:
         """Return whether this result stops all further runs: an interruption, or a failure under `--fail-fast`."""
         return result.exit_code is Exit.INTERRUPTED or (self.fail_fast and result.exit_code is not Exit.SUCCESS)
 

@@ -8,35 +8,37 @@ import msgspec
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.experiment.advice import advice
-from ipchain.report.comparison import summary as comparison_summary
-from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.summary import FORMAT, Summary
-from ipchain.scenario.describing.json_schema import build_scenario_schema
-from ipchain.scenario.needs.reading import build_needs_schema
-from ipchain.trace.events import KINDS
 
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
 
 def build_summary_schema() -> dict[str, Any]:
     """Build the schema of a run's summary.json from the types that write it."""
+    from ipchain.report.summary import FORMAT, Summary  # noqa: PLC0415 - not for --help
+
     return {"$schema": DIALECT, "$id": FORMAT, "title": "What one run showed", **msgspec.json.schema(Summary)}
 
 
 def build_comparison_schema() -> dict[str, Any]:
     """Build the schema of a comparison's summary.json from the types that write it."""
+    from ipchain.report.comparison import summary as comparison_summary  # noqa: PLC0415 - not for --help
+    from ipchain.report.comparison.summary import ComparisonSummary  # noqa: PLC0415
+
     generated = msgspec.json.schema(ComparisonSummary)
     return {"$schema": DIALECT, "$id": comparison_summary.FORMAT, "title": "What a comparison showed", **generated}
 
 
 def build_advice_schema() -> dict[str, Any]:
     """Build the schema of data/advice.json from the types that write it."""
+    from ipchain.experiment.advice import advice  # noqa: PLC0415 - not for --help
+
     return {"$schema": DIALECT, "$id": advice.FORMAT, "title": "Advice", **msgspec.json.schema(advice.Advice)}
 
 
 def build_event_schema() -> dict[str, Any]:
     """Build the schema of one line of data/events.jsonl: `at`, `event`, and the fields of that event."""
+    from ipchain.trace.events import KINDS  # noqa: PLC0415 - not for --help
+
     generated = msgspec.json.schema(reduce(or_, KINDS))
     for kind in KINDS:
         definition = generated["$defs"][kind.__name__]
@@ -51,6 +53,9 @@ def schema(what: Literal["scenario", "summary", "comparison", "events", "needs",
 
     `comparison` is the summary.json of a comparison, `needs` a needs file, and `advice` the answer to one.
     """
+    from ipchain.scenario.describing.json_schema import build_scenario_schema  # noqa: PLC0415 - not for --help
+    from ipchain.scenario.needs.reading import build_needs_schema  # noqa: PLC0415
+
     builders = {
         "scenario": build_scenario_schema,
         "summary": build_summary_schema,

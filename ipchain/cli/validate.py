@@ -2,7 +2,7 @@
 
 import sys
 from time import monotonic_ns
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import msgspec
 
@@ -11,17 +11,11 @@ from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
 from ipchain.errors import UsageError
-from ipchain.experiment.validation.catalogue import MEASUREMENTS, rerun
-from ipchain.experiment.validation.rows import PublishedMeasurement, ValidationResult
 from ipchain.problems import truncate
 from ipchain.report.document.terminal import TerminalRenderer
-from ipchain.report.validation import (
-    build_validation_progress,
-    convert_reruns_to_json,
-    format_measurement_heading,
-    format_measurement_result,
-    format_validation_conclusion,
-)
+
+if TYPE_CHECKING:
+    from ipchain.experiment.validation.rows import PublishedMeasurement, ValidationResult
 
 _EXIT_CODES = {
     Finding.HOLDS: Exit.SUCCESS,
@@ -39,6 +33,15 @@ def validate(
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Repeat published measurements with our protocols and compare. Takes minutes; about one with --quick."""
+    from ipchain.experiment.validation.catalogue import rerun  # noqa: PLC0415 - not for --help
+    from ipchain.report.validation import (  # noqa: PLC0415
+        build_validation_progress,
+        convert_reruns_to_json,
+        format_measurement_heading,
+        format_measurement_result,
+        format_validation_conclusion,
+    )
+
     measurements = _select_measurements(only)
     terminal = TerminalRenderer(sys.stdout, colour=False)
     reruns: list[ValidationResult] = []
@@ -60,7 +63,9 @@ def validate(
     return pick_most_severe(_EXIT_CODES[result.finding] for result in reruns)
 
 
-def _select_measurements(only: str) -> tuple[PublishedMeasurement, ...]:
+def _select_measurements(only: str) -> tuple["PublishedMeasurement", ...]:
+    from ipchain.experiment.validation.catalogue import MEASUREMENTS  # noqa: PLC0415 - not for --help
+
     names = tuple(name.strip().upper() for name in only.split(",")) if only else tuple(MEASUREMENTS)
     for name in names:
         if name not in MEASUREMENTS:

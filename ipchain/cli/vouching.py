@@ -31,7 +31,6 @@ from ipchain.interop.certificate_file import UnreadableCertificate, format_certi
 from ipchain.interop.consortium_keys import SUFFIX, parse_keys_file
 from ipchain.node.certifying import add_member_voucher
 from ipchain.node.control_client import ControlClient
-from ipchain.report.certificate_files import is_earlier_keys_file
 from ipchain.report.verification import compute_keys_fingerprint, read_limited_bytes, verify_certificate
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.user_files import Output, write_files
@@ -76,6 +75,7 @@ def keys(
     data: Data = None,
 ) -> Exit:
     """Write the members and public keys that a running office knows, for 'ipchain verify'."""
+    from ipchain.report.certificate_files import is_earlier_keys_file  # noqa: PLC0415 - not for --help
 
     async def exchange() -> Exit:
         data_folder = resolve_data_folder(office, folder, data)

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
-from ipchain.folder_search import find_files, is_foreign_folder, is_skipped_folder
+from ipchain.folder_search import find_files, is_foreign_folder, is_skipped_folder, is_stored_run
 from ipchain.problems import InvalidValue, Problem, ScenarioError, has_errors
 from ipchain.scenario.checking.ignored import build_ignored_override_warning, split_override_path
 from ipchain.scenario.checking.warning_codes import fails_strict, is_shown_with_run
@@ -214,22 +214,6 @@ def _list_scenarios_in(
     all_paths = find_files(folder, tuple(suffixes), is_skipped)
     candidates = (path for path in all_paths if path.parent == folder or not _is_exclusion(path))
     return [str(path) for path in candidates if path.is_file() and not is_stored_input(path)]
-
-
-def is_stored_run(folder: Path) -> bool:
-    """Return whether this is the output folder of a run or comparison, even if one of its files is missing."""
-    return sum((folder / name).is_file() for name in ("provenance.json", "scenario.resolved.yaml", "summary.json")) > 1
-
-
-def is_archive(file: Path) -> bool:
-    """Return whether this file has the content or the suffix of a ZIP file."""
-    if not file.is_file():
-        return False
-    try:
-        with file.open("rb") as stream:
-            return file.suffix.lower() == ".zip" or stream.read(4) == b"PK\x03\x04"
-    except OSError:
-        return False
 
 
 def is_stored_input(file: Path) -> bool:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, Final, Literal, Protocol, assert_never
 
 from msgspec import Struct
 
+from ipchain.choices import Transport as Transport  # noqa: PLC0414 - part of this interface
 from ipchain.errors import UsageError, require_posix
 from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId
@@ -29,8 +30,6 @@ from ipchain.trace.lateness import Lateness
 if TYPE_CHECKING:
     from ipchain.simulation.world import GarbleMessage
 
-Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
-"""`mqtts` is `mqtt` with TLS and a certificate for every office."""
 
 PROCESS_TRANSPORTS: Final = ("mqtt", "mqtts")
 """The transports on which each office is a separate process."""

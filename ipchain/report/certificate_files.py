@@ -25,7 +25,7 @@ from ipchain.interop.certificate_file import (
 )
 from ipchain.interop.consortium_keys import ConsortiumKeys, format_keys_file, parse_keys_file
 from ipchain.node.freshness import Freshness
-from ipchain.report.comparison.folder import is_comparison
+from ipchain.report.result_folder import is_comparison
 from ipchain.report.run_folder import read_scenario, read_summary
 from ipchain.report.verification import ASSUMED_LAW_WARNING, Verification, read_limited_bytes, verify_certificate
 from ipchain.scenario.loader import load

@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterable, Sequence
 from datetime import date
 from pathlib import Path
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
+from ipchain.choices import ExportFormat as ExportFormat  # noqa: PLC0414 - part of this interface
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.register_files.st96 import NEVER_CARRIED, NOT_CARRIED, export_st96
@@ -17,8 +18,6 @@ from ipchain.rights.extracts import RegisterExtract
 from ipchain.sentences.amounts import format_count
 from ipchain.suggestions import format_short_list
 from ipchain.user_files import Output, find_owning_folder, write_files
-
-ExportFormat = Literal["csv", "excel", "jsonl", "parquet", "st96"]
 
 
 class ExportFile(NamedTuple):

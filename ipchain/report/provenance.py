@@ -17,7 +17,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.experiment.plan import is_archive, is_stored_run
+from ipchain.folder_search import is_archive, is_stored_run
 from ipchain.report.build import describe_python, find_commit, find_dependency_versions
 from ipchain.report.folder import FolderContents
 from ipchain.report.summary import Summary

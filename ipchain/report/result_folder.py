@@ -7,7 +7,7 @@ import hashlib
 from collections.abc import Callable, Iterator
 from functools import cached_property
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final, Literal, TypeVar
 
 import msgspec
 from msgspec import Struct
@@ -21,6 +21,7 @@ from ipchain.user_files import PROVENANCE
 
 Decoded = TypeVar("Decoded")
 
+RUN_RECORDS_FILE: Final = "data/records.jsonl"
 RERUN_ADVICE: Final = "run the scenario again"
 _CHUNK_BYTES: Final = 1 << 20
 _DECODING_ERRORS: Final = (msgspec.MsgspecError, UnicodeDecodeError, RecursionError)
@@ -133,6 +134,15 @@ def read_unverified_json(folder: Path, file: str, target_type: type[Decoded]) ->
         return msgspec.json.decode((folder / file).read_bytes(), type=target_type)
     except (OSError, *_DECODING_ERRORS):
         return None
+
+
+class _ComparisonMark(Struct):
+    schema: Literal["ipchain.comparison/1"]
+
+
+def is_comparison(folder: Path) -> bool:
+    """Return whether the folder holds a comparison, even a damaged one: its records or its summary suffice."""
+    return (folder / RUN_RECORDS_FILE).is_file() or read_unverified_json(folder, SUMMARY, _ComparisonMark) is not None
 
 
 def read_chunks(path: Path) -> Iterator[bytes]:

@@ -11,7 +11,7 @@ from ipchain.errors import InvariantViolation
 from ipchain.experiment.advice.advice import Advice
 from ipchain.report.advice.sheet import ADVICE_JSON, render_advice_page
 from ipchain.report.comparison.data import ComparisonPageData
-from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE, is_comparison
+from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE, RunData
@@ -21,7 +21,7 @@ from ipchain.report.folder import PAGE, is_report_page
 from ipchain.report.page.ledgers import render_ledgers_page
 from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import Reader
-from ipchain.report.result_folder import ResultFolder
+from ipchain.report.result_folder import ResultFolder, is_comparison
 from ipchain.sentences.catalogue import Language
 from ipchain.user_files import Output, write_files
 from ipchain.version import code_sha256

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.errors import UsageError
-from ipchain.experiment.plan import is_stored_run
+from ipchain.folder_search import is_stored_run
 from ipchain.report.folder import resolve_latest
 from ipchain.scenario.files import find_scenario
 from ipchain.suggestions import format_short_list

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from functools import partial
-from typing import Literal
 
 from msgspec.structs import replace
 
@@ -11,6 +10,7 @@ from ipchain.adversary.attack_context import AttackContext
 from ipchain.adversary.blank_signatures import BlankSignatures
 from ipchain.adversary.byzantine_office import ByzantineOffice
 from ipchain.adversary.catalogue import build_behaviours
+from ipchain.choices import Signatures as Signatures  # noqa: PLC0414 - part of this interface
 from ipchain.consensus.catalogue import MODELS, core_factory, model_of, next_epoch_of
 from ipchain.consensus.core import Core, CoreContext, Record
 from ipchain.identity.confidential import IdealCiphers, IdealTexts, TextCipher
@@ -91,9 +91,6 @@ def make_byzantine(
         context, scenario.seed, scenario.consensus.plugin, byzantine_plugins, blank_signatures
     )
     return ByzantineOffice(context, open_double, behaviours)
-
-
-Signatures = Literal["ideal", "ed25519"]
 
 
 def build_signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[dict[OfficeId, Signer], Verifier]:

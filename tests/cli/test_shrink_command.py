@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from wording import mentions
 
+import ipchain
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.errors import invariant
@@ -150,3 +151,50 @@ def test_a_failed_assertion_is_shrunk_like_any_failure(monkeypatch, capsys, tmp_
     assert (said["check"], said["after"]["faults"], said["after"]["steps"]) == ("fault-in-ipchain", 0, 1)
     assert main(["run", said["file"]]) == 70
     assert "planted" in capsys.readouterr().err
+
+
+FORK = """\
+ipchain: 1
+title: A Byzantine leader under Raft
+offices: {EM: {}, GB: {}, JP: {}, QM: {name: Meridia, near: EM}}
+consensus: {protocol: raft, first_leader: QM}
+duration: 12 s
+load: {rate: 1/s, until: 8 s}
+faults:
+  - {at: 2 s, for: 5 s, byzantine: {office: QM, behaviour: equivocate}}
+expect:
+  - agreement
+"""
+
+
+def shrink_fork(text, *options):
+    Path("fork.ipchain.yaml").write_text(text)
+    return main(["shrink", "fork.ipchain.yaml", "--jobs", "1", "--time-budget", "1ms", *options])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("expectation", "check", "check_id"),
+    [("agreement", "agreement", "check-1"), ("{id: no-fork, always: agreement}", "same-ledger", "no-fork")],
+)
+def test_an_invariant_names_the_expectation_that_requires_it(expectation, check, check_id, capsys):
+    assert shrink_fork(FORK.replace("- agreement", f"- {expectation}"), "--check", check, "--json") == 0
+    written = json.loads(capsys.readouterr().out)
+
+    assert written["check"] == check_id
+    result = ipchain.run(written["file"])
+    assert result.verdict == "does-not-hold"
+    assert ipchain.explain(result, check).text() == ipchain.explain(result, check_id).text()
+
+
+@pytest.mark.slow
+def test_an_expected_violation_is_not_said_to_hold(capsys):
+    assert shrink_fork(FORK.replace("- agreement", "- violates: agreement"), "--check", "agreement") == 3
+    assert mentions(capsys.readouterr().out, "agreement", "violates")
+
+
+@pytest.mark.slow
+def test_the_seed_applies_to_the_cells_of_a_comparison(capsys):
+    text = FORK + "sweep: {consensus.block_size: [10, 20]}\n"
+    assert shrink_fork(text, "--check", "agreement", "--seed", "7", "--json") == 0
+    assert load(json.loads(capsys.readouterr().out)["file"]).seed == 7

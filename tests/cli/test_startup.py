@@ -1,16 +1,18 @@
 """What the command imports before it knows what is asked: little."""
 
+import json
 import re
 import shlex
 import subprocess
 import sys
 
 import pytest
-from commands import environment, ipchain, process
+from commands import HEALTHY, environment, ipchain, process, write
 from tools import require
 
 import ipchain as package
 from ipchain.cli import run_options
+from ipchain.cli.app import VERBS
 
 HEAVY = (
     "cyclopts",
@@ -54,6 +56,48 @@ def test_a_mistake_in_a_verb_does_not_import_the_simulator():
     assert "world" not in imported_by("doctor", "--runz")
 
 
+LIST_LOADED_MODULES = """
+import contextlib, io, json, sys
+from ipchain.cli.app import main
+for words in json.loads(sys.argv[1]):
+    with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
+        code = main(words)
+    print(json.dumps([words, code, [name for name in sys.modules if name.startswith("ipchain.")]]))
+"""
+RUNNERS = {"ipchain.experiment.runner", "ipchain.simulation.world", "ipchain.report.summary"}
+
+
+def list_loaded_modules(commands, cwd):
+    """Run the commands in one new process, and yield each with its exit code and all modules loaded so far."""
+    arguments = [sys.executable, "-c", LIST_LOADED_MODULES, json.dumps(commands)]
+    done = subprocess.run(arguments, env=environment(), cwd=cwd, capture_output=True, timeout=240, check=True)
+    lines = done.stdout.splitlines()
+    assert len(lines) == len(commands)
+    yield from map(json.loads, lines)
+
+
+@pytest.mark.slow
+def test_neither_help_nor_an_unknown_option_loads_a_runner(tmp_path):
+    stored = tmp_path / "stored"
+    stored.mkdir()
+    for name in ("summary.json", "provenance.json"):
+        (stored / name).write_text("{}")
+    commands = [[verb.name, option] for verb in VERBS for option in ("--help", "--unknown")]
+    commands += [["node", "export", "--help"], ["consortium", "keys", "--help"], ["report", "stored", "--unknown"]]
+
+    for words, code, modules in list_loaded_modules(commands, tmp_path):
+        assert code == (0 if "--help" in words else 2), words
+        assert RUNNERS.isdisjoint(modules), words
+
+
+@pytest.mark.slow
+def test_run_parses_its_options_without_the_loader(tmp_path):
+    write(tmp_path, own=HEALTHY)
+    commands = [["run", "--help"], ["run", "crash-recovery", "--out", "x"], ["run", "own.ipchain.yaml", "--out", "x"]]
+    for words, _, modules in list_loaded_modules(commands, tmp_path):
+        assert {*RUNNERS, "ipchain.scenario.loader"}.isdisjoint(modules), words
+
+
 @pytest.mark.slow
 def test_version_says_version_commit_and_python(tmp_path):
     said = process("--version", cwd=tmp_path)
@@ -71,8 +115,6 @@ def test_the_bare_command_prints_ten_lines(tmp_path):
 
 @pytest.mark.slow
 def test_help_names_every_verb_in_groups(tmp_path):
-    from ipchain.cli.app import VERBS
-
     said = ipchain("--help", cwd=tmp_path)
     assert said.code == 0
     for verb in VERBS:
@@ -151,8 +193,6 @@ def test_a_terminal_without_unicode_still_shows_the_verdict(tmp_path):
 
 @pytest.mark.slow
 def test_every_verb_has_a_help_page(tmp_path):
-    from ipchain.cli.app import VERBS
-
     for verb in VERBS:
         said = ipchain(verb.name, "--help", cwd=tmp_path)
         assert said.code == 0, said

@@ -13,7 +13,7 @@ from pathlib import Path
 from msgspec import json
 
 from ipchain.errors import NothingToRun, UsageError
-from ipchain.experiment.plan import is_stored_run
+from ipchain.folder_search import is_stored_run
 from ipchain.report.archive.citation import Citation, format_bibtex, format_cff, format_readme, format_requirements
 from ipchain.report.archive.manifest import FORMAT, MANIFEST, RUNS, Manifest, is_plain_path
 from ipchain.report.provenance import Provenance

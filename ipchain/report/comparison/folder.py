@@ -53,7 +53,7 @@ from ipchain.report.folder_names import choose_folder
 from ipchain.report.outcomes import encode_cell_verdicts
 from ipchain.report.page.sheet import export_sheet_figures, render_sheet_page
 from ipchain.report.provenance import Invocation, append_provenance
-from ipchain.report.result_folder import ResultFolder, read_chunks, read_unverified_json
+from ipchain.report.result_folder import RUN_RECORDS_FILE, ResultFolder, read_chunks, read_unverified_json
 from ipchain.report.run_files import list_scenario_files
 from ipchain.report.run_folder import find_reader_release, list_legacy_overrides
 from ipchain.report.tables import encode_csv
@@ -65,7 +65,6 @@ from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import encode_json_file
 from ipchain.user_files import Output, write_files
 
-RUN_RECORDS_FILE: Final = "data/records.jsonl"
 COMPARISON_PAGE_DATA_FILE: Final = "data/comparison.json"
 
 
@@ -145,11 +144,6 @@ def write_analysis(
         output = Output(folder / name, "another folder with --out", lambda _: is_earlier_analysis, follows_link=False)
         files[output] = b"".join(chunks)
     write_files(files, force=force)
-
-
-def is_comparison(folder: Path) -> bool:
-    """Return whether the folder holds a comparison, even a damaged one: its records or its summary suffice."""
-    return (folder / RUN_RECORDS_FILE).is_file() or read_unverified_json(folder, SUMMARY, _StoredSummary) is not None
 
 
 def read_comparison(folder: Path) -> Comparison:

@@ -10,6 +10,7 @@ from typing import Final, Literal, TypeVar
 from markupsafe import Markup
 from msgspec.structs import replace
 
+from ipchain.choices import Reader as Reader  # noqa: PLC0414 - part of this interface
 from ipchain.report.charts.lag import draw_lag_in_entries, draw_lag_in_time
 from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution
 from ipchain.report.charts.leaders import build_leadership_blocks
@@ -95,8 +96,6 @@ SECTIONS: Final[Mapping[str, Callable[[RunData, SectionLocalizer], Iterable[Bloc
     "reproduce": reproduce.build_blocks,
 }
 
-Reader = Literal["member", "researcher", "engineer"]
-"""Whom the page is for. A `member` is a member of a working group."""
 
 Start = Literal["open", "closed", "screen"]
 """A section's initial state.

@@ -41,6 +41,8 @@ from msgspec import structs
 
 from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
 from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
+from ipchain.choices import LATEST_DRAW as LATEST_DRAW  # noqa: PLC0414 - part of this interface
+from ipchain.choices import Draw as Draw  # noqa: PLC0414 - part of this interface
 from ipchain.consensus.catalogue import MODELS, Settings
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.raft.settings import RaftSettings
@@ -102,11 +104,6 @@ from ipchain.search.fuzz.votes import (
     with_non_validators,
     without_expulsions,
 )
-
-Draw = Literal[1, 2, 3, 4, 5, 6, "latest"]
-"""A version of the generator. The numbered ones are pinned; `latest` may change in any release."""
-
-LATEST_DRAW: Final[Draw] = "latest"
 
 
 def is_at_least(draw: Draw, number: int) -> bool:
