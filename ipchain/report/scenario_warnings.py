@@ -1,6 +1,6 @@
 """The warnings about a scenario, as summaries and reports store and show them.
 
-They name no folder and quote no confidential text. Like all messages about a file, they exist in English only.
+They name no folder and quote no confidential text. Their messages exist in English only.
 """
 
 from collections.abc import Iterable, Iterator
@@ -12,11 +12,13 @@ from ipchain.experiment.transports import PROCESS_TRANSPORTS, Transport
 from ipchain.problems import OVERRIDE_SOURCE, Position, Problem, Source
 from ipchain.report.document.blocks import Block, BulletList, Heading
 from ipchain.scenario.checking.warning_codes import BEARS_ON_RESULT
+from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.describing.writer import list_warnings_to_store
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.modes.live import find_live_warnings
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.translation import load_translations
 
 
 class ScenarioWarning(Struct, frozen=True, kw_only=True):
@@ -35,6 +37,11 @@ class ScenarioWarning(Struct, frozen=True, kw_only=True):
         if self.file != OVERRIDE_SOURCE:
             place = f"{self.file}, line {self.line}" if self.file else f"line {self.line}"
         return " ".join((f"{self.code} ({place}): {self.message.removesuffix('.')}.", *self.advice))
+
+    def translate_title(self, language: Language) -> str:
+        """Translate the title of the code. Return an empty string if this language lacks it."""
+        page = load_error_pages().get(self.code)
+        return load_translations(language).get(page.title, "") if page else ""
 
     def to_problem(self, scenario_path: str) -> Problem:
         """Restore the warning, as that of the scenario at this path."""

@@ -11,6 +11,8 @@ from commands import write
 import ipchain
 from ipchain.problems import Position, Problem, Source
 from ipchain.scenario.checking.warning_codes import BEARS_ON_RESULT, STRICT_CODES, fails_strict
+from ipchain.scenario.describing.error_pages import load_error_pages
+from ipchain.sentences.translation import load_translations
 
 SLOW_NETWORK = {"offices": 4, "network": {"delay": "600 ms"}, "duration": "2 s"}
 ABSTENTION = """\
@@ -153,6 +155,10 @@ def test_every_output_of_the_command_has_the_warnings(text, codes, tmp_path):
             assert warning["message"] in unescape((folder / page).read_text())
         for markdown in (folder / "summary.md", tmp_path / "ci.md"):
             assert f"{warning['code']} (line {warning['line']})" in markdown.read_text()
+        assert (
+            load_translations("zh")[load_error_pages()[warning["code"]].title]
+            in (folder / "report.zh.html").read_text()
+        )
     if text != TWO_LEDGERS:
         assert all("the hub, JP," in (folder / name).read_text() for name in ("report.html", "summary.md"))
 
