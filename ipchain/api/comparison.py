@@ -35,7 +35,7 @@ from ipchain.api.comparison_tables import (
 from ipchain.api.handover import PluginArguments, PluginSources, is_placeholder_source
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.play import ScenarioInput, asked_of
-from ipchain.api.scenario import Scenario
+from ipchain.api.scenario import Scenario, log_warnings
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons import comparison as experiment
@@ -45,19 +45,21 @@ from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings
 from ipchain.experiment.comparisons.tally import VerdictWord
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.plan import is_stored_run
 from ipchain.experiment.processes import can_fork
 from ipchain.experiment.runner import Signatures
+from ipchain.folder_search import is_stored_run
 from ipchain.names import Micros
+from ipchain.problems import Problem
 from ipchain.report.comparison import progress as comparison_progress
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.build_summary import summarize_comparison
-from ipchain.report.comparison.folder import is_comparison, read_comparison
+from ipchain.report.comparison.folder import read_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.comparison.tables import build_expectations_table, build_runs_table
 from ipchain.report.comparison.wording import format_verdict_label
 from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.result_folder import is_comparison
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.scenario.files import find_scenario
 from ipchain.vocabulary import to_metric_id
@@ -71,7 +73,7 @@ ComparisonProgress = bool | Callable[[Standing], None] | None
 _PUBLIC_NAMES: Final = (
     "answer", "baseline", "cells", "difference", "downtime", "ended", "expectations", "figures",
     "latency_distribution", "left_over", "made", "ok", "plot", "runs", "scenario", "seeds", "summary", "throughput",
-    "verdict", "verdict_of",
+    "verdict", "verdict_of", "warnings",
 )  # fmt: skip
 
 
@@ -190,6 +192,7 @@ def _open_stored(folder: Path, run_options: Sequence[str]) -> "Comparison":
             "to run it again, pass the opened comparison's .scenario to ipchain.compare"
         )
     results = read_comparison(folder)
+    log_warnings(results.scenario.warnings)
     return Comparison(results, Scenario(results.scenario, allow_large=True, seeds=results.seeds))
 
 
@@ -215,6 +218,11 @@ class Comparison:
     def scenario(self) -> Scenario:
         """The scenario that was compared."""
         return self._scenario
+
+    @property
+    def warnings(self) -> tuple[Problem, ...]:
+        """The warnings on the scenario and its cells; of a stored comparison, those in its report."""
+        return self._scenario.warnings
 
     @property
     def cells(self) -> tuple[str, ...]:

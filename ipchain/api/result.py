@@ -51,6 +51,7 @@ from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions
+from ipchain.problems import Problem
 from ipchain.report import office_tables, run_tables, tables
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
@@ -74,6 +75,7 @@ from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.provenance import Invocation, Provenance, encode_provenance, format_command_for_summary
 from ipchain.report.run_files import write_run_folder
 from ipchain.report.run_lookup import find_run_folder
+from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.report.summary import (
     CHECK_VERDICT_BY_FINDING,
     CheckVerdictName,
@@ -82,6 +84,7 @@ from ipchain.report.summary import (
     summarise,
 )
 from ipchain.report.tables import Column, Value
+from ipchain.scenario.check_names import find_invariant_expectations
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.model import Scenario as ScenarioModel
 from ipchain.sentences.catalogue import Language, language_or_english, parse_language
@@ -229,7 +232,7 @@ _PUBLIC_NAMES: Final = (
     "answer", "ask", "assert_holds", "at", "bottlenecks", "decisions", "ended", "ended_at_us", "events", "expectations",
     "governance", "ledger", "metrics", "offices", "ok", "parts", "path", "plot", "provenance", "report",
     "request_counts", "requests", "right", "save", "scenario", "scenario_hash", "scorecard", "seed", "series", "trace",
-    "trace_hash", "verdict", "verdicts", "votes",
+    "trace_hash", "verdict", "verdicts", "votes", "warnings",
 )  # fmt: skip
 
 
@@ -259,6 +262,13 @@ class Result:
         """The scenario's questions with their answers. Print it, or call `.text("zh")` for Chinese."""
         assert self._summary.answer is not None
         return self._summary.answer
+
+    @property
+    def warnings(self) -> tuple[Problem, ...]:
+        """The scenario's warnings and, for a live run, those on the settings that it ignored."""
+        scenario = self._played.scenario.whole
+        live = self._played.live
+        return *scenario.warnings, *find_transport_warnings(scenario, live.transport if live else "simulated")
 
     @overload
     def ask(self, kind: str = "", /) -> Offers: ...
@@ -709,9 +719,15 @@ def explain(result: Result, check: str = "") -> Diagram | None:
         return result._diagram  # noqa: SLF001 - beside its class
     check_ids = [verdict.id for verdict in result.verdicts]
     check_id = check if check in check_ids else to_id("invariant", check)
-    if check_id not in check_ids:
+    raw_result = result._played  # noqa: SLF001 - beside its class
+    if check_id in check_ids:
+        return explain_violation(raw_result, check_id)
+
+    expectations = find_invariant_expectations(raw_result.scenario, check)
+    if not expectations:
         raise NoSuchName("check in this run", check, check_ids, lambda known_id: to_name("invariant", known_id))
-    return explain_violation(result._played, check_id)  # noqa: SLF001 - beside its class
+    diagrams = (explain_violation(raw_result, expectation.id) for expectation in expectations)
+    return next(filter(None, diagrams), None)
 
 
 def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:
