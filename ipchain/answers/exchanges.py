@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 from typing import Final
 
-from ipchain.answers.figures import measure_interoperability, read_metric
+from ipchain.answers.figures import read_metric
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.named_metrics import measure_interoperability
 from ipchain.interop.layers import compute_interoperability_score
 from ipchain.interop.round_trip import sum_round_trips
 from ipchain.metrics.interop_metrics import PASS_RATE_METRICS, find_basis_counts

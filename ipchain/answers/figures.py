@@ -1,4 +1,4 @@
-"""Reads the value of one metric from a finished run: from its measurements if they have it, else from its trace."""
+"""Reads the value of one metric from a finished run: over the whole run, or over the window of a limit."""
 
 from fractions import Fraction
 
@@ -8,13 +8,14 @@ from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.judge import build_limit_checker, show_events
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.named_metrics import measure_interoperability, read_named_metric
 from ipchain.experiment.runner import Result
 from ipchain.metrics.interop_metrics import InteropSource
-from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.metric import Folds, MetricReading, choose_worst_reading, read_statistic, to_metric_reading
+from ipchain.metrics.metric import Folds, MetricReading, choose_worst_reading, to_metric_reading
 from ipchain.metrics.outcomes import Outcomes
 from ipchain.metrics.usage import attach_meters
 from ipchain.names import OfficeId
+from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS
 from ipchain.scenario.sections.questions import Question
@@ -30,11 +31,6 @@ def build_metric_check(question: Question) -> Expectation:
     return replace(template, check=check)
 
 
-def measure_interoperability(result: Result) -> Interoperability:
-    """Return the run's own measures of interoperability. Those of a stored run are taken from its trace."""
-    return result.interoperability or Interoperability(result.scenario, result.trace.compact, result.record_counts)
-
-
 def get_outcomes(result: Result) -> Outcomes:
     """Return the cross-office transactions of the whole run. Every ledger of a run has the same."""
     first_ledger = next(iter(result.parts.values()), result)
@@ -45,13 +41,11 @@ def read_metric(run: RunFacts, limit: Expectation) -> MetricReading:
     """Read the metric that the limit names. With several ledgers, a per-ledger metric is that of the worst ledger."""
     check = limit.check
     assert isinstance(check, Limit), check
+    if build_window(limit).is_always:
+        name = Compared(check.metric, check.stat, check.except_hit_by, check.of or "", check.at_office or "")
+        return read_named_metric(run.result, name, limit.ledger)
     if run.ledgers and check.metric not in LINK_METRICS:
         return _read_worst_ledger(run, limit, check)
-
-    measurement = next((candidate for candidate in run.result.measurements if candidate.name == check.metric), None)
-    is_unfiltered = check.of is None and check.at_office is None and not check.except_hit_by
-    if measurement and check.stat in measurement.stats and is_unfiltered and build_window(limit).is_always:
-        return read_statistic(measurement, check.stat)
     return _compute_from_trace(run, limit)
 
 

@@ -60,6 +60,7 @@ from ipchain.report.comparison.wording import format_verdict_label
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.scenario.files import find_scenario
+from ipchain.scenario.sections.metric_grammar import split_off_metric
 from ipchain.vocabulary import to_metric_id
 
 if TYPE_CHECKING:
@@ -404,8 +405,8 @@ class Comparison:
         )
         x = setting_by_name.get(x, x)
         line = setting_by_name.get(line, line)
-        metric_ids = {name.partition(".")[0] for name in self.figures}
-        x_metric = to_metric_id(x, self.figures).partition(" ")[0].partition(".")[0]
+        metric_ids = {split_off_metric(name)[0] for name in self.figures}
+        x_metric, _ = split_off_metric(to_metric_id(x, self.figures))
         is_x_a_figure = x not in settings and x_metric in metric_ids
         if not is_x_a_figure:
             notes = describe_plotted_shares(self._made, [figure])

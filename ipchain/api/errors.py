@@ -10,7 +10,9 @@ from ipchain.suggestions import format_short_list, suggest_name
 class NoSuchName(UsageError, KeyError):
     """An unknown name, such as that of a metric, office or column. The message suggests known names."""
 
-    def __init__(self, what: str, name: str, known: Iterable[str], rename: Callable[[str], str] = str) -> None:
+    def __init__(
+        self, what: str, name: str, known: Iterable[str], rename: Callable[[str], str] = str, *, hint: str = ""
+    ) -> None:
         """Build the message.
 
         Args:
@@ -18,10 +20,11 @@ class NoSuchName(UsageError, KeyError):
             name: The unknown name.
             known: The names that exist.
             rename: Gives the spelling that people read, if `known` has ids.
+            hint: What is wrong with the name, in place of a suggestion.
         """
         names = tuple(known)
         names_by_spelling = {spelling: rename(word) for word in names for spelling in (word, rename(word))}
-        hint = suggest_name(str(name), names_by_spelling)
+        hint = hint or suggest_name(str(name), names_by_spelling)
         if not hint:
             hint = f"there is {format_short_list(map(rename, names))}" if names else "there is none"
         super().__init__(f"there is no {what} '{truncate(str(name))}'; {hint}")

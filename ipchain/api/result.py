@@ -465,8 +465,9 @@ class Result:
         """The metrics of the run, by name.
 
         For example, `metrics["commit_latency"].p95` is the 95th percentile of the commit latency, in microseconds.
+        A name can have a statistic and filters: `metrics["commit_latency.median at_office JP"].value`.
         """
-        return Metrics(self._played.measurements)
+        return Metrics(self._played.measurements, self._played)
 
     @cached_property
     def expectations(self) -> Table:

@@ -11,16 +11,19 @@ from ipchain.metrics.entries import (
     WIRE_BYTES,
     Traffic,
     TrafficWeights,
-    bind_traffic_ratio,
     count_per_window,
+    get_traffic_fold,
 )
 from ipchain.metrics.metric import (
     BulkFold,
+    Folds,
     RuleFactory,
     SampleFilter,
+    StatisticRule,
     ValueAndCount,
 )
 from ipchain.names import Micros
+from ipchain.scenario.sections.metric_grammar import is_message_kind
 from ipchain.trace import BlockCommitted, Event
 
 
@@ -43,11 +46,19 @@ class FirstCommits(BulkFold):
                     self.commit_times.append(now)
 
 
-def measure_traffic_per_decision(
-    traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: TrafficWeights
-) -> ValueAndCount:
-    """Measure the mean number of messages or bytes per decision inside the windows."""
-    return traffic.compute_mean_per_event(commits.commit_times, sample_filter, weight)
+def _bind_traffic_per_decision(weight: TrafficWeights, folds: Folds) -> StatisticRule:
+    """Build the rule for the mean traffic per decision. A kind of message may stand for the statistic."""
+    traffic = get_traffic_fold(folds)
+    commits = folds.get_or_create(FirstCommits)
+
+    def measure(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        mean, decision_count = traffic.compute_mean_per_event(commits.commit_times, sample_filter, weight)
+        if mean is None or not is_message_kind(stat):
+            return mean, decision_count
+        by_kind = split_traffic_per_decision(traffic, commits, sample_filter, weight)
+        return by_kind.get(stat, Fraction(0)), decision_count
+
+    return measure
 
 
 def split_traffic_per_decision(
@@ -66,6 +77,5 @@ WEIGHTS: Final = {
 }
 
 RULES: Final[Mapping[str, RuleFactory]] = {
-    name: bind_traffic_ratio(FirstCommits, partial(measure_traffic_per_decision, weight=weight))
-    for name, weight in WEIGHTS.items()
+    name: partial(_bind_traffic_per_decision, weight) for name, weight in WEIGHTS.items()
 }

@@ -54,6 +54,7 @@ from ipchain.scenario.parts import (
 from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import RelayFault
+from ipchain.scenario.sections.metric_grammar import is_message_kind
 from ipchain.scenario.sections.metric_words import ALL_METRICS, find_metric_term
 from ipchain.scenario.sections.steps import Step
 from ipchain.scenario.terms import find_check_term, restore_check_term
@@ -491,7 +492,8 @@ def _describe_failure(verdict: Verdict, scenario: Scenario, limits: Mapping[str,
         return None
     observed = verdict.observed
     if verdict.kind == "limit" and (limit := limits.get(verdict.id)):
-        metric = limit.metric if ALL_METRICS[limit.metric].is_single_value else f"{limit.metric}.{limit.stat}"
+        is_plain = ALL_METRICS[limit.metric].is_single_value and not is_message_kind(limit.stat)
+        metric = limit.metric if is_plain else f"{limit.metric}.{limit.stat}"
         term = find_metric_term(metric, scenario.plugins)
         observed = Section("summaries")("metric-observed", metric=term, observed=observed)
     return in_every_language(partial(translate, observed))

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.answers.figures import measure_interoperability
 from ipchain.experiment.facts.missed_faults import list_missed_faults
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.named_metrics import measure_interoperability
 from ipchain.experiment.runner import run
 from ipchain.interop.layers import DELIVERED_LATE, NOT_DELIVERED, Layer
 from ipchain.report.data.stored import restore_facts

@@ -164,6 +164,7 @@ CASES = [
     ("W651", "offices: 31\n⟦consensus⟧: pbft\nsteps: []", "may halt"),
     ("W652", "consensus: {heartbeat: 10 ms, election_timeout: ⟦[⟧1 s, 2 s]}\nnetwork: {disk: 500 ms}", "can wait"),
     ("W660", "duration: 10 h\n⟦budget⟧: {wall_time: 1 s}", "its budget stops it"),
+    ("W666", "expect: [{limit: {metric: leader_changes, stat: ⟦max⟧, at_most: 2}}]", "one value per run"),
     ("E412", "⟦links⟧: [{between: [west, east]}]", "needs several ledgers"),
     ("E413", f"{TWO}faults: [{{at: 1 s, crash: ⟦RU⟧}}]", "add 'ledger: west' or 'ledger: east'"),
     ("E609", f"{TWO}links: [{{between: [west, east], signatures: ⟦3⟧}}]", "'west' has 2 members"),

@@ -31,6 +31,7 @@ from ipchain.scenario.needs.trials import (
     compute_metered_period_us,
 )
 from ipchain.scenario.reading.figures import format_duration, format_exact_share
+from ipchain.scenario.sections.metric_grammar import split_metric_name
 from ipchain.scenario.yaml.writing import format_yaml_document
 from ipchain.sentences.amounts import Amount
 from ipchain.sentences.catalogue import language_or_english
@@ -129,9 +130,8 @@ def build_constitution_replay(needs: Needs, name: str, need: PowerNeed | VotingN
 
     if isinstance(need, VotingNeed):
         simulated_us = needs.get_int(need.name) * VOTING_PERIOD_US // needs.voters.open_for_us
-        metric, _, stat = need.metric.partition(".")
         at_most = format_exact_share(bound) if isinstance(bound, Fraction) else format_duration(simulated_us)
-        check = {"id": check_id, "limit": {"metric": metric, "stat": stat, "at_most": at_most}}
+        check = {"id": check_id, "limit": {**(split_metric_name(need.metric) or {}), "at_most": at_most}}
         keys = build_trial_keys(needs, Trial(name, "", "votes")) | {"expect": [check]}
         return _format_scenario(needs, title, keys, needs.seed)
 

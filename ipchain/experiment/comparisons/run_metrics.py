@@ -5,6 +5,7 @@ from fractions import Fraction
 from operator import itemgetter
 from typing import Final
 
+from ipchain.experiment.named_metrics import read_named_metric
 from ipchain.experiment.runner import Result
 from ipchain.metrics.entries import FinalEntries, measure_overall_rate
 from ipchain.metrics.metric import (
@@ -13,26 +14,33 @@ from ipchain.metrics.metric import (
     choose_worst_reading,
     has_too_few_samples,
     read_statistic,
-    to_metric_reading,
 )
-from ipchain.metrics.packets import PROPAGATION_RULES, build_link_metric_fold
-from ipchain.metrics.packets import RULES as OF_PACKETS
+from ipchain.metrics.packets import PROPAGATION_RULES
 from ipchain.metrics.table import build_metric
-from ipchain.names import Micros, OfficeId
-from ipchain.scenario.reading.scalars import split_metric_filters
 from ipchain.scenario.sections.comparison import Compared
-from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS, YEARLY_METRIC_NAMES
-from ipchain.trace.journal import build_dispatching_reader
+from ipchain.scenario.sections.metric_grammar import split_metric_name
+from ipchain.scenario.sections.metric_words import ALL_METRICS, YEARLY_METRIC_NAMES
 
 _THROUGHPUT: Final = "throughput.mean"
 _LOAD_RATES: Final = (_THROUGHPUT, "offered_load.mean", "committed_load.mean")
 
 
-def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us: Micros) -> dict[str, MetricReading]:
+def collect_metrics(result: Result, requested: tuple[Compared, ...]) -> dict[str, MetricReading]:
     """Collect the metrics of the standard tables and the requested ones, where the run has samples for them.
 
     With several ledgers, a metric of a single ledger takes the worst value among them.
     """
+    readings = _collect_standard_metrics(result, requested)
+    for compared in requested:
+        is_standard = compared.stat in ALL_METRICS[compared.metric].stats and not compared.filters
+        if compared.metric in PROPAGATION_RULES and not result.parts:  # one shared ledger has no window
+            readings[compared.name] = MetricReading(Fraction(0), 0)
+        elif not is_standard:
+            readings[compared.name] = read_named_metric(result, compared)
+    return {name: readings[name] for name in sorted(readings) if readings[name].value is not None}
+
+
+def _collect_standard_metrics(result: Result, requested: tuple[Compared, ...]) -> dict[str, MetricReading]:
     readings: dict[str, MetricReading] = {}
     for measurement in result.measurements:
         readings |= {f"{measurement.name}.{stat}": read_statistic(measurement, stat) for stat in measurement.stats}
@@ -41,19 +49,14 @@ def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us:
                 if kind.isidentifier():
                     readings[f"{measurement.name}.{kind}"] = MetricReading(value, measurement.samples)
     if not result.parts and any(figure.metric in YEARLY_METRIC_NAMES.values() for figure in requested):
-        readings |= _measure_offices(result, warm_up_us)
+        readings |= _measure_offices(result)
 
-    ledgers = [collect_metrics(part, requested, warm_up_us) for part in result.parts.values()]
+    ledgers = [_collect_standard_metrics(part, requested) for part in result.parts.values()]
     for name in {name for ledger in ledgers for name in ledger}:
         metric = ALL_METRICS[name.partition(".")[0]]
         readings[name] = choose_worst_reading(metric, [ledger[name] for ledger in ledgers if name in ledger])
     readings |= _select_load_rates(ledgers)
-    if not result.scenario.whole.ledgers:  # one shared ledger has no window
-        no_delay = MetricReading(Fraction(0), 0)
-        readings |= {figure.name: no_delay for figure in requested if figure.metric in PROPAGATION_RULES}
-
-    readings |= _measure_extra_statistics(result, requested, warm_up_us)
-    return {name: readings[name] for name in sorted(readings) if readings[name].value is not None}
+    return {name: reading for name, reading in readings.items() if reading.value is not None}
 
 
 def _select_load_rates(ledgers: Sequence[Mapping[str, MetricReading]]) -> dict[str, MetricReading]:
@@ -67,7 +70,7 @@ def _select_load_rates(ledgers: Sequence[Mapping[str, MetricReading]]) -> dict[s
 
 def count_few_samples(readings: Mapping[str, MetricReading]) -> dict[str, int]:
     """Count the samples of each percentile that has so few that it is their maximum."""
-    stats = {name: split_metric_filters(name)[0].partition(".")[2] for name in readings}
+    stats = {name: (split_metric_name(name) or {}).get("stat", "") for name in readings}
     return {
         name: readings[name].samples for name in readings if has_too_few_samples(stats[name], readings[name].samples)
     }
@@ -82,49 +85,14 @@ def count_undecided(readings: Mapping[str, MetricReading]) -> dict[str, int]:
     }
 
 
-def _measure_offices(result: Result, warm_up_us: Micros) -> dict[str, MetricReading]:
+def _measure_offices(result: Result) -> dict[str, MetricReading]:
     """Measure the metrics of each office that a yearly forecast needs, with names like `storage_per_year.MT`."""
     end_us = result.ended_at_us
     entries = result.folds.get_or_create(FinalEntries)
     values = {}
     for office in result.scenario.offices:
-        sample_filter = SampleFilter(((warm_up_us, end_us + 1),), end_us, office=office.code)
+        sample_filter = SampleFilter(((result.scenario.warm_up_us, end_us + 1),), end_us, office=office.code)
         values[f"throughput.{office.code}"] = measure_overall_rate(entries, sample_filter)
         for name in YEARLY_METRIC_NAMES.values():
             values[f"{name}.{office.code}"] = build_metric(name, result.folds).read("mean", sample_filter).value
     return {name: MetricReading(value, 1) for name, value in values.items()}
-
-
-def _measure_extra_statistics(
-    result: Result, requested: tuple[Compared, ...], warm_up_us: Micros
-) -> dict[str, MetricReading]:
-    """Measure the requested statistics that the standard tables do not have."""
-    measurable_metrics = {*OF_PACKETS, *PROPAGATION_RULES} if result.parts else METRICS
-    end_us = result.ended_at_us
-    readings = {}
-    for figure in requested:
-        if figure.metric not in measurable_metrics:
-            continue
-        declaration = ALL_METRICS[figure.metric]
-        if figure.stat in declaration.stats and not figure.filters:
-            continue
-        if declaration.is_whole_run and figure.stat not in declaration.stats:
-            continue
-
-        metric = (
-            build_link_metric_fold(figure.metric, result.scenario)
-            if result.parts
-            else build_metric(figure.metric, result.folds)
-        )
-        result.folds.show(result.trace.compact, build_dispatching_reader(metric.handlers))
-        sample_filter = SampleFilter(
-            ((warm_up_us, end_us + 1),),
-            end_us,
-            verb=figure.of or None,
-            office=OfficeId(figure.at_office) or None,
-            except_hit_by=figure.except_hit_by,
-        )
-        reading = metric.read(figure.stat, sample_filter)
-        if reading.value is not None:
-            readings[figure.name] = to_metric_reading(declaration, reading)
-    return readings

@@ -139,7 +139,9 @@ def _build_interval_table(summary: ComparisonSummary) -> Table:
         for metric in summary.figures:
             text = _format_value_with_interval(metric, metric.cells[index])
             text = append_undecided(text, metric.cells[index], words)
-            estimates.append(append_offered_load(text, cell, words, metric.metric, metric.stat))
+            if not metric.at_office:
+                text = append_offered_load(text, cell, words, metric.metric, metric.stat)
+            estimates.append(text)
         rows.append((cell.name, str(cell.runs), *estimates))
 
     headings = [metric.printed_name for metric in summary.figures]

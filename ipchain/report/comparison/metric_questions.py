@@ -23,11 +23,11 @@ from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold
 from ipchain.report.comparison.variants import VariantNamer, group_cells
 from ipchain.report.comparison.wording import (
     MIN_FACTOR,
+    add_filters_to_name,
     format_factor,
     format_localized_amount,
     name_busiest_office_metric,
     name_metric,
-    name_transactions,
 )
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.comparison import Compared
@@ -95,7 +95,7 @@ def name_asked_metric(question: QuestionTold, words: Localizer) -> str:
         return words.say("compared.value")
     name = name_asked_office_maximum(question, words)
     name = name or name_metric(question.slots["name"], find_asked_statistic(question), words, question.deadline_us)
-    return name_transactions(name, question.slots.get("of", ""), "", words)
+    return add_filters_to_name(name, question.slots["name"], question.slots.get("of", ""), "", words)
 
 
 def name_asked_office_maximum(question: QuestionTold | Replied, words: Localizer) -> str | None:

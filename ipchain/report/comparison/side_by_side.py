@@ -30,6 +30,7 @@ from ipchain.report.summary import SIMULATED_NOTE, RunVerdictName, Summary, merg
 from ipchain.report.terminal import VERDICT_TONES
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.scenario.sections.comparison import DEFAULT_METRICS, Compared
+from ipchain.scenario.sections.metric_grammar import is_message_kind
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH
@@ -201,6 +202,12 @@ def _to_finished_run(cell: str, summary: Summary) -> FinishedRun:
         for metric in summary.metrics
         for stat, value in metric.stats.items()
     }
+    for metric in summary.metrics:
+        if metric.name in METRICS and METRICS[metric.name].has_message_kind_breakdown:
+            by_kind = {kind: value for kind, value in metric.detail.items() if is_message_kind(kind)}
+            readings |= {
+                f"{metric.name}.{kind}": MetricReading(Fraction(by_kind[kind]), metric.samples) for kind in by_kind
+            }
     return FinishedRun(
         cell=cell,
         seed=summary.made_from.seed,

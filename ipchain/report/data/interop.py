@@ -9,7 +9,7 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.figures import measure_interoperability
+from ipchain.experiment.named_metrics import measure_interoperability
 from ipchain.experiment.runner import Result
 from ipchain.interop.layers import NOT_DELIVERED, SCHEMA_FAULTS, Layer
 from ipchain.interop.office_pairs import OfficePair

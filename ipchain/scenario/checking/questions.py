@@ -13,7 +13,7 @@ from ipchain.problems import InvalidValue, Problem
 from ipchain.rights.acts import list_verbs_where
 from ipchain.rights.treaty_states import EPC_STATES, EPO
 from ipchain.scenario.changes import InvalidChange, ScenarioReloader, parse_change
-from ipchain.scenario.checking.excepted_faults import check_excepted_fault
+from ipchain.scenario.checking.metric_parts import check_fault_and_message_kind
 from ipchain.scenario.checking.references import check_name_exists, report_absent_office
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.model import Scenario
@@ -22,9 +22,9 @@ from ipchain.scenario.modes.uses import find_metric_use
 from ipchain.scenario.parts import list_link_guarantees, split_by_ledger
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.reading.redaction import redact_override
-from ipchain.scenario.reading.scalars import check_transaction_verb
 from ipchain.scenario.sections.expectations import Always
 from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
+from ipchain.scenario.sections.metric_grammar import find_invalid_parts
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, REGISTRY_METRICS
 from ipchain.scenario.sections.questions import KINDS_FOR_MEMBER_STATES, Question, parse_question, read_slot_scalars
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Step
@@ -107,8 +107,6 @@ def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario)
         _check_guarantee(leaf, scenario, report)
     if "name" in slots:
         _check_metric(question, slots, scenario, report)
-    if leaf := slots.get("except_hit_by"):
-        check_excepted_fault(leaf, question.name, [scenario], report)
 
     offices = tuple(office.code for office in scenario.offices)
     if question.at_office and question.at_office not in offices and not _is_about_member_state(question, scenario):
@@ -216,7 +214,7 @@ def _report_needs_several_ledgers(name: str, leaf: ParsedScalar, report: Problem
 
 
 def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: ProblemReport) -> None:
-    """Report a metric that has nothing to measure here, lacks the statistic, or is not measured per office."""
+    """Report a metric that has nothing to measure here, or does not take the statistic or a filter."""
     metric = ALL_METRICS[question.name]
     name = to_name("metric", metric.name)
     has_motions = scenario.voting or any(step.verb == "propose" for step in scenario.steps)
@@ -240,12 +238,10 @@ def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: 
     elif not has_subject:
         message = f"this scenario has nothing that '{name}' could measure"
         report.add("E209", slots["name"].position, message, f"add {subject}")
-    if question.stat and question.stat not in metric.stats:
-        message = f"'{name}' has no statistic '{slots['stat'].text}'"
-        report.add("E205", slots["stat"].position, message, f"write {' or '.join(metric.stats)}")
-    for key, is_supported in (("of", metric.has_verb_filter), ("at_office", metric.has_office_filter)):
-        if key in slots and not is_supported:
-            message = f"'{name}' is one value for the whole run; '{key}' cannot narrow it"
-            report.add("E209", slots[key].position, message, "remove it")
-    if question.verb and (invalid := check_transaction_verb(metric.name, question.verb)):
-        report.add_invalid(invalid, slots["of"].position)
+
+    parts = {key: leaf.text for key, leaf in slots.items()}
+    invalid_parts = list(find_invalid_parts(metric, parts))
+    for key, invalid in invalid_parts:
+        report.add_invalid(invalid, slots[key].position)
+    if not invalid_parts:
+        check_fault_and_message_kind(slots, [scenario], report)

@@ -35,5 +35,6 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W651": True,
     "W652": True,
     "W660": True,
+    "W666": False,  # the limit is judged as it always was
 }
 """By code. `error_pages.toml` explains each."""

@@ -10,6 +10,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.expectations import Limit
+from ipchain.scenario.sections.metric_grammar import is_message_kind
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 
@@ -29,14 +30,11 @@ def add_limited_metrics(scenario: Scenario, cells: Sequence[Scenario], top: Pars
 
 
 def _list_limited_metrics(cells: Sequence[Scenario]) -> Iterator[Compared]:
-    """Yield the statistic of each limit, over the whole run, with those filters that a comparison supports."""
+    """Yield the statistic of each limit with its filters, over the whole run."""
     limits = (expectation.check for cell in cells for expectation in cell.expect)
     for limit in limits:
         if not isinstance(limit, Limit) or limit.metric not in ALL_METRICS:
             continue
         metric = ALL_METRICS[limit.metric]
-        stat = metric.default_stat if metric.is_single_value else limit.stat
-        if metric.is_outcome:
-            yield Compared(limit.metric, stat, of=limit.of or "", at_office=limit.at_office or "")
-        else:
-            yield Compared(limit.metric, stat, except_hit_by=limit.except_hit_by)
+        stat = limit.stat if limit.stat in metric.accepted_stats or is_message_kind(limit.stat) else metric.default_stat
+        yield Compared(limit.metric, stat, limit.except_hit_by, limit.of or "", limit.at_office or "")

@@ -38,6 +38,7 @@ from ipchain.scenario.sections.guarantee_words import (
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
 from ipchain.scenario.sections.membership import Membership
 from ipchain.scenario.sections.metric_bounds import format_metric_bound
+from ipchain.scenario.sections.metric_grammar import is_message_kind
 from ipchain.scenario.sections.metric_words import ALL_METRICS, OFFICE_COST_METRICS
 from ipchain.scenario.sections.steps import Extend
 from ipchain.sentences.amounts import Unit, format_currency_amount, format_metric_value
@@ -250,7 +251,9 @@ def describe_limited_metric(check: Limit, names: DisplayNames) -> Sentence:
     # A total or a mean is the metric itself; a percentile must be named.
     is_single_sample = check.at_office is not None and check.metric in OFFICE_COST_METRICS
     is_implied_statistic = check.stat == metric.default_stat and check.stat in {"mean", "total"}
-    if not is_single_sample and not is_implied_statistic:
+    if is_message_kind(check.stat):
+        phrase = _say("of-message-kind", what=phrase, kind=check.stat)
+    elif not is_single_sample and not is_implied_statistic:
         phrase = _say("stat-of", figure=phrase, stat=_say(f"stat-{check.stat}"))
     if check.at_office is not None:
         phrase = _say("at-office", what=phrase, office=names.office(check.at_office))

@@ -6,7 +6,6 @@ Found elsewhere, because they are gone or unknown at these two stages: `calendar
 (`reading.dates`), the metric of a question (`checking.questions`), and `central=` (`changes`).
 """
 
-import re
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
@@ -21,6 +20,7 @@ from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, iter_scal
 from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.costs import has_processor_costs
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
+from ipchain.scenario.sections.metric_grammar import split_off_metric
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.questions import list_question_blocks
 from ipchain.scenario.windows import MIN_SETTLING_US
@@ -77,7 +77,7 @@ def find_compared_metric_uses(compare: ParsedMapping) -> Iterator[Use]:
     """Find the metrics under `compare` that need continuous time."""
     for leaf in iter_scalars(compare):
         if leaf.kind in {"metric-name", "metric-or-setting"}:
-            yield from find_metric_use(re.split(r"[. ]", leaf.text)[0], leaf.position)
+            yield from find_metric_use(split_off_metric(leaf.text)[0], leaf.position)
 
 
 def find_metric_use(name: str, position: Position) -> Iterator[Use]:

@@ -7,7 +7,7 @@ those of the costs file that it names.
 Not here: applying them (`ipchain.simulation.processor`, `ipchain.scenario_driver.client_lines`).
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Final, cast
 
@@ -17,7 +17,7 @@ from ipchain.consensus.plugin_core import wire_types
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import has_errors, truncate
+from ipchain.problems import InvalidValue, has_errors, truncate
 from ipchain.scenario.reading.binding import (
     Key,
     KeyGroup,
@@ -281,27 +281,34 @@ def _merge_prices(base: Mapping[str, Prices], block: ParsedMapping | None) -> Ma
 
 
 def _check_message_kinds(block: ParsedMapping, model: str, plugins: tuple[Plugin, ...], report: ProblemReport) -> None:
-    """Report a kind of message that no protocol has.
-
-    The kinds of other protocols than `model` are valid, so that one table serves a comparison.
-    """
     messages = block.get_mapping("messages")
+    if messages is None:
+        return
+    for name in messages.fields:
+        if invalid := check_message_kind(name, model, plugins):
+            report.add_invalid(invalid, messages.locate_key(name))
+
+
+def check_message_kind(name: str, model: str, plugins: Iterable[Plugin]) -> InvalidValue | None:
+    """Return the problem if no protocol has this kind of message.
+
+    The kinds of other protocols than `model` are valid, so that one name serves a comparison.
+    """
     protocol_plugins = [plugin for plugin in plugins if plugin.kind == "protocol"]
-    if messages is None or not all(plugin.is_allowed for plugin in protocol_plugins):
-        return  # a stored run was checked when it ran
+    if not all(plugin.is_allowed for plugin in protocol_plugins):
+        return None  # a stored run was checked when it ran
 
     kinds_by_model = dict(MESSAGE_KINDS)
     for plugin in protocol_plugins:
         kinds_by_model[plugin.name] = tuple(message_type.__name__ for message_type in wire_types(plugin))
     all_kinds = set(_COMMON_KINDS).union(*kinds_by_model.values())
-    model_kinds = (*_COMMON_KINDS, *kinds_by_model.get(model, ()))
+    if name in all_kinds:
+        return None
 
-    for name in messages.fields:
-        if name not in all_kinds:
-            message = f"'{truncate(name)}' is not a kind of message"
-            note = did_you_mean(name, model_kinds) or did_you_mean(name, sorted(all_kinds))
-            advice = f"Known under {model}: {format_short_list(model_kinds, 110)}."
-            report.add("E205", messages.locate_key(name), message, note, advice)
+    model_kinds = (*_COMMON_KINDS, *kinds_by_model.get(model, ()))
+    note = did_you_mean(name, model_kinds) or did_you_mean(name, sorted(all_kinds))
+    advice = f"Known under {model}: {format_short_list(model_kinds, 110)}."
+    return InvalidValue("E205", f"'{truncate(name)}' is not a kind of message", note, (advice,))
 
 
 def format_prices(prices: Prices) -> dict[str, str]:

@@ -18,10 +18,10 @@ from ipchain.scenario.sections.expectations import (
     EXCEPT_HIT_BY,
     GUARANTEE_KEYWORDS,
     METRIC_KEYWORDS,
+    STAT,
     VERB_KEYWORDS,
     Expectation,
 )
-from ipchain.scenario.sections.metric_words import STATS
 from ipchain.scenario.yaml.writing import YamlData, YamlLine, format_inline_yaml
 from ipchain.structs import replaceable
 
@@ -111,8 +111,8 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
     "metric": (
         "how long, how many or how much",
         (
-            Key("name", METRIC_KEYWORDS, "the metric", is_required=True),
-            Key("stat", OneOf("statistic", STATS), "its statistic", default="the metric's own"),
+            Key("name", METRIC_KEYWORDS, "the metric; its statistic and filters may follow", is_required=True),
+            STAT,
             _AT_OFFICE,
             EXCEPT_HIT_BY,
             Key("of", VERB_KEYWORDS, "only requests or transactions with this verb", default="all"),
