@@ -346,6 +346,7 @@ class Comparison:
         Returns:
             One row for each cell and its baseline. `estimate` is cell minus baseline, between `low` and `high`. `p` is
             from a two-sided sign-flip test, and `adjusted_p` is corrected by Holm's method over the rows.
+            Where `offered_load_differs` is set, a difference in throughput follows the load and is no gain.
 
         Raises:
             NoSuchName: The cell, axis or variant of the baseline is unknown.

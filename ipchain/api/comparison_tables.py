@@ -26,7 +26,13 @@ from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.comparisons.swept import find_plot_settings
 from ipchain.metrics.paired_difference import adjust_by_holm
 from ipchain.problems import InvalidValue
-from ipchain.report.comparison.build_summary import average_rate, sum_requests_of_runs, summarize_metrics
+from ipchain.report.comparison.build_summary import (
+    average_rate,
+    mark_different_loads,
+    sum_requests_of_runs,
+    summarize_cells,
+    summarize_metrics,
+)
 from ipchain.report.comparison.outcome_shares import list_outcome_shares
 from ipchain.report.comparison.summary import DifferenceTold, FigureInCell, FigureTold
 from ipchain.report.comparison.tables import add_swept_columns, append_columns
@@ -86,6 +92,9 @@ _QUALIFYING_COLUMNS: Final = (
     *REQUEST_COLUMNS,
 )
 _BOUNDS_COLUMN: Final = Column("has_lower_bounds", "yes-no", "some runs of either cell gave only a lower bound")
+_LOAD_COLUMN: Final = Column(
+    "offered_load_differs", "yes-no", "of a throughput: the cells were offered different loads, so this is no gain"
+)
 
 
 class BaselineSelector:
@@ -192,6 +201,7 @@ def build_difference_table(comparison: Comparison, figure_name: str, baseline: B
     adjusted_differences = _adjust_p_values(_estimate_differences(comparison, figure, pairs))
     estimates = Estimates(comparison.baseline, (figure,), (), adjusted_differences)
     (summary,) = summarize_metrics(estimates, comparison.plan.confidence, comparison.scenario.deadline_us)
+    summary = mark_different_loads(summary, summarize_cells(comparison))
     rows: list[tuple[Value, ...]] = []
     for difference in summary.differences:
         values = _list_difference_values(difference, summary.unit, comparison)
@@ -201,10 +211,14 @@ def build_difference_table(comparison: Comparison, figure_name: str, baseline: B
     table = add_swept_columns(Table("difference", "cell x baseline", columns, tuple(rows)), comparison)
     bounded_cells = {run.cell for run in comparison.runs if is_lower_bound(run, figure)}
     last_values = [
-        (difference.mean.interval_method, not bounded_cells.isdisjoint((difference.cell, difference.baseline)))
+        (
+            difference.mean.interval_method,
+            not bounded_cells.isdisjoint((difference.cell, difference.baseline)),
+            difference.offered_load_differs,
+        )
         for difference in summary.differences
     ]
-    return append_columns(table, (_METHOD_COLUMN, _BOUNDS_COLUMN), last_values)
+    return append_columns(table, (_METHOD_COLUMN, _BOUNDS_COLUMN, _LOAD_COLUMN), last_values)
 
 
 def _estimate_differences(

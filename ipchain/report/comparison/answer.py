@@ -22,6 +22,7 @@ from ipchain.report.comparison.contrasts import (
     find_seed_shortfall,
 )
 from ipchain.report.comparison.limits import LimitWriter
+from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
 from ipchain.report.comparison.outcome_shares import append_outcome_shares, to_compared
 from ipchain.report.comparison.outliers import describe_hidden_outliers
 from ipchain.report.comparison.overview import (
@@ -297,7 +298,8 @@ class _AnswerWriter:
             for cell in self._summary.cells
             if cell.overload or cell.verdict == "does-not-hold" or cell.name in self._broken_cells
         ]
-        return (*self._write_findings(), *self._limits.write_headlines(failed_cells))
+        load_note = self._describe_different_loads() if self._reports_throughput() else ()
+        return (*self._write_findings(), *load_note, *self._limits.write_headlines(failed_cells))
 
     def _write_findings(self) -> tuple[str, ...]:
         register_failures = self._describe_register_failures()
@@ -311,6 +313,8 @@ class _AnswerWriter:
         if headlines:
             return headlines[:2]
 
+        if any(contrast.load_dependent for contrast in self._contrasts):
+            return ()  # the sentence on the offered load follows
         if len(self._cells) == 1:
             return (self._say("compared.one-cell", cell=self._variants.name_cell(self._summary.baseline)),)
         return (self._say("compared.no-difference" if self._summary.figures else "compared.no-figures"),)
@@ -330,6 +334,8 @@ class _AnswerWriter:
     def write_caveats(self) -> Iterator[str]:
         """Yield sentences on what these runs cannot show, other than that differences may be due to chance."""
         yield from self._describe_suspended_expectations()
+        if not self._reports_throughput():
+            yield from self._describe_different_loads()
         yield from self._describe_inconclusive_metrics()
         yield from self._describe_unmeasured_metrics()
         yield from describe_hidden_outliers(self._summary, self._words)
@@ -384,6 +390,18 @@ class _AnswerWriter:
         if cells := [name for name, cell in self._cells.items() if cell.suspended_by]:
             key = "compared.some-suspended" if self._summary.strict else "compared.suspended"
             yield self._say(key, where=self._describe_cells(cells))
+
+    def _reports_throughput(self) -> bool:
+        compared_metrics = (metric.metric for metric in self._summary.figures)
+        asked_metrics = (question.slots["name"] for question in self._summary.questions if question.kind == "metric")
+        return not THROUGHPUT_METRICS.isdisjoint((*compared_metrics, *asked_metrics))
+
+    def _describe_different_loads(self) -> Iterator[str]:
+        if not have_different_loads(self._summary.cells):
+            return
+        rates = sorted(cell.offered_load or 0 for cell in self._summary.cells if cell.runs)
+        key = "compared.loads-differ-throughput" if self._reports_throughput() else "compared.loads-differ"
+        yield self._say(key, rates=self._format_range(list(map(format_measured_rate, rates))))
 
     def _describe_inconclusive_metrics(self) -> Iterator[str]:
         pairs_by_metrics: dict[str, list[str]] = {}
@@ -592,6 +610,8 @@ class _AnswerWriter:
         clauses = list(self._describe_shifts(contrast, contrast.shifts))
         if contrast.equal_metrics:
             clauses.append(self._say("compared.same", figures=self._name_metrics(contrast.equal_metrics)))
+        if contrast.load_dependent:
+            clauses.append(self._say("compared.load-dependent", figures=self._name_metrics(contrast.load_dependent)))
         differences = format_argument(tuple(clauses), "s", self._words.language) or self._say("compared.nothing-shown")
         return self._say("compared.contrast", pair=self._name_pair(contrast), differences=differences)
 

@@ -8,6 +8,7 @@ Metrics of cross-office transactions are counts of whole days, targets and reque
 The test concerns the mean. Where the median over runs leads, it gives the size of a difference, unless it hides it.
 Outliers can mask a difference from the test, so medians also differ, with the warning, if they are 5 % apart and their
 intervals do not overlap. If the lower of two values is only a lower bound, their order is inconclusive.
+Between cells with different offered loads, a throughput differs only if it fell while the load rose.
 
 `ipchain.metrics` has the statistical tests, and `answer` writes the sentences.
 """
@@ -75,7 +76,8 @@ class MetricShift:
 class VariantContrast:
     """The variant `after` compared with the variant `before` in `cells`. If `axis` is empty, the two are cell names.
 
-    The metrics either differ (`shifts`), are equal (`equal_metrics`), or are inconclusive (`open`).
+    The metrics either differ (`shifts`), are equal (`equal_metrics`), are inconclusive (`open`), or cannot be
+    compared because the offered load differs (`load_dependent`).
     """
 
     axis: str
@@ -85,6 +87,7 @@ class VariantContrast:
     shifts: tuple[MetricShift, ...]
     equal_metrics: tuple[FigureTold, ...]
     open: tuple[FigureTold, ...]
+    load_dependent: tuple[FigureTold, ...] = ()
 
     def split_by_significance(self) -> tuple["VariantContrast", ...]:
         """Separate the significant shifts from the others, so that no sentence mixes them."""
@@ -94,7 +97,7 @@ class VariantContrast:
             return (self,)
         return (
             replace(self, shifts=significant_shifts),
-            replace(self, shifts=tentative_shifts, equal_metrics=(), open=()),
+            replace(self, shifts=tentative_shifts, equal_metrics=(), open=(), load_dependent=()),
         )
 
 
@@ -124,7 +127,7 @@ _ContrastKey = tuple[str, str, str]
 _TestedDifference = tuple[DifferenceTold, bool]
 """A difference, and whether it is significant after Holm's adjustment."""
 
-_Direction = Literal["up", "down", "same", "open"]
+_Direction = Literal["up", "down", "same", "open", "load-dependent"]
 
 
 def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
@@ -144,7 +147,8 @@ def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
         groups.setdefault(key, {}).setdefault(metric_name, []).append((difference, is_significant))
 
     metrics = select_reported_metrics(summary)
-    return tuple(_build_contrast(key, by_metric, metrics) for key, by_metric in groups.items())
+    loads = {cell.name: cell.offered_load or 0 for cell in summary.cells}
+    return tuple(_build_contrast(key, by_metric, metrics, loads) for key, by_metric in groups.items())
 
 
 def find_seed_shortfall(summary: ComparisonSummary) -> SeedShortfall | None:
@@ -241,11 +245,15 @@ def _list_differences(summary: ComparisonSummary) -> Iterator[tuple[_ContrastKey
 
 
 def _build_contrast(
-    key: _ContrastKey, differences_by_metric: Mapping[str, Sequence[_TestedDifference]], metrics: Sequence[FigureTold]
+    key: _ContrastKey,
+    differences_by_metric: Mapping[str, Sequence[_TestedDifference]],
+    metrics: Sequence[FigureTold],
+    offered_loads: Mapping[str, float],
 ) -> VariantContrast:
     shifts: list[MetricShift] = []
     equal_metrics: list[FigureTold] = []
     inconclusive_metrics: list[FigureTold] = []
+    load_dependent_metrics: list[FigureTold] = []
     for metric in metrics:
         estimates = {estimate.cell: estimate for estimate in metric.cells}
         by_change: dict[tuple[_Direction, Estimator], list[_TestedDifference]] = {}
@@ -254,6 +262,10 @@ def _build_contrast(
             direction, estimator = _find_change(metric, before, after, difference, is_significant=is_significant)
             if _is_order_unknown(direction, before, after):
                 direction = "open"
+            has_load_risen = offered_loads[difference.cell] > offered_loads[difference.baseline]
+            is_despite_load = direction == "same" or (direction == "down" and has_load_risen)
+            if difference.offered_load_differs and not is_despite_load:
+                direction = "load-dependent"
             by_change.setdefault((direction, estimator), []).append((difference, is_significant))
 
         metric_shifts = [
@@ -263,13 +275,17 @@ def _build_contrast(
         ]
         if metric_shifts:
             shifts += metric_shifts
+        elif any(direction == "load-dependent" for direction, _ in by_change):
+            load_dependent_metrics.append(metric)
         elif any(direction == "open" for direction, _ in by_change):
             inconclusive_metrics.append(metric)
         else:
             equal_metrics.append(metric)
 
     cells = tuple(difference.cell for difference, _ in differences_by_metric[metrics[0].name])
-    return VariantContrast(*key, cells, tuple(shifts), tuple(equal_metrics), tuple(inconclusive_metrics))
+    return VariantContrast(
+        *key, cells, tuple(shifts), tuple(equal_metrics), tuple(inconclusive_metrics), tuple(load_dependent_metrics)
+    )
 
 
 def _find_direction(

@@ -49,7 +49,12 @@ def is_exact_difference(metric: FigureTold, difference: DifferenceTold) -> bool:
 
 
 def mark_difference(metric: FigureTold, difference: DifferenceTold, amount: str, words: Localizer) -> str:
-    """Mark a difference as the bound that it is. That of two lower bounds is not known."""
+    """Mark a difference as the bound that it is. That of two lower bounds is not known.
+
+    A difference in throughput says if the offered loads differ.
+    """
+    if difference.offered_load_differs:
+        amount = words.say("compared.at-different-loads", amount=amount)
     cells = _find_lower_bound_cells(metric)
     if difference.baseline not in cells:
         return mark_lower_bound(amount) if difference.cell in cells else amount

@@ -18,6 +18,7 @@ from ipchain.metrics.order_statistics import compute_sample_median, estimate_med
 from ipchain.metrics.paired_difference import pair_by_seed, run_sign_flip_test
 from ipchain.random_streams import RandomStream
 from ipchain.report.comparison.contrasts import BOUNDED_UNITS
+from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
 from ipchain.report.comparison.outcome_shares import append_outcome_shares
 from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold
 from ipchain.report.comparison.variants import VariantNamer, group_cells
@@ -154,6 +155,8 @@ class _MetricAnswerWriter:
 
     def describe_unranked_cells(self) -> str:
         cells = sorted(self._estimates, key=self._estimates.__getitem__)
+        if self._depends_on_load(cells):
+            return ""
         if not 2 < len(cells) <= _MAX_LISTED_GROUPS or not self._are_distinct(cells[:1], cells[-1:], len(cells)):
             return ""
         pairs = tuple(
@@ -165,6 +168,11 @@ class _MetricAnswerWriter:
             return ""
         return self._say("comparison.unranked", pairs=self._variants.join_with_or(pairs, "compared.or-else"))
 
+    def _depends_on_load(self, cells: _Cells) -> bool:
+        """Return whether the metric is a throughput, and these cells were offered different loads."""
+        is_throughput = self._question.slots.get("name") in THROUGHPUT_METRICS
+        return is_throughput and have_different_loads(cell for cell in self._summary.cells if cell.name in cells)
+
     def _list_ranked_pairs(self) -> list[str]:
         """Name the pairs of cells that differ clearly, if there are few cells."""
         cells = sorted(self._estimates, key=self._estimates.__getitem__)
@@ -173,7 +181,9 @@ class _MetricAnswerWriter:
         return [
             self._name_pair(lower, higher)
             for lower, higher in combinations(cells, 2)
-            if lower not in self._lower_bound_cells and self._are_distinct([lower], [higher], len(cells))
+            if not self._depends_on_load([lower, higher])
+            and lower not in self._lower_bound_cells
+            and self._are_distinct([lower], [higher], len(cells))
         ]
 
     def _name_pair(self, lower: str, higher: str) -> str:
@@ -286,6 +296,8 @@ class _MetricAnswerWriter:
         """Add that the extremes do not differ clearly, or else, if `has_factor`, their ratio."""
         clause = self._mark_as_median(clause)
         lowest, highest = self._find_extremes(groups)
+        if self._depends_on_load([*lowest, *highest]):
+            return clause
         if not self._lower_bound_cells.isdisjoint(lowest):
             return self._say("compared.order-unknown", what=clause)
         if not self._are_distinct(lowest, highest, len(groups)):

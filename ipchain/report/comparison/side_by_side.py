@@ -4,7 +4,7 @@ A cell is named by what distinguishes it: scenario, overrides, or its cell in a 
 random numbers, so no paired differences are taken between them.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from typing import Annotated, Final, Literal
 
@@ -20,8 +20,9 @@ from ipchain.metrics.bootstrap import CONFIDENCE
 from ipchain.metrics.metric import MetricReading
 from ipchain.metrics.request_counts import RequestCounts, sum_request_counts
 from ipchain.names import Micros
-from ipchain.report.comparison.build_summary import summarize_metrics
-from ipchain.report.comparison.summary import FigureTold
+from ipchain.report.comparison.build_summary import average_rate, summarize_metrics
+from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS
+from ipchain.report.comparison.summary import DifferenceTold, FigureTold
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.markdown import VERDICT_LABELS
@@ -35,6 +36,8 @@ from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.visible_text import escape_controls
+
+_LOAD_TOLERANCE: Final = 0.05
 
 FORMAT: Final = "ipchain.side-by-side/1"
 
@@ -89,6 +92,8 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
     metric_summaries = []
     for metric in summarize_metrics(estimates, CONFIDENCE, _find_deadline(summaries, estimates.metrics)):
         differences = tuple(difference for difference in metric.differences if difference.cell in pairable_cells)
+        if metric.metric in THROUGHPUT_METRICS:
+            differences = tuple(_mark_different_loads(difference, finished_runs) for difference in differences)
         term = terms[metric.metric] + metric.name.removeprefix(metric.metric)
         metric_summaries.append(replace(metric, differences=differences, term=term))
 
@@ -101,6 +106,12 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
         confidence=float(CONFIDENCE),
         figures=tuple(metric_summaries),
     )
+
+
+def _mark_different_loads(difference: DifferenceTold, runs: Mapping[str, Sequence[FinishedRun]]) -> DifferenceTold:
+    """Judge by the measured offered loads, because the summary of a run does not have the planned one."""
+    low, high = sorted(average_rate(runs[cell], "offered_load") or 0 for cell in (difference.cell, difference.baseline))
+    return replace(difference, offered_load_differs=high > low * (1 + _LOAD_TOLERANCE))
 
 
 def with_printed_names(comparison: StoredRunComparison, summaries: Sequence[Summary]) -> StoredRunComparison:
