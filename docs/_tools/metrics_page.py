@@ -53,7 +53,7 @@ In Python, the same value is `result.metrics["commit_latency"].median`.
   and the data files have them, but such a scenario cannot ask for them or limit them.
   Under a fault of several days that loses messages, `time_without_leader` can therefore be wrong by days: it depends
   on whether there is a leader when a window ends.
-- Tables leave out the warm-up (`measure.warm_up`). A `limit` uses exactly its window, and compares without rounding.
+- Tables, answers and Python leave out the warm-up (`measure.warm_up`). A `limit` uses exactly its window, and compares without rounding.
 
 ## The account of requests
 
@@ -110,10 +110,23 @@ If a gap includes a failover of the leader, only that item and 1 s then apply.
 
 ## Statistics and filters
 
+A metric has the same name in `limit`, `ask`, `compare.metrics`, plots, `ipchain ask` and Python:
+
+```text
+METRIC[.STATISTIC] [of VERB] [at_office OFFICE] [except_hit_by FAULT]
+```
+
+For example, `commit_latency.median at_office JP` is `result.metrics["commit_latency.median at_office JP"].value`.
+In `limit` and `ask`, the statistic and each filter can have their own keys instead.
+For a metric with details by kind of message, a kind takes the place of the statistic: `messages_per_block.Prepare`.
+It is 0 under a protocol that sends none.
+A plugin's metric takes statistics, but no filter.
+
 Percentiles use the nearest rank. `p99` needs 1,000 samples; with fewer, a limit on it is not tested.
 `p90` of fewer than 10 samples and `p95` of fewer than 20 are the maximum.
 The Consensus line then prints `(max)`, and other reports say so.
 Each metric below names the statistics that tables show, and the first is its default.
+It takes the other statistics too, unless it is one value per run or takes no window.
 """
 _FILTERS: Final = (
     ("`at_office`", "the samples of one office; for a link, the receiving office; for a transaction, the jurisdiction"),
@@ -134,8 +147,7 @@ _NOTES: Final = {
     "unless a request reaches a running office or all are down. It is a lower bound, even at 0, if a request waits at "
     "the end and none was served since a fault last began or ended.",
     "messages_per_final": "Lost messages count too. With few requests, it describes an idle protocol.",
-    "messages_per_decision": "With few requests, it describes an idle protocol. "
-    "A comparison also has each kind of message, as in `messages_per_block.Prepare`.",
+    "messages_per_decision": "With few requests, it describes an idle protocol.",
     "proposal_to_first_commit": _PROPOSAL_NOTE,
     "proposal_to_last_commit": _PROPOSAL_NOTE,
     "recovery_time": "An episode counts from the end of its last fault, unless an earlier recovery within it took "
@@ -175,15 +187,11 @@ def _format_metric(metric: Metric) -> Iterator[str]:
     yield f"### {term[0].upper()}{term[1:]}"
     yield f"**`{to_name('metric', metric.name)}`**. {escape(metric.definition)} {_NOTES.get(metric.name, '')}".rstrip()
 
-    filters = ["at_office"] if metric.has_office_filter else []
-    if metric.has_verb_filter:
-        filters.append("of")
-    if metric.counts_requests:
-        filters.append("except_hit_by")
-
     facts = [f"Unit: {metric.counted_noun or metric.unit}.", f"Statistics: {format_code_list(metric.stats)}."]
-    if filters:
-        facts.append(f"Filters: {format_code_list(filters)}.")
+    if metric.filter_keys:
+        facts.append(f"Filters: {format_code_list(metric.filter_keys)}.")
+    if metric.has_message_kind_breakdown:
+        facts.append("Details: by kind of message.")
     if metric.prerequisite:
         facts.append(f"Needs: {metric.prerequisite}.")
     if metric.is_outcome:

@@ -188,7 +188,7 @@ def test_no_sample_and_unknown_law_never_pass():
         (SALE + COMPARISON, "  metrics: [holder_requests at_office JP]", "E205", "only 'of VERB' may"),
         (SALE + COMPARISON, "  metrics: [days_to_effect at_office US]", "E401", "JP"),
         (SALE + COMPARISON, "  metrics: [days_to_effect except_hit_by cut]", "E209", "remove it"),
-        (SALE + COMPARISON, "  metrics: [throughput of assign]", "E205", "except_hit_by"),
+        (SALE + COMPARISON, "  metrics: [throughput of assign]", "E205", "only 'at_office OFFICE' may"),
     ],
     ids=lambda value: "" if "\n" in value else value,
 )

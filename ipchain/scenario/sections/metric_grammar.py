@@ -83,7 +83,7 @@ def parse_metric_name(text: str) -> str | InvalidValue:
 def check_metric_name(text: str, metric: Metric) -> InvalidValue | None:
     """Return the first mistake in what follows the name of this metric, if there is one."""
     parts = split_metric_name(text)
-    if parts is None:
+    if parts is None or any(key in parts and key not in metric.filter_keys for key in ("of", "at_office")):
         return InvalidValue("E205", f"'{truncate(to_metric_name(text))}' is not a metric", _describe_filters(metric))
     return next((invalid for _, invalid in find_invalid_parts(metric, parts)), None)
 
@@ -117,7 +117,7 @@ def _check_statistic(metric: Metric, stat: str) -> InvalidValue | None:
     if stat in metric.accepted_stats:
         return None
     name = _name_metric(metric)
-    if metric.is_single_value:
+    if not metric.is_whole_run:
         message = f"'{name}' is one value per run and has no '{stat}'"
         return InvalidValue("E205", message, f"write '{name}' or '{name}.{metric.default_stat}'")
     return InvalidValue("E205", f"'{name}' has no statistic '{stat}'", f"write {' or '.join(metric.stats)}")
