@@ -147,12 +147,16 @@ def test_all_places_accept_and_refuse_the_same_names(load, run, metric):
         assert message in str(refusal.value)
 
 
-def write_tight_limit(name, value, metric, ledger):
+def write_tight_limit(name, selected, metric, ledger):
+    value = selected.value
     step = {"time": 1, "bytes": 1, "per second": Fraction(1, 1000)}.get(metric.unit, Fraction(1, 100_000))
     ends = (floor(Fraction(str(value)) / step) * step, ceil(Fraction(str(value)) / step) * step)
     low, high = (format_metric_bound(Fraction(end), metric.unit) for end in ends)
-    is_sum_of_shares = metric.unit == "share" and value > 1  # a bound ends at 100 %
-    bound = "above: 100 %" if is_sum_of_shares else f"between: [{low}, {high}]"
+    bound = f"between: [{low}, {high}]"
+    if metric.unit == "share" and value > 1:  # a total of shares, and a bound ends at 100 %
+        bound = "above: 100 %"
+    elif next(iter(selected.stats)) in selected.lower_bounds:
+        bound = f"at_least: {low}"
     return f"  - {{limit: {{metric: {name}, {bound}}}{ledger and f', ledger: {ledger}'}}}\n"
 
 
@@ -165,11 +169,12 @@ def check_values_agree(load, run, scenario, metric_by_name, ledger=""):
     answers = {name: result.ask("metric", name).value for name in values}
     assert answers == pytest.approx(dict.fromkeys(values, "unknown") | measured)
 
-    listed = f"variants: {{trial: {{same: {{trace: full}}}}}}\ncompare: {{axes: {{trial: [same]}}, seeds: 1, metrics: {list(values)}}}"
+    listed = "variants: {trial: {same: {trace: full}}}\n"
+    listed += f"compare: {{axes: {{trial: [same]}}, seeds: 1, metrics: {list(values)}}}"
     comparison = ipchain.compare(load(scenario + listed), jobs=1)
     assert {name: comparison.summary(name)["estimate"][0] for name in measured} == pytest.approx(measured)
 
-    limits = [write_tight_limit(name, value, metric_by_name[name], ledger) for name, value in measured.items()]
+    limits = [write_tight_limit(name, result.metrics[name], metric_by_name[name], ledger) for name in measured]
     verdicts = ipchain.run(load(f"{scenario}expect:\n{''.join(limits)}"), seed=1).expectations
     findings = dict(zip(measured, zip(verdicts["verdict"], verdicts["observed"], strict=True), strict=False))
     assert {name: finding for name, finding in findings.items() if finding[0] != "holds"} == {}
@@ -241,10 +246,10 @@ def test_a_filter_leaves_out_the_warm_up_as_the_whole_metric_does(run):
 @pytest.mark.slow
 def test_a_selected_metric_has_its_other_statistics_and_can_be_pickled(run):
     metrics = run(SMALL).metrics
-    selected = pickle.loads(pickle.dumps(metrics["commit_latency.min at_office JP"]))  # noqa: S301
+    selected = pickle.loads(pickle.dumps(metrics["commit_latency.min at_office JP"]))
     assert selected.value == selected.min < selected.p95 == metrics["commit_latency"].detail["JP"]
     assert repr(selected).startswith("Metric(commit_latency.min at_office JP: ")
-    assert pickle.loads(pickle.dumps(metrics))["throughput"].mean == metrics["throughput"].mean  # noqa: S301
+    assert pickle.loads(pickle.dumps(metrics))["throughput"].mean == metrics["throughput"].mean
 
 
 @pytest.mark.parametrize(
@@ -312,9 +317,9 @@ def test_a_plugin_takes_statistics_everywhere_and_filters_nowhere(load):
 
 @pytest.mark.slow
 def test_the_schema_accepts_both_forms():
-    import jsonschema  # noqa: PLC0415
+    import jsonschema
 
-    from ipchain.scenario.describing.json_schema import build_scenario_schema  # noqa: PLC0415
+    from ipchain.scenario.describing.json_schema import build_scenario_schema
 
     limits = [{"metric": "commit_latency.p95 at_office JP"}, {"metric": "messages_per_block", "stat": "Prepare"}]
     scenario = {
