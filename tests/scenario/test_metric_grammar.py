@@ -1,6 +1,5 @@
 """A limit, a question, a comparison and Python take the same names of metrics, and give the same values."""
 
-import json
 import pickle
 from fractions import Fraction
 from functools import cache
@@ -328,4 +327,4 @@ def test_the_schema_accepts_both_forms():
         "offices": 4,
         "expect": [{"limit": {**limit, "above": "0"}} for limit in limits],
     }
-    jsonschema.validate(scenario, json.loads(json.dumps(build_scenario_schema())))
+    jsonschema.Draft202012Validator(build_scenario_schema()).validate(scenario)
