@@ -37,6 +37,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W651": True,
     "W652": True,
     "W660": True,
+    "W666": False,  # the limit is judged as it always was
 }
 """By code. Reports carry the warnings that bear on the result. `error_pages.toml` explains each."""
 
