@@ -21,10 +21,12 @@ _MAX_REMARKS: Final = 3
 _LIFE_CYCLE: Final = r"opposition|protection|examination|refusal_months|member|calendar"
 _RANK: Final = r"knowledge_counts|recordal_from"
 _TITLE: Final = rf"^ledger|^transfer|{_RANK}|succession|consent\.assign|until\.assign|challenges\.title"
+_LICENCE: Final = rf"^ledger|licen[cs]e\b|licence_|{_RANK}|unrecordable"
 _PATHS_BY_SUBJECT: Final[Mapping[str, str]] = {
     "owner": _TITLE,
     "assign": _TITLE,
-    "license": rf"^ledger|licen[cs]e\b|licence_|{_RANK}|unrecordable",
+    "license": _LICENCE,
+    "licensees": _LICENCE,
     "pledge": rf"pledge\b|pledge_effect|{_RANK}",
     "extend": _LIFE_CYCLE,
     "settles": _LIFE_CYCLE,

@@ -163,6 +163,13 @@ def describe_dealing_in_application(run: RunFacts, rows: Sequence[EffectShown]) 
         yield answer_clause("still-application", right=run.names.right(right_id), offices=run.names.offices(offices))
 
 
+def list_offices_without_decision(run: RunFacts, right_id: str) -> list[OfficeId]:
+    """List the offices at which the right stays an application because the scenario has no step that decides it."""
+    steps = (step for step in run.uncut_run.list_steps_on(right_id) if step.verb in {"grant", "refuse"})
+    deciding_offices = {step.office for step in steps}
+    return [office for office in _list_offices_awaiting_grant(run, right_id) if office not in deciding_offices]
+
+
 def _list_rights_with_royalty(run: RunFacts) -> list[str]:
     rights = (step.right for step in run.steps.values() if isinstance(step.act, License) and step.act.royalty)
     return list(dict.fromkeys(rights))

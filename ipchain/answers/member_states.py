@@ -24,7 +24,7 @@ def answer_with_regional_right(run: RunFacts, question: Question, read: Question
     if not question.at_office or question.kind not in KINDS_FOR_MEMBER_STATES:
         return reply
     # A licence names its own states, so it need not cover all that the right reaches.
-    if question.of and run.steps[question.of].verb == "license":
+    if question.kind == "licensees" or (question.of and run.steps[question.of].verb == "license"):
         return reply
 
     state = OfficeId(question.at_office)

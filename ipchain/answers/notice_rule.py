@@ -64,7 +64,7 @@ def explain_irrelevant_notice(run: RunFacts, question: Question, change: Counter
     if earlier is None:
         return None
 
-    if question.kind in {"outcome", "status", "holder_name"}:
+    if question.kind in {"outcome", "status", "holder_name", "licensees"}:
         return _say("notice-not-on-record")
     if question.kind == "owner" and earlier.verb != "assign":
         return _say("notice-not-on-title")

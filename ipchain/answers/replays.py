@@ -48,7 +48,7 @@ _DIFFERENCE_RATIO: Final = 0.9
 _QUIET_MARGIN_US: Final[Micros] = 3 * SECOND
 """How long a shortened replay must go on after its last step and fault."""
 _SETTLED_BY_STEPS: Final = frozenset(
-    {"owner", "holder_name", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome"}
+    {"owner", "holder_name", "licensees", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome"}
 )
 
 ReplayFinding = Literal["decides", "same", "chance", "no-subject", "not-known", "days-move", "out-of-time", "no-code"]

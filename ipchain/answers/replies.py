@@ -36,6 +36,7 @@ _READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], QuestionRep
     "metric": on_run.answer_metric,
     "noticed": rewrites.answer_noticed,
     "holder_name": on_rights.answer_holder_name,
+    "licensees": on_rights.answer_licensees,
 }
 
 

@@ -288,8 +288,11 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Itera
 
     if "load" not in varied_keys:
         for load in full_scenario.load:
-            offices = names.offices(load.at_offices)
-            yield build_row(load.id, "load", format_heading(_say("load", kind=load.kind.value, offices=offices)))
+            arrivals = join_clauses(
+                _say("load", kind=kind.value, offices=names.offices(offices))
+                for kind, offices in load.group_offices_by_kind().items()
+            )
+            yield build_row(load.id, "load", format_heading(arrivals))
 
 
 def _choose_caption(caption: str, generated_caption: LocalizedText) -> LocalizedText:

@@ -89,14 +89,15 @@ def explain_scope(run: RunFacts, question: Question, reply: QuestionReply) -> Qu
         return _explain_effect(run, question, reply)
     if question.kind == "owed":
         return _explain_debt(run, question, reply)
-    if question.kind not in {"status", "owner", "ranks_from", "settles", "holder_name"}:
+    if question.kind not in {"status", "owner", "ranks_from", "settles", "holder_name", "licensees"}:
         return reply
 
     limits = list(find_limits(run, question).values())
     if question.kind == "ranks_from" and not question.at_office:
         return reply
     has_no_known_name = question.kind == "holder_name" and reply.answer.key == "name-nowhere"
-    if limits and (question.kind == "ranks_from" or has_no_known_name):
+    has_no_known_licence = question.kind == "licensees" and question.at_office
+    if limits and (question.kind == "ranks_from" or has_no_known_name or has_no_known_licence):
         reply = _withdraw_reply(reply, "unknown")
     elif question.kind == "owner":
         limits += _list_limits_of_sales(run, reply)

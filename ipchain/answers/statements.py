@@ -27,7 +27,7 @@ _ON_SOME_PLACES: Final = ("full-where-", "full-at-", "for-scopes", "legal-owner-
 _INNER_FACTS: Final = ("what", "clause", "clauses")
 """The facts under which a qualifier or a scope holds its inner clauses."""
 _BARE_VALUES: Final = frozenset({"duration", "nothing", "no-reader", "no-reader-at-all"})
-_TERRITORIAL_QUESTIONS: Final = frozenset({"owner", "status", "ranks_from", "binds-at", "protects-at"})
+_TERRITORIAL_QUESTIONS: Final = frozenset({"owner", "licensees", "status", "ranks_from", "binds-at", "protects-at"})
 _VERDICT: Final = re.compile(r"(yes|no|not yet)(?=[:,]|$)")
 _VERDICT_KEYS: Final = {"yes": "yes", "no": "no", "not yet": "verdict-not-yet"}
 

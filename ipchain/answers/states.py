@@ -127,10 +127,15 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
     if parties:  # the clause stands among the grounds of ownership, but is none
         clause = ground_clause("ownership-unaffected", clause=clause)
 
-    steps = [step for right in family for step in run.list_steps_on(right.id)]
-    caveats = list(_describe_ineffective_licences(run, steps, parties))
-    caveats += _describe_unknown_survival(run, right_id)
-    return join_clauses((clause, *dict.fromkeys(caveats))) if caveats else clause
+    caveats = list_licence_caveats(run, right_id, parties)
+    return join_clauses((clause, *caveats)) if caveats else clause
+
+
+def list_licence_caveats(run: RunFacts, right_id: str, parties: Collection[str]) -> list[Sentence]:
+    """Say where the licences of these parties lack effect, and which sub-licences may have outlived their head."""
+    steps = [step for right in run.list_with_divisions(right_id) for step in run.list_steps_on(right.id)]
+    caveats = (*_describe_ineffective_licences(run, steps, parties), *_describe_unknown_survival(run, right_id))
+    return list(dict.fromkeys(caveats))
 
 
 def _describe_unknown_survival(run: RunFacts, right_id: str) -> Iterator[Sentence]:

@@ -290,8 +290,9 @@ class Result:
         `ask()` lists the questions that this run can answer, each with its call, and `ask("owner")` those of one kind.
 
         Args:
-            kind: `"owner"`, `"status"`, `"holder_name"`, `"ranks_from"`, `"settles"`, `"legal_effect"`, `"owed"`,
-                `"outcome"`, `"confidential"`, `"decision"`, `"power"`, `"always"`, `"metric"` or `"noticed"`.
+            kind: `"owner"`, `"status"`, `"holder_name"`, `"licensees"`, `"ranks_from"`, `"settles"`,
+                `"legal_effect"`, `"owed"`, `"outcome"`, `"confidential"`, `"decision"`, `"power"`, `"always"`,
+                `"metric"` or `"noticed"`.
             value: The subject, which fills the question's first key: the name of a right, step, party, invariant or
                 metric, depending on the kind.
             but_for: One or several counterfactual changes. The scenario is run again with each, and the answers are

@@ -412,7 +412,10 @@ def _find_source(name_or_content: str | Path | Mapping[str, object]) -> Scenario
 
 
 def _parse_seeds(seeds: Iterable[int], label: str = "'seeds'") -> tuple[int, ...]:
-    if not isinstance(to_python_value(seeds), Iterable):
+    value = to_python_value(seeds)
+    if type(value) is int and value > 1:
+        raise UsageError(f"{label} takes the seeds themselves: range(1, {value + 1}) for {value} seeds, or [{value}]")
+    if not isinstance(value, Iterable):
         raise UsageError(f"{label} takes several seeds, such as range(1, 31); {seeds!r} is not")
     distinct_seeds = tuple(dict.fromkeys(require_int(seed, "a seed", 0) for seed in seeds))
     if not distinct_seeds:

@@ -34,6 +34,7 @@ from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import BrokenProgram, PluginError, make_nondeterminism_error
 from ipchain.problems import truncate
 from ipchain.report.build import find_commit
+from ipchain.scenario.checking.single_seed import explain_single_seed
 from ipchain.scenario.describing.writer import dump_editable_yaml, list_companion_files, list_distinct_expectations
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load, load_cells, to_scenario_text
@@ -234,7 +235,8 @@ def fuzz(
         _print_coverage(campaign, _label_checks(campaign, first_schedule))
         _print_unchecked_expectations(unchecked, search.generator_version)
         _print_totals(campaign, record, planned_count, search.shard)
-        _print_single_seed_hint(search.seeds)
+        if hint := explain_single_seed("--seeds", search.seeds or ""):
+            print(hint)
 
     if is_interrupted:
         print(f"interrupted after {_format_progress(campaign, len(seeds))}", file=sys.stderr)
@@ -616,15 +618,6 @@ def _print_totals(campaign: Campaign, record: dict[str, object], planned_count: 
 def _format_seed_range(seeds: Sequence[int]) -> str:
     first, last = min(seeds), max(seeds)
     return f"seed {first}" if first == last else f"seeds {first}-{last}"
-
-
-def _print_single_seed_hint(seeds_text: str | None) -> None:
-    """Explain `--seeds 10`, which is easily meant as a count and would then pass after one schedule."""
-    if seeds_text is None or not seeds_text.isdigit():
-        return
-    seed = int(seeds_text)
-    if 1 < seed <= _MAX_SEEDS:
-        print(f"--seeds {seed} runs only the seed {seed}. For {seed} seeds, write --seeds 1-{seed}.")
 
 
 def _parse_seeds(text: str, shard: str, target: str) -> list[int]:

@@ -375,7 +375,13 @@ def _build_selection(choice: SelectionFlags) -> RunSelection:
     elif choice.seed is not None:
         seeds = (choice.seed,)
     return RunSelection(
-        seeds, choice.overrides, choice.scenario_names, choice.tags, choice.allow_large, choice.cell_filters
+        seeds,
+        choice.overrides,
+        choice.scenario_names,
+        choice.tags,
+        choice.allow_large,
+        choice.cell_filters,
+        choice.seeds,
     )
 
 

@@ -18,11 +18,14 @@ from ipchain.problems import (
     SHORT_TIMEOUT_CODE,
     SPELLING_CODE,
     InvalidValue,
+    Position,
     Problem,
     ScenarioError,
+    Source,
     has_errors,
 )
 from ipchain.scenario.checking.ignored import build_ignored_override_warning, split_override_path
+from ipchain.scenario.checking.single_seed import SINGLE_SEED_CODE, warn_of_single_seed
 from ipchain.scenario.checking.warning_codes import BEARS_ON_RESULT
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX, names_a_folder, strip_scenario_suffix
 from ipchain.scenario.loader import examine
@@ -60,6 +63,8 @@ class RunSelection(Struct, frozen=True):
     tags: tuple[str, ...] = ()
     allow_large: bool = False
     cell_filters: tuple[str, ...] = ()
+    seeds_option: str = ""
+    """The value of `--seeds` as it was typed."""
 
 
 class PlannedComparison(Struct, frozen=True):
@@ -107,6 +112,7 @@ def plan_runs(
     """
     selected, warnings = _load_scenarios(find_scenario_files(named), selection, strict=strict)
     if on_corrections is not None:
+        warnings = _add_seeds_warning(warnings, selection)
         warnings += _find_overruled(selection)
         for _, scenario in selected if is_live else ():
             warnings += find_live_warnings(scenario, has_processes=has_processes)
@@ -137,6 +143,16 @@ def plan_runs(
 
 def _is_printed_before_run(warning: Problem) -> bool:
     return warning.code == SPELLING_CODE or BEARS_ON_RESULT[warning.code]
+
+
+def _add_seeds_warning(warnings: list[Problem], selection: RunSelection) -> list[Problem]:
+    """Warn about a single seed under `--seeds`. The seeds of the files do not matter if the command gives its own."""
+    if not selection.seeds:
+        return warnings
+    text = selection.seeds_option
+    position = Position(Source("--seeds", (text,)), 1, 1, max(1, len(text)))
+    other_warnings = [warning for warning in warnings if warning.code != SINGLE_SEED_CODE]
+    return other_warnings + warn_of_single_seed("--seeds", text, position)
 
 
 def _find_overruled(selection: RunSelection) -> Iterator[Problem]:

@@ -8,6 +8,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.raft.settings import RaftSettings
+from ipchain.names import Micros
 from ipchain.office.commit_timing import CommitTiming
 from ipchain.scenario.message_delays import (
     compute_route_delays,
@@ -58,3 +59,12 @@ def estimate_commit_timing(scenario: Scenario) -> CommitTiming:
         per_entry_us=transmission_us + processing_us,
         first_election_us=first_election_us,
     )
+
+
+def estimate_commit_time_with_failover(scenario: Scenario) -> Micros:
+    """Estimate how long an entry of one ledger may wait if the leader must first be elected or replaced."""
+    timing = estimate_commit_timing(scenario)
+    consensus = scenario.consensus
+    leader_timeout_us = MODELS[consensus.model].message_table.leader_timeout_us(consensus.settings)
+    # Replacing a leader takes about as many messages as a commit.
+    return max(timing.first_election_us, leader_timeout_us) + 2 * timing.commit_us

@@ -156,7 +156,7 @@ def schedule_load(
             source.schedule_open_loop(_generate_changing_arrivals(load, share, stream))
         else:
             context = LoadContext(
-                load.id, office, load.kind.value, load.rate * share, load.from_us, load.until_us, stream
+                load.id, office, load.find_kind(office).value, load.rate * share, load.from_us, load.until_us, stream
             )
             arrivals = _validate_arrivals(load.model, model, context)
             source.schedule_open_loop(arrivals if plugin else _prefetch(arrivals))

@@ -95,9 +95,8 @@ class LoadActGenerator:
         if verb == "register":
             if party:
                 self._owners.setdefault(right, PartyId(party))
-            return Register(
-                interned(right), self._load.kind.value, PartyId(party or applicant), "", (), (), "", (), RightId("")
-            )
+            kind = self._load.find_kind(office)
+            return Register(interned(right), kind.value, PartyId(party or applicant), "", (), (), "", (), RightId(""))
         if verb == "assign":
             default_buyer = "buyer-2" if owner == "buyer-1" else "buyer-1"
             buyer = PartyId(party or default_buyer)

@@ -78,7 +78,12 @@ def pytest_configure(config: pytest.Config) -> None:
 def pytest_report_header(config: pytest.Config) -> str:
     """Show the version and the seeds."""
     seeds = config.getoption("ipchain_seeds")
-    return f"ipchain: {VERSION}, {f'seeds {seeds}' if seeds else 'seeds of the scenarios'}, simulated"
+    if not seeds:
+        return f"ipchain: {VERSION}, seeds of the scenarios, simulated"
+    from ipchain.scenario.checking.single_seed import explain_single_seed  # noqa: PLC0415 - see above
+
+    lines = (f"ipchain: {VERSION}, seeds {seeds}, simulated", explain_single_seed("--ipchain-seeds", seeds))
+    return "\n".join(filter(None, lines))
 
 
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Collector | None:

@@ -8,7 +8,7 @@ from ipchain.checkers.cross_ledger.following import GovernanceFitChecker
 from ipchain.checkers.cross_ledger.links import CROSS_LEDGER_GUARANTEES
 from ipchain.checkers.expectations.law_expectations import ConfidentialityChecker
 from ipchain.checkers.expectations.limit import LimitChecker
-from ipchain.checkers.expectations.outcome import OutcomeChecker
+from ipchain.checkers.expectations.outcome import build_outcome_checker
 from ipchain.checkers.fault_bound import FaultBoundTracker
 from ipchain.checkers.guarantees import GuaranteeChecker, build_window
 from ipchain.checkers.verdict import Checker, Finding, Verdict, observation_sentence
@@ -65,7 +65,7 @@ def build_cross_ledger_checker(expectation: Expectation, scenario: Scenario) -> 
         return LimitChecker(expectation, IdentityMetrics(scenario).build_metric_fold(check.metric))
     if isinstance(check, Limit):
         return LimitChecker(expectation, build_link_metric_fold(check.metric, scenario))
-    return OutcomeChecker(expectation, scenario.clock, scenario)
+    return build_outcome_checker(expectation, scenario)
 
 
 def merge_ledger_verdicts(

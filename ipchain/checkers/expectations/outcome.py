@@ -2,9 +2,11 @@
 
 from typing import Final
 
+from ipchain.checkers.expectations.not_committed import NotCommittedChecker
 from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.timeline import Timeline
 from ipchain.checkers.verdict import (
+    Checker,
     CheckResult,
     Finding,
     TimedEvent,
@@ -18,7 +20,16 @@ from ipchain.names import Micros
 from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation, Outcome
+from ipchain.scenario.sections.steps import NOT_COMMITTED
 from ipchain.trace import Event, Requested, StepDecided
+
+
+def build_outcome_checker(expectation: Expectation, scenario: Scenario) -> Checker:
+    """Build the checker of an expectation on the outcome of a step."""
+    assert isinstance(expectation.check, Outcome)
+    if expectation.check.outcome == NOT_COMMITTED:
+        return NotCommittedChecker(expectation, scenario)
+    return OutcomeChecker(expectation, scenario.clock, scenario)
 
 
 class OutcomeChecker:

@@ -28,6 +28,7 @@ from ipchain.report.data.power import PowerShown
 from ipchain.scenario.data.offices import is_office_code
 from ipchain.scenario.sections.expectations import Always, Outcome
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
+from ipchain.scenario.sections.steps import NOT_COMMITTED
 from ipchain.trace import CertificateChecked, CertificateIssued, EntryExecuted
 
 Workstream = Literal["regulation", "governance", "technical-standards", "use-cases"]
@@ -321,7 +322,7 @@ def _rate_flows(inputs: ScorecardInputs) -> Iterator[Indicator]:
     results_by_verb: dict[str, list[bool]] = {}
     for step in inputs.run.scenario.steps:
         outcome = inputs.run.get_step_outcome(step.id)
-        is_success = outcome in SUCCESSFUL_OUTCOMES or (step.id, outcome) in expected_outcomes
+        is_success = outcome in SUCCESSFUL_OUTCOMES or (step.id, outcome or NOT_COMMITTED) in expected_outcomes
         results_by_verb.setdefault(step.verb, []).append(is_success)
 
     for verb, results in results_by_verb.items():

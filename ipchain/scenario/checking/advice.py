@@ -12,8 +12,10 @@ from ipchain.problems import has_errors
 from ipchain.rights import clauses
 from ipchain.rights.acts import get_act_kind
 from ipchain.scenario.checking import consensus_advice, load_advice, vote_advice
+from ipchain.scenario.checking.blocked_steps import warn_of_blocked_steps
 from ipchain.scenario.checking.consensus_advice import ConsensusVariants
 from ipchain.scenario.checking.link_advice import advise_on_links
+from ipchain.scenario.checking.single_seed import warn_of_single_seed
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
@@ -50,6 +52,7 @@ def advise_on_scenario(
     _warn_of_upheld_without_challenge(top, scenario, report)
     if not has_errors(report.problems):
         load_advice.warn_of_refused_load(top, scenario, report)
+        warn_of_blocked_steps(top, scenario, report)
         vote_advice.advise_on_votes(top, scenario, report)
         vote_advice.warn_of_rival_majorities(top, scenario, report)
 
@@ -158,6 +161,9 @@ def advise_on_comparison(top: ParsedMapping, report: ProblemReport) -> None:
     _warn_of_replaced_settings(top, compare, report)
     if "seeds" not in compare.fields:
         return
+
+    if written_seeds := compare.get_scalar("seeds"):
+        report.problems.extend(warn_of_single_seed("seeds:", written_seeds.text, written_seeds.position))
 
     seed_count = 0
     for seeds in compare.items("seeds"):

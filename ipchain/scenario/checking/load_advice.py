@@ -22,7 +22,7 @@ def warn_of_refused_load(top: ParsedMapping, scenario: Scenario, report: Problem
         offices = _list_filing_offices(scenario, load)
         offices_by_reason: dict[str, list[OfficeId]] = {}
         for office in offices:
-            if office in laws and (reason := laws[office].check_kind(load.kind)):
+            if office in laws and (reason := laws[office].check_kind(load.find_kind(office))):
                 offices_by_reason.setdefault(reason, []).append(office)
 
         for reason, refusing_offices in offices_by_reason.items():

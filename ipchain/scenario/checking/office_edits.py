@@ -17,7 +17,6 @@ from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.reading.translation import translate_keys
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.writing import format_inline_list
 
 _KEYS_THAT_KEEP_REAL_OFFICES: Final = frozenset(
     {"near", "home", "parties", "owner", "name", "city", "title", "description", "label", "say", "why", "tags"}
@@ -72,24 +71,10 @@ class WrittenFile:
                     edits += replace_scalar(scalar, stand_in)
         return edits
 
-    def add_offices(self, codes: Sequence[OfficeId]) -> list[Edit]:
-        """Add real offices to `offices`."""
-        if isinstance(self._offices, MapNode):
-            insertions = [insert_key(self._offices, code, "{}") for code in codes]
-            return [edit for edits in insertions for edit in edits] if all(insertions) else []
-        if not isinstance(self._offices, ListNode) or not self._offices.items:
-            return []
-
-        last_item = self._offices.items[-1].spot
-        end = replace(last_item, column=last_item.column + last_item.length, length=0)
-        separator = f"\n{last_item.before}" if last_item.before.strip() == "-" else ", "
-        return [Edit(end, "".join(separator + code for code in codes))]
-
-    def set_consensus_key(self, key: str, value: str | Sequence[str]) -> list[Edit]:
+    def set_consensus_key(self, key: str, text: str) -> list[Edit]:
         """Add a key that `consensus` lacks."""
         if not self.has_one_consensus:
             return []
-        text = value if isinstance(value, str) else format_inline_list(value)
         consensus = self._tree.get("consensus")
         if isinstance(consensus, MapNode):
             return list(insert_key(consensus, key, text))

@@ -8,18 +8,15 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from ipchain.consensus.catalogue import MODELS
 from ipchain.names import OfficeId
 from ipchain.problems import Edit, Position, truncate
 from ipchain.rights.actions import VERBS
 from ipchain.rights.acts import list_verbs_where
 from ipchain.rights.licences import NO_REGIONS, Regions
-from ipchain.scenario.checking.office_edits import WrittenFile
 from ipchain.scenario.checking.step_order import check_step_order
 from ipchain.scenario.data.offices import (
     index_office_names,
     is_office_code,
-    is_real_office,
     report_unknown_office,
 )
 from ipchain.scenario.reading.edits import insert_before
@@ -85,6 +82,14 @@ def check_references(
     _check_forged_steps(top, report)
     _check_referenced_steps(top, verbs_by_id, report)
     check_step_order(top, imported_rights, report, regions)
+
+
+def find_absent_offices(top: ParsedMapping, offices: tuple[OfficeId, ...], regions: Regions) -> set[str]:
+    """Find the offices that the file treats as participants although they are not among `offices`."""
+    report = ProblemReport()
+    check_references(top, offices, report, {}, regions)
+    suffix = _TAKES_NO_PART.format("")
+    return {problem.message.removesuffix(suffix) for problem in report.problems if problem.message.endswith(suffix)}
 
 
 def _collect_ids(top: ParsedMapping, report: ProblemReport) -> Mapping[str, str]:
@@ -305,7 +310,6 @@ def _check_office_keys(top: ParsedMapping, offices: tuple[OfficeId, ...], report
 
 def _check_offices_in_motions(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Check that the office that a motion concerns takes part, unless the motion admits it."""
-    candidates = []
     for step in top.blocks("steps"):
         details = step.get_mapping("propose")
         if details is None:
@@ -319,31 +323,8 @@ def _check_offices_in_motions(top: ParsedMapping, offices: tuple[OfficeId, ...],
         if may_be_admission:
             report_absent_office(leaf.text, leaf.position, (), report)
             _advise_on_candidate(leaf.text, offices, report)
-            candidates.append(OfficeId(leaf.text))
         else:
             report_absent_office(leaf.text, leaf.position, offices, report)
-    _correct_absent_candidates(top, candidates, offices, report)
-
-
-def _correct_absent_candidates(
-    top: ParsedMapping, candidates: Sequence[OfficeId], offices: Sequence[OfficeId], report: ProblemReport
-) -> None:
-    """Give the first error on a candidate that takes no part the edits that declare all such candidates."""
-    code_by_message = {_TAKES_NO_PART.format(code): code for code in candidates if is_real_office(code)}
-    indexes = [index for index, problem in enumerate(report.problems) if problem.message in code_by_message]
-    consensus = top.get_mapping("consensus") or ParsedMapping(top.position)
-    model = MODELS.get(top.get("consensus", str) or consensus.get("model", str) or "raft")
-    if not indexes or model is None or model.next_epoch is None:
-        return
-
-    file = WrittenFile(top)
-    codes = dict.fromkeys(code_by_message[report.problems[index].message] for index in indexes)
-    parts = [file.add_offices(list(codes))]
-    if "members" not in consensus.key_positions:
-        parts.append(file.set_consensus_key("validators", offices))
-    if all(parts) and file.has_one_consensus:
-        edits = tuple(edit for edits in parts for edit in edits)
-        report.problems[indexes[0]] = replace(report.problems[indexes[0]], edits=edits)
 
 
 def _advise_on_candidate(code: str, offices: Sequence[OfficeId], report: ProblemReport) -> None:

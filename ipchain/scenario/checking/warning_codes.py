@@ -35,5 +35,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W651": True,
     "W652": True,
     "W660": True,
+    "W668": True,
+    "W669": True,
 }
 """By code. `error_pages.toml` explains each."""

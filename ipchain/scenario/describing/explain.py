@@ -396,6 +396,13 @@ def _describe_background_activity(scenario: Scenario) -> Iterator[str]:
 
 
 def _describe_load(load: Load, scenario: Scenario) -> Iterator[str]:
+    yield from _describe_arrivals(load, scenario)
+    if load.other_kinds:
+        for kind, offices in load.group_offices_by_kind().items():
+            yield f"Kind of right at {join_with_and(list(offices))}: {kind.value}."
+
+
+def _describe_arrivals(load: Load, scenario: Scenario) -> Iterator[str]:
     offices = _describe_load_offices(load, scenario)
     if renewals := load.renewals:
         start = format_clock_time(load.from_us)

@@ -27,7 +27,7 @@ from ipchain.structs import replaceable
 
 QuestionKind = Literal[
     "owner", "status", "ranks_from", "settles", "legal_effect", "owed",
-    "outcome", "confidential", "decision", "power", "always", "metric", "noticed", "holder_name",
+    "outcome", "confidential", "decision", "power", "always", "metric", "noticed", "holder_name", "licensees",
 ]  # fmt: skip
 
 
@@ -123,6 +123,7 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
         (Key("of", Scalar("step"), "the step that made the entry", is_required=True),),
     ),
     "holder_name": ("under which name the holder of a right stands at each office", (_RIGHT, _AT_OFFICE, _AS_OF)),
+    "licensees": ("who holds a current, recorded licence of a right", (_RIGHT, _AT_OFFICE, _AS_OF)),
 }
 """The meaning and the slots of each kind of question."""
 
@@ -132,11 +133,11 @@ QUESTION_SLOTS: Final[Mapping[QuestionKind, tuple[str, ...]]] = {
 """The names of the slots of each kind. A single value, as in `{owner: RIGHT}`, fills the first."""
 
 LEGAL_QUESTION_KINDS: Final = frozenset(
-    {"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name"}
+    {"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name", "licensees"}
 )
 """The kinds of question whose answer follows from the law in the office files."""
 
-KINDS_FOR_MEMBER_STATES: Final = frozenset({"owner", "status", "ranks_from", "legal_effect"})
+KINDS_FOR_MEMBER_STATES: Final = frozenset({"owner", "status", "ranks_from", "legal_effect", "licensees"})
 """The kinds whose `at_office` may be a member state of a regional office, even if its own office takes no part."""
 
 

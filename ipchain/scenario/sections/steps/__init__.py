@@ -26,6 +26,7 @@ from ipchain.scenario.sections.steps.members import (
 from ipchain.scenario.sections.steps.queries import Certify, Disclose, Query, Verify
 from ipchain.scenario.sections.steps.rights import Assign, Extend, License, Register, Simple
 from ipchain.scenario.sections.steps.step import (
+    NOT_COMMITTED,
     OUTCOME_KEYWORDS,
     OUTCOMES_BY_VERB,
     REACHES,
@@ -41,6 +42,7 @@ from ipchain.scenario.sections.steps.step import (
     Verb,
     build_step_request,
     group_steps_by_deal,
+    list_expectable_outcomes,
     parse_steps,
     write_step_lines,
 )
@@ -50,6 +52,7 @@ __all__ = [
     "KEY_ROLE",
     "LOAD",
     "LOAD_KEYWORDS",
+    "NOT_COMMITTED",
     "ON_LEDGER",
     "OUTCOMES_BY_VERB",
     "OUTCOME_KEYWORDS",
@@ -104,6 +107,7 @@ __all__ = [
     "build_step_request",
     "generate_id",
     "group_steps_by_deal",
+    "list_expectable_outcomes",
     "parse_load",
     "parse_steps",
     "write_load_lines",
