@@ -7,7 +7,7 @@ from ipchain.answers.model import RegisterState
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.reading.translation import translate_setting
-from ipchain.scenario.sections.expectations import decides_verdict
+from ipchain.scenario.sections.expectations import decides_verdict, expects_no_commit
 from ipchain.scenario.terms import find_check_term
 from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.sentence import Sentence
@@ -75,6 +75,11 @@ def _describe_counts(run: RunFacts, expectations: list[Verdict]) -> Iterator[Sen
         )
 
 
+def _was_stall_expected(run: RunFacts) -> bool:
+    expected_ids = {expectation.id for expectation in run.scenario.expect if expects_no_commit(expectation)}
+    return any(verdict.id in expected_ids and verdict.finding is Finding.HOLDS for verdict in run.result.verdicts)
+
+
 def _name_checks(check_ids: Iterable[str]) -> Sentence:
     return join_with_and(map(make_literal_clause, check_ids))
 
@@ -83,6 +88,8 @@ def _classify_outcome(run: RunFacts, register: RegisterState, *, has_expectation
     """Choose the ending of the sentence key `expected-...`."""
     if run.result.finding is Finding.DOES_NOT_HOLD:
         return "not"
+    if register == "stalled" and _was_stall_expected(run):
+        return "failure"
     if register != "whole":
         was_failure_expected = any(verdict.kind == "violates" for _, verdict in find_violated_guarantees(run))
         return "failure" if was_failure_expected else "unasked"

@@ -10,6 +10,7 @@ from ipchain.answers.model import RegisterState
 from ipchain.report.markdown import EARLY_END_MESSAGES
 from ipchain.report.summary import CheckVerdictName, RunVerdictName, Summary, shows_violation
 from ipchain.scenario.sections.expectations import decides_verdict
+from ipchain.scenario.sections.steps import NOT_COMMITTED
 from ipchain.sentences.sentence import Section
 
 _say: Final = Section("terminal")
@@ -30,12 +31,15 @@ class CheckResult(NamedTuple):
     kind: str
     verdict: CheckVerdictName
     is_required: bool
+    outcome: str = ""
 
 
 def find_run_alerts(summary: Summary, strict_flag: str = "--strict") -> list[Alert]:
     """Return the alerts of one run. `strict_flag` is the caller's name for the strict mode."""
     checks = [
-        CheckResult(check.id, check.kind, check.verdict, decides_verdict(check.severity, strict=summary.strict))
+        CheckResult(
+            check.id, check.kind, check.verdict, decides_verdict(check.severity, strict=summary.strict), check.outcome
+        )
         for check in summary.checks
         if not check.is_idle
     ]
@@ -72,7 +76,9 @@ def explain_untested(checks: Sequence[CheckResult], reason: str = "") -> Iterato
 
 
 def _is_expected(register: RegisterState, checks: Sequence[CheckResult]) -> bool:
-    """Return whether a `violates` check saw the failure. Expecting another violation does not excuse a split."""
+    """Return whether a check expected the failure and saw it. Expecting another violation does not excuse a split."""
+    if register == "stalled" and any((check.outcome, check.verdict) == (NOT_COMMITTED, "holds") for check in checks):
+        return True
     violations = [check for check in checks if shows_violation(check.kind, check.verdict)]
     if register == "split" and any(check.id == "same-ledger" and check.kind != "violates" for check in violations):
         return False

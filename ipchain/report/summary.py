@@ -52,7 +52,7 @@ from ipchain.scenario.parts import (
     split_by_ledger,
 )
 from ipchain.scenario.recordal_times import name_unsent_outcome
-from ipchain.scenario.sections.expectations import Limit
+from ipchain.scenario.sections.expectations import Limit, Outcome
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.metric_words import ALL_METRICS, find_metric_term
 from ipchain.scenario.sections.steps import Step
@@ -148,6 +148,7 @@ class Judged(Struct, frozen=True, kw_only=True):
         LocalizedText | None, Meta(description="if it failed: observed, translated and with the metric of a limit")
     ] = None
     term: Annotated[str, Meta(description="name of a built-in check; empty for others and before version 0.5.0")] = ""
+    outcome: Annotated[str, Meta(description="what an outcome check expects of its step; empty for others")] = ""
 
     @property
     def printed_name(self) -> str:
@@ -461,10 +462,12 @@ def _summarise_checks(result: Result) -> tuple[Judged, ...]:
         expectation.id: expectation.check for expectation in scenario.expect if isinstance(expectation.check, Limit)
     }
     verdicts = sorted(result.verdicts, key=lambda verdict: verdict.built_in)
-    return tuple(_summarise_check(verdict, scenario, limits) for verdict in verdicts)
+    checks = {expectation.id: expectation.check for expectation in scenario.expect}
+    outcomes = {check_id: check.outcome for check_id, check in checks.items() if isinstance(check, Outcome)}
+    return tuple(_summarise_check(verdict, scenario, limits, outcomes.get(verdict.id, "")) for verdict in verdicts)
 
 
-def _summarise_check(verdict: Verdict, scenario: Scenario, limits: Mapping[str, Limit]) -> Judged:
+def _summarise_check(verdict: Verdict, scenario: Scenario, limits: Mapping[str, Limit], outcome: str) -> Judged:
     return Judged(
         id=verdict.id,
         kind=verdict.kind,
@@ -482,6 +485,7 @@ def _summarise_check(verdict: Verdict, scenario: Scenario, limits: Mapping[str, 
         evidence=tuple(Evidence(at_us, msgspec.to_builtins(event)) for at_us, event in verdict.evidence),
         failure=_describe_failure(verdict, scenario, limits),
         term=find_check_term(verdict.id, scenario, built_in=True) if verdict.built_in else "",
+        outcome="" if verdict.built_in else outcome,
     )
 
 

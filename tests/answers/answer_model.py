@@ -154,6 +154,14 @@ def owner(model, question, value):
     return True
 
 
+def licensees(model, question, value):
+    """The licensees are those that the offices report."""
+    need(not model.result.parts, "several ledgers")
+    need(not question.at_office, "the offices report no territories")
+    reported = {name: sorted(model.shown[name].licensees) for name in family(model, question.right)}
+    return {name: sorted(parties) for name, parties in value.items()} == reported
+
+
 def holder_name(model, question, value):
     """Each owner has the new name that the offices report, or else the name that the story gives it."""
     need(not model.result.parts, "several ledgers")
@@ -583,5 +591,7 @@ def noticed(model, question, value):
     return value == "stands"
 
 
-ON_RIGHTS = {one.__name__: one for one in (owner, holder_name, status, ranks_from, settles, legal_effect, owed)}
+ON_RIGHTS = {
+    one.__name__: one for one in (owner, holder_name, licensees, status, ranks_from, settles, legal_effect, owed)
+}
 JUDGES = ON_RIGHTS | {one.__name__: one for one in (outcome, confidential, decision, power, always, metric, noticed)}

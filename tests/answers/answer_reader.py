@@ -207,6 +207,10 @@ class Reader:
         names = {name for offices in value.values() for by_party in offices.values() for name in by_party.values()}
         return all(name in self.text(clause) for name in names)
 
+    def licensees(self, clause, _question, value):
+        answers = [piece for piece in clauses_in(clause) if piece.key in {"licensed-to", "no-licensee"}]
+        return [self.named(piece, "party") for piece in answers] == list(value.values())
+
     def _title(self, clause, title):
         if not (self.has(clause, "record") and self.owns(clause.arguments["owners"], title["record"])):
             return False

@@ -80,7 +80,10 @@ def falsehoods_in(result, seen, story=None):
     yield from contradicted(model, clauses_of(run), seen)
     questions = drawn_questions(result.scenario, dice)
     on_names = [
-        build_question({"holder_name": one.right}, result.scenario) for one in questions if one.kind == "settles"
+        build_question({kind: one.right}, result.scenario)
+        for one in questions
+        if one.kind == "settles"
+        for kind in ("holder_name", "licensees")
     ]
     for question in dict.fromkeys((*list_questions(result.scenario), *questions, *on_names)):
         if question.as_of is None:
@@ -294,6 +297,7 @@ WRONG_ANSWERS = {
     "owner": lambda: patch.object(RunFacts, "list_with_divisions", lambda run, name: [run.legal_state.rights[name]]),
     "status": lambda: patch.object(on_rights, "find_status", _with_longer_grace),
     "holder_name": lambda: patch.object(on_rights.holder_names, "list_names", lambda *_: {"ann": "Nobody"}),
+    "licensees": lambda: patch.object(on_rights.licensees, "list_current_licences", lambda *_: []),
     "ranks_from": lambda: patch.object(on_rights, "_find_rivals", lambda *_: ()),
     "settles": lambda: patch.object(on_rights.rights, "has_ended", lambda _: False),
     "legal_effect": lambda: patch.object(

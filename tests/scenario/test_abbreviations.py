@@ -180,8 +180,9 @@ def test_pending_on_a_step_gives_two_valid_choices_and_no_edit():
     text = f"steps: {{id: filing, {FILING}}}\n"
     (error,) = find_errors(text.replace("id: filing", "id: filing, expect: pending"))
     assert not error.edits
-    checks = [choice.split("'")[1] for choice in error.advice]
-    assert [read(f"{text}expect:\n  {check}").expect[0].kind for check in checks] == ["limit", "outcome"]
+    step_key, check = (choice.split("'")[1] for choice in error.advice)
+    choices = (text.replace("id: filing", f"id: filing, {step_key}"), f"{text}expect:\n  {check}")
+    assert [read(choice).expect[0].check.outcome for choice in choices] == ["not-committed", "pending"]
 
 
 @pytest.mark.parametrize("outcome", ["issued", "finl", "[refused]", "{is: refused}"])

@@ -175,9 +175,9 @@ CHOICES = {
     "compare-protocols": [("messages", "messages_per_entry")],
     "double-sale": [("at_end: {right: orbit, owner: {one_of: [Ben, Cleo]}}", "always: one-owner")],
     "election-timeout": [("election_timeout: 1 s", "election_timeout: [1 s, 2 s]")],
-    "licence": [("royalty: 5%", "royalty: {amount: 1000 USD, every: 1 year}"), ("ask: {licensees: orbit}", "")],
+    "licence": [("royalty: 5%", "royalty: {amount: 1000 USD, every: 1 year}")],
     "quorum-loss": [
-        ("expect: pending", ""),
+        ("expect: pending", "expect: not-committed"),
         ("at_end: {right: orbit, exists: false}", "limit: {metric: committed_entries, exactly: 0}"),
     ],
     "vote-fails": [("remove-office", "expel-office")],

@@ -206,7 +206,7 @@ def test_a_value_is_moved_under_the_key_that_it_fits(written, corrected):
         ("steps:\n  - vote: {proposal: m, ballots: {EM: yes}}", "a step is named with 'id:'"),
         (ADMITTED % "CA", "A candidate is listed under 'offices'"),
         (ADMITTED % "US", "validators: [EM, GB, JP]"),
-        (ADMITTED % "CA" + "expect:\n  - at_end: {office: CA, state: up}", "validators: [EM, GB, JP, US]"),
+        (ADMITTED % "QM" + "expect:\n  - at_end: {office: QM, state: up}", "validators: [EM, GB, JP, US]"),
     ],
 )
 def test_the_first_round_says_what_to_write(written, expected):

@@ -258,6 +258,13 @@ CASES = [
         "consensus: {block_size: 1, model: raft}\nload: [{register: {kind: trade-mark}, rate: ⟦2 / s⟧, clients: 1}]",
         "clients aim at 6 entries a second",
     ),
+    ("W668", "sweep: {duration: [5 s]}\ncompare: {seeds: ⟦30⟧}", "For 30 seeds, write seeds: 1-30"),
+    (
+        "W669",
+        ("steps:\n  - {register: {right: a, kind: trade-mark, at_office: EM, owner: aurora}, expect: not-committed}\n"
+        "  - ⟦jump⟧: 1 day"),
+        "this step will never begin",
+    ),
     (
         "W632",
         "load:\n  - {⟦register⟧: {kind: patent}, rate: 1 / s, at_offices: all}",
@@ -322,8 +329,8 @@ CASES = [
         "no other office records it",
     ),
 ]  # fmt: skip
-BESIDE = {"W601"}
-"""What may come with another code: the advice on dishonest offices."""
+BESIDE = {"W601", "W605"}
+"""What may come with another code: the advice on dishonest offices, and on few seeds."""
 
 
 @pytest.mark.sampled(8)

@@ -1,7 +1,7 @@
 """Expectations on membership hold, fail and stay untested as the offices' copies show."""
 
 import pytest
-from applied_edits import correct, load_valid
+from applied_edits import load_valid
 
 from ipchain.checkers.expectations.membership import MembershipChecker
 from ipchain.checkers.verdict import Finding
@@ -195,7 +195,7 @@ def test_a_key_of_another_check_is_refused(check):
         "offices: {EM: {}, GB: {}, JP: {}, US: {}}\nconsensus: {protocol: pbft, validators: [EM, GB, JP, US]}\n",
     ],
 )
-def test_one_correction_declares_a_candidate_that_is_not_listed(offices):
+def test_a_candidate_that_is_not_listed_is_inferred(offices):
     story = offices + "steps:\n" + write_motion("admit-office", "KR")
-    constitution = load_valid(correct(write_story(story, ["eventually: {member: KR}"]))).governance.constitution
+    constitution = load_valid(write_story(story, ["eventually: {member: KR}"])).governance.constitution
     assert (set(constitution.members), constitution.observers) == ({"EM", "GB", "JP", "US"}, ("KR",))

@@ -254,7 +254,7 @@ def test_what_the_language_lacks_is_one_error_with_a_valid_alternative(template,
     ("written", "offered", "section"),
     [
         ("duration: 12 years", "jump: 2038-01-01", ""),
-        ("ask: {licensees: nova}", "at_end: {right: nova, licensees: [Bob]}", "expect:\n"),
+        ("ask: {pledgees: nova}", "at_end: {right: nova, pledgees: [Bob]}", "expect:\n"),
     ],
 )
 def test_an_alternative_in_another_section_is_valid(written, offered, section):

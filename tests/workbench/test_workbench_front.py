@@ -30,6 +30,7 @@ WHATEVER_THE_LAW = {
     "metric",
     "noticed",
     "holder-name",
+    "licensees",
 }
 
 

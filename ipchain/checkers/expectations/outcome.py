@@ -19,15 +19,13 @@ from ipchain.metrics.upgrade_waits import UpgradeWaits, measure_jumped_wait
 from ipchain.names import Micros
 from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.expectations import Expectation, Outcome
-from ipchain.scenario.sections.steps import NOT_COMMITTED
+from ipchain.scenario.sections.expectations import Expectation, Outcome, expects_no_commit
 from ipchain.trace import Event, Requested, StepDecided
 
 
 def build_outcome_checker(expectation: Expectation, scenario: Scenario) -> Checker:
     """Build the checker of an expectation on the outcome of a step."""
-    assert isinstance(expectation.check, Outcome)
-    if expectation.check.outcome == NOT_COMMITTED:
+    if expects_no_commit(expectation):
         return NotCommittedChecker(expectation, scenario)
     return OutcomeChecker(expectation, scenario.clock, scenario)
 

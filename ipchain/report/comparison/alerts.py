@@ -19,7 +19,7 @@ def find_cell_alerts(summary: ComparisonSummary) -> dict[str, list[Alert]]:
     alerts = {}
     for cell in summary.cells:
         checks = [
-            CheckResult(check.id, check.kind, cell_result.verdict, check.needed)
+            CheckResult(check.id, check.kind, cell_result.verdict, check.needed, check.outcome)
             for check in summary.checks
             for cell_result in check.cells
             if cell_result.cell == cell.name and not check.is_idle_in(cell_result)

@@ -32,6 +32,7 @@ _GROUPS: Final = {_TOP: TOP_LEVEL_KEYS} | {
 """The top level and the sections of settings, by their key."""
 
 _METRICS_ARE_OPTIONAL: Final = "Or remove it: a run reports its metrics without being asked."
+_SEEDS_WITHOUT_COMPARISON: Final = "without a comparison, write one 'seed', or run three with 'ipchain run --seeds 1-3'"
 
 
 class _Move(NamedTuple):
@@ -58,6 +59,9 @@ def report_misplaced_settings(top: MapNode, report: ProblemReport) -> MapNode:
     for move in moves:
         location = f"in '{move.origin}'" if move.origin else "at the top of a scenario"
         message = f"unknown key '{truncate(move.entry.key.text)}' {location}"
+        if move.key == "seeds" and top.get("compare") is None:
+            report.add("E201", move.entry.key.spot, message, _SEEDS_WITHOUT_COMPARISON)
+            continue
         place = f"under '{move.destination}'" if move.destination else "at the top level"
 
         # All moves to one section share their insertion, since it may have to create the section.
