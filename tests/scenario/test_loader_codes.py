@@ -258,7 +258,7 @@ CASES = [
         "consensus: {block_size: 1, model: raft}\nload: [{register: {kind: trade-mark}, rate: ⟦2 / s⟧, clients: 1}]",
         "clients aim at 6 entries a second",
     ),
-    ("W668", "sweep: {duration: [5 s]}\ncompare: {seeds: ⟦30⟧}", "For 30 seeds, write seeds: 1-30"),
+    ("W668", "sweep: {network.loss: [1 %]}\ncompare: {seeds: ⟦30⟧}", "For 30 seeds, write seeds: 1-30"),
     (
         "W669",
         ("steps:\n  - {register: {right: a, kind: trade-mark, at_office: EM, owner: aurora}, expect: not-committed}\n"
