@@ -51,6 +51,7 @@ from ipchain.report.junit import add_wall_time
 from ipchain.report.markdown import describe_differences
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.summary import ASSUMED_LAW_NOTE
+from ipchain.scenario.checking.single_seed import list_seed_arguments
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import Language, language_or_english
@@ -237,7 +238,7 @@ def format_comparison_command(planned: PlannedComparison, settings: RunSettings)
     for choice in selection.cell_filters:
         arguments += ["--where", choice]
     if selection.seeds:
-        arguments += ["--seeds", ",".join(_format_seed_ranges(selection.seeds))]
+        arguments += list_seed_arguments(",".join(_format_seed_ranges(selection.seeds)))
     for override in planned.scenario.overrides:
         arguments += ["--set", respell_override(override)]
     if settings.signatures != "ideal":

@@ -18,6 +18,7 @@ from msgspec import Struct, field
 
 from ipchain.errors import UsageError
 from ipchain.names import DAY, SECOND
+from ipchain.scenario.checking.single_seed import list_seed_arguments
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.scenario.settings import strip_positions
@@ -185,7 +186,7 @@ class FindingRuns(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True)
         for axis, variant in self.where.items():
             arguments += ("--where", f"{axis}={variant}")
         if self.seeds:
-            arguments += ("--seeds", self.seeds)
+            arguments += list_seed_arguments(self.seeds)
         return shlex.join(arguments)
 
 

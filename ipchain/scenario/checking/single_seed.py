@@ -20,6 +20,11 @@ def explain_single_seed(option: str, text: str) -> str:
     return f"{option} {seed} runs only the seed {seed}. For {seed} seeds, write {option} 1-{seed}."
 
 
+def list_seed_arguments(text: str) -> tuple[str, str]:
+    """List the arguments of `ipchain run` for these seeds, so that a printed command gets no such warning."""
+    return ("--seed" if explain_single_seed("--seeds", text) else "--seeds", text)
+
+
 def warn_of_single_seed(option: str, text: str, position: Position) -> list[Problem]:
     """Return the explanation as a warning, if there is one."""
     explanation = explain_single_seed(option, text)
