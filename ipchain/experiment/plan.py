@@ -12,8 +12,9 @@ from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.folder_search import find_files, is_foreign_folder, is_skipped_folder, is_stored_run
-from ipchain.problems import InvalidValue, Problem, ScenarioError, has_errors
+from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, has_errors
 from ipchain.scenario.checking.ignored import build_ignored_override_warning, split_override_path
+from ipchain.scenario.checking.single_seed import SINGLE_SEED_CODE, warn_of_single_seed
 from ipchain.scenario.checking.warning_codes import fails_strict, is_shown_with_run
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX, names_a_folder, strip_scenario_suffix
 from ipchain.scenario.loader import examine
@@ -51,6 +52,8 @@ class RunSelection(Struct, frozen=True):
     tags: tuple[str, ...] = ()
     allow_large: bool = False
     cell_filters: tuple[str, ...] = ()
+    seeds_option: str = ""
+    """The value of `--seeds` as it was typed."""
 
 
 class PlannedComparison(Struct, frozen=True):
@@ -98,6 +101,7 @@ def plan_runs(
     """
     selected, warnings = _load_scenarios(find_scenario_files(named), selection, strict=strict)
     if on_corrections is not None:
+        warnings = _add_seeds_warning(warnings, selection)
         warnings += _find_overruled(selection)
         for _, scenario in selected if is_live else ():
             warnings += find_live_warnings(scenario, has_processes=has_processes)
@@ -124,6 +128,16 @@ def plan_runs(
     if run_count > MAX_RUNS and not selection.allow_large:
         raise UsageError(f"{run_count} runs are too many for one command; at most {MAX_RUNS}. Split the seeds.")
     return tuple(runs), tuple(comparisons)
+
+
+def _add_seeds_warning(warnings: list[Problem], selection: RunSelection) -> list[Problem]:
+    """Warn about a single seed under `--seeds`. The seeds of the files do not matter if the command gives its own."""
+    if not selection.seeds:
+        return warnings
+    text = selection.seeds_option
+    position = Position(Source("--seeds", (text,)), 1, 1, max(1, len(text)))
+    other_warnings = [warning for warning in warnings if warning.code != SINGLE_SEED_CODE]
+    return other_warnings + warn_of_single_seed("--seeds", text, position)
 
 
 def _find_overruled(selection: RunSelection) -> Iterator[Problem]:

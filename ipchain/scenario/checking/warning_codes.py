@@ -38,6 +38,8 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W652": True,
     "W660": True,
     "W666": False,  # the limit is judged as it always was
+    "W668": True,
+    "W669": True,
 }
 """By code. Reports carry the warnings that bear on the result. `error_pages.toml` explains each."""
 
