@@ -110,7 +110,8 @@ If a gap includes a failover of the leader, only that item and 1 s then apply.
 
 ## Statistics and filters
 
-Percentiles use the nearest rank. `p99` needs 1,000 samples; with fewer, a limit on it is not tested.
+Percentiles use the nearest rank. `p99` needs 1,000 samples.
+With fewer, a limit on it holds if every sample is within the limit and none is unfinished; otherwise it is not tested.
 `p90` of fewer than 10 samples and `p95` of fewer than 20 are the maximum.
 The Consensus line then prints `(max)`, and other reports say so.
 Each metric below names the statistics that tables show, and the first is its default.

@@ -16,6 +16,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.metrics.load_rates import CommitCount, LoadCommits
 from ipchain.metrics.metric import (
     BulkFold,
     Folds,
@@ -33,7 +34,7 @@ from ipchain.metrics.metric import (
     merge_windows,
     sum_window_lengths,
 )
-from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, RequestTracker
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, RequestTracker, find_ordinary_latency, get_request_tracker
 from ipchain.names import DAY, SECOND, Height, Micros, OfficeId
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES
 from ipchain.run_clock import CONTINUOUS, RunClock
@@ -164,15 +165,26 @@ def _clip_to_load(load_periods: Sequence[Window], sample_filter: SampleFilter) -
 
 
 def build_throughput_rule(folds: Folds) -> StatisticRule:
-    """Build the rule for the entries that become final per second while the load runs."""
+    """Build the rule for the entries that become final per second of load."""
     entries = folds.get_or_create(FinalEntries)
     load_periods = list_load_periods(folds.scenario)
+    requests = get_request_tracker(folds) if load_periods else RequestTracker()
+
+    def list_commits(sample_filter: SampleFilter) -> LoadCommits:
+        waits = [
+            (request.due_at, request.first_executed_at)
+            for request in requests
+            if request.first_executed_at is not None and request.outcome in EFFECTIVE_OUTCOMES
+        ]
+        moments = entries.get_final_times(sample_filter.office)
+        return LoadCommits(
+            waits, entries.first_final_times, moments, find_ordinary_latency(requests, sample_filter.end)
+        )
 
     def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         if not entries.was_up(sample_filter):
             return None, 0
-        moments = entries.get_final_times(sample_filter.office)
-        return _compute_rate(stat, moments, _clip_to_load(load_periods, sample_filter))
+        return _compute_commit_rate(stat, list_commits(sample_filter), load_periods, sample_filter)
 
     return compute
 
@@ -183,27 +195,67 @@ def measure_overall_rate(entries: FinalEntries, sample_filter: SampleFilter) -> 
     return rate
 
 
-def build_request_rate_rule(list_moments: Callable[[RequestTracker], list[Micros]], folds: Folds) -> StatisticRule:
-    """Build the rule for the requests per second at these moments, over the same time as the throughput."""
+def build_offered_load_rule(folds: Folds) -> StatisticRule:
+    """Build the rule for the requests that are due per second of load."""
     requests = folds.get_or_create(RequestTracker)
     load_periods = list_load_periods(folds.scenario)
 
     def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         if not load_periods:
             return None, 0
-        return _compute_rate(stat, sorted(list_moments(requests)), _clip_to_load(load_periods, sample_filter))
+        due_times = sorted(request.due_at for request in requests)
+        return _compute_rate(stat, due_times, _clip_to_load(load_periods, sample_filter))
 
     return compute
 
 
-def _list_due_times(requests: RequestTracker) -> list[Micros]:
-    return [request.due_at for request in requests]
+def build_committed_load_rule(folds: Folds) -> StatisticRule:
+    """Build the rule for the requests that their own office commits per second of load."""
+    requests = get_request_tracker(folds)
+    load_periods = list_load_periods(folds.scenario)
+
+    def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        if not load_periods:
+            return None, 0
+        waits = [
+            (request.due_at, request.decided_at)
+            for request in requests
+            if request.decided_at is not None and request.fate == "committed"
+        ]
+        moments = sorted(until for _, until in waits)
+        commits = LoadCommits(waits, moments, moments, find_ordinary_latency(requests, sample_filter.end))
+        return _compute_commit_rate(stat, commits, load_periods, sample_filter)
+
+    return compute
 
 
-def _list_commit_times(requests: RequestTracker) -> list[Micros]:
-    return [
-        request.decided_at for request in requests if request.decided_at is not None and request.fate == "committed"
+def _compute_commit_rate(
+    stat: str, commits: LoadCommits, load_periods: Sequence[Window], sample_filter: SampleFilter
+) -> ValueAndCount:
+    """Compute a statistic of the commits per second of load. The mean and the maximum include a load's last blocks."""
+    spans = _clip_to_load(load_periods, sample_filter)
+    moments = commits.office_moments
+    value, seconds = _compute_rate(stat, moments, spans)
+    if value is None or stat not in {"mean", "max"}:
+        return value, seconds
+
+    counts = []
+    for index, (first, last) in enumerate(spans):
+        window_end = next(until for _, until in sample_filter.clipped_windows if until >= last)
+        if window_end == last:
+            counts.append(CommitCount(sum(count_per_window(moments, [(first, last)])), last - first, last))
+            continue
+        next_first = spans[index + 1][0] if index + 1 < len(spans) else window_end
+        counts.append(commits.count((first, last), window_end, next_first))
+
+    if stat == "mean":
+        duration_us = sum(count.duration_us for count in counts)
+        return Fraction(sum(count.commits for count in counts) * SECOND, duration_us), seconds
+    longer_spans = [
+        (first, count.until + SECOND - 1 if count.until > last else last)
+        for (first, last), count in zip(spans, counts, strict=True)
     ]
+    return _compute_rate(stat, moments, longer_spans)[0], seconds
 
 
 def _compute_rate(stat: str, moments: Sequence[Micros], spans: Sequence[Window]) -> ValueAndCount:
@@ -480,8 +532,8 @@ def bind_traffic_ratio(kind: type[FoldT], rule: Callable[[Traffic, FoldT, Sample
 
 RULES: Final[Mapping[str, RuleFactory]] = {
     "throughput": build_throughput_rule,
-    "offered_load": partial(build_request_rate_rule, _list_due_times),
-    "committed_load": partial(build_request_rate_rule, _list_commit_times),
+    "offered_load": build_offered_load_rule,
+    "committed_load": build_committed_load_rule,
     "office_lag": bind_to_fold(FinalEntries, measure_office_lag),
     "final_entries": bind_to_fold(FinalEntries, count_final_entries),
     "messages_per_final": bind_traffic_ratio(FinalEntries, partial(measure_traffic_per_entry, weight=MESSAGES)),

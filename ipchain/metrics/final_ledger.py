@@ -11,7 +11,8 @@ from typing import Final, cast
 from ipchain.metrics.committed_blocks import CommittedBlocks
 from ipchain.metrics.flaws import FlawedEntries
 from ipchain.metrics.legal_calendar import build_legal_calendar
-from ipchain.metrics.scope import Absences, replay_ledger
+from ipchain.metrics.replayed_registers import RegisterReplay
+from ipchain.metrics.scope import Absences, replay_ledger, start_replay
 from ipchain.metrics.transactions import REQUEST_EVENTS
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.register import Registers
@@ -132,8 +133,14 @@ class FinalLedger:
 
     def replay(self, *, with_load: bool) -> Registers:
         """Execute the final chain again. Unless `with_load`, only the rights that the scenario names are complete."""
-        records = self._iter_records_of_chain() if self._has_other_branches else self._records
-        return replay_ledger(self.scenario, records, with_load=with_load)
+        return replay_ledger(self.scenario, self._select_records_to_replay(), with_load=with_load)
+
+    def start_replay(self) -> RegisterReplay:
+        """Prepare to execute the whole final chain again, entry by entry."""
+        return start_replay(self.scenario, self._select_records_to_replay(), with_load=True)
+
+    def _select_records_to_replay(self) -> Iterable[tuple[Micros, Event]]:
+        return self._iter_records_of_chain() if self._has_other_branches else self._records
 
     def _list_candidate_chains(self) -> list[list[str]]:
         """List the honest offices' chains, without those that the last refounding has abandoned."""

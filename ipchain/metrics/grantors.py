@@ -5,9 +5,12 @@ Both are refused for lack of title. But if the outcomes omitted the second too, 
 
 from collections import defaultdict
 from collections.abc import Iterable
+from typing import Final
 
 from ipchain.metrics.flaws import find_grantor_and_grantee
 from ipchain.metrics.transactions import Request
+
+LACK_OF_TITLE: Final = frozenset({"not-owner", "goods-outside-right", "priority-other-applicant"})
 
 
 class GrantorHistory:

@@ -1,25 +1,29 @@
 """Reads the legal position at the end of a run from the traces of its ledgers, for the metrics of outcomes.
 
 The effects are the offices' own reports, corrected for what an office cannot see: forks, flaws on other ledgers, and
-its own absence. A ledger is replayed only for a question that no report answers.
+its own absence. An act that has ended has the effect that it had achieved (`achieved_effects`).
+A ledger is replayed only for a question that no report answers.
 """
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
 from functools import cached_property
 
+from ipchain.metrics.achieved_effects import list_achieved_effects
 from ipchain.metrics.crossed import PropagationEffects
 from ipchain.metrics.final_effects import FinalEffects
 from ipchain.metrics.final_ledger import FinalLedger, Records
 from ipchain.metrics.flaws import apply_flaw, merge_flaws
-from ipchain.metrics.scope import merge_absences
-from ipchain.metrics.step_effects import find_request_id, find_sending_requests, merge_step_effects, withdraw_if_hidden
+from ipchain.metrics.scope import merge_absences, withdraw_effect
+from ipchain.metrics.step_effects import find_request_id, find_sending_requests, merge_step_effects
 from ipchain.metrics.transactions import Request, collect_requests
 from ipchain.names import OfficeId, RightId
 from ipchain.rights import scope
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Right
+from ipchain.scenario.model import Scenario
 from ipchain.trace import (
     EffectShown,
     PacketSent,
@@ -39,13 +43,11 @@ class LawAtEnd:
         self.scenario = self._ledgers[0].scenario.whole
         self.profiles = {office.code: office.legal for office in self.scenario.offices}
         self.today = self._ledgers[0].today
-        self.requests = collect_requests(
-            self.scenario.steps, ((ledger.scenario, ledger.list_request_events()) for ledger in self._ledgers)
-        )
+        self.requests = collect_requests(self.scenario.steps, self.ledger_events)
 
     @cached_property
     def effects(self) -> Mapping[str, Sequence[EffectShown]]:
-        """The effects of each request, by its ID: for a step, those in the answer to the question `legal_effect`."""
+        """The effects of each request, by its ID: for a step, those that the question `legal_effect` gave last."""
         # Without steps, a right reaches a second office only by an extension.
         if not any(request.step or request.verb == "extend" for request in self.requests.values()):
             return {}
@@ -56,13 +58,23 @@ class LawAtEnd:
             if request.step:
                 step_effects.append((request.id, apply_flaw(effect, self.flaws.get(request.id, ""))))
             elif self._absences:
-                load_effects[request.id].append(withdraw_if_hidden(effect, self._find_register_limit))
+                load_effects[request.id].append(self._withdraw_unless_achieved(effect))
             else:
                 load_effects[request.id].append(effect)
         merged_effects = merge_step_effects(
-            self.scenario, step_effects, self._recognition_outcomes.get, self._find_register_limit
+            self.scenario, step_effects, self._recognition_outcomes.get, self._withdraw_unless_achieved
         )
         return {**load_effects, **merged_effects}
+
+    def _withdraw_unless_achieved(self, effect: EffectShown) -> EffectShown:
+        """Make an effect unknown if an absence hides its register, unless it was achieved before the absence."""
+        limit = self._find_register_limit(effect.right, effect.office)
+        if limit is None:
+            return effect
+        since = effect.entered_on if effect.verb == "extend" else effect.since
+        if is_effective(effect) and precedes_absence(date.fromisoformat(since), limit):
+            return effect
+        return withdraw_effect(effect, limit.reason)
 
     @cached_property
     def flaws(self) -> Mapping[str, str]:
@@ -72,6 +84,11 @@ class LawAtEnd:
             crossed_entries = PropagationEffects(self.scenario, self._link_records).crossed_entries
             crossed_steps = [entry.reference for entry in crossed_entries]
         return merge_flaws(self.scenario.steps, (_find_flaws(ledger, crossed_steps) for ledger in self._ledgers))
+
+    @cached_property
+    def ledger_events(self) -> Sequence[tuple[Scenario, Records]]:
+        """For each ledger, the events that tell what became of its requests."""
+        return [(ledger.scenario, ledger.list_request_events()) for ledger in self._ledgers]
 
     def find_registers(self, right_id: str, office: OfficeId) -> Registers | None:
         """Find registers that have the right, if possible on a ledger of this office. None if no ledger has it."""
@@ -111,7 +128,7 @@ class LawAtEnd:
         senders = find_sending_requests(packet_events, step_ids)
 
         for ledger, final_effects in zip(self._ledgers, self._final_effects, strict=True):
-            for effect in final_effects.list_effects():
+            for effect in list_achieved_effects(final_effects):
                 request_id = effect.act
                 if request_id not in self.requests:
                     request_id = senders.get((ledger.scenario.ledger, effect.act)) or find_request_id(
@@ -132,6 +149,17 @@ class LawAtEnd:
     def _recognition_outcomes(self) -> Mapping[str, str]:
         """The outcomes of the steps that the trace between the ledgers decides."""
         return {event.step: event.outcome for _, event in self._link_records if type(event) is StepDecided}
+
+
+def is_effective(effect: EffectShown) -> bool:
+    """Return whether a dealing binds third parties, or a filing is pending or registered."""
+    return effect.has_effect == "yes" or effect.reason == "not-registered-yet"
+
+
+def precedes_absence(day: date, limit: scope.ScopeLimit) -> bool:
+    """Return whether the limit is an absence from the ledger that had not begun before this day."""
+    absence = limit.absence
+    return absence is not None and absence.cause != "never-joined" and day <= absence.since
 
 
 def _find_flaws(ledger: FinalLedger, crossed_steps: Sequence[str]) -> Mapping[str, str]:

@@ -67,6 +67,11 @@ class RegisterReplay:
         """The entry that was yielded last, parsed."""
         return parse_entry(self._signed)
 
+    @property
+    def legal_date(self) -> date:
+        """The legal date of the entry that was yielded last, within the bounds of its block."""
+        return date.fromordinal(max(1, min(self.parsed_entry.legal_date, self.registers.max_legal_date)))
+
     def keep_only(self, right_ids: Iterable[str], needs: Callable[[Action], bool] = lambda _: False) -> None:
         """Before the replay, drop the entries that cannot affect these rights, or the acts that `needs` accepts.
 

@@ -12,7 +12,7 @@ from typing import Final, Literal
 from msgspec.structs import replace
 
 from ipchain.metrics.legal_calendar import LegalCalendar
-from ipchain.metrics.replayed_registers import REPLAY_EVENT_TYPES, prepare_replay
+from ipchain.metrics.replayed_registers import REPLAY_EVENT_TYPES, RegisterReplay, prepare_replay
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register import Registers
@@ -148,14 +148,20 @@ class ScopeAtEnd:
 
 def replay_ledger(scenario: Scenario, records: Iterable[tuple[Micros, Event]], *, with_load: bool = False) -> Registers:
     """Replay one ledger to its end. Unless `with_load`, only the rights that the scenario names are complete."""
+    replay = start_replay(scenario, records, with_load=with_load)
+    deque(replay, maxlen=0)  # iterating executes the entries
+    return replay.registers
+
+
+def start_replay(scenario: Scenario, records: Iterable[tuple[Micros, Event]], *, with_load: bool) -> RegisterReplay:
+    """Prepare the replay of `replay_ledger`, for a caller that looks at the registers between the entries."""
     profiles = {office.code: office.legal for office in scenario.offices}
     start = find_latest_start_date(scenario)
     replay = prepare_replay(records, profiles, start, scenario.courts, build_neighbours(scenario))
     imported_rights = (right for holdings in scenario.whole.holdings for right in holdings.named)
     if scenario.load and not with_load:
         replay.keep_only({*(step.right for step in scenario.whole.steps if step.right), *imported_rights})
-    deque(replay, maxlen=0)  # iterating executes the entries
-    return replay.registers
+    return replay
 
 
 def withdraw_effect(effect: EffectShown, reason: str) -> EffectShown:

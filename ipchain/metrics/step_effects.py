@@ -58,7 +58,7 @@ def merge_step_effects(
     scenario: Scenario,
     effects: Iterable[tuple[str, EffectShown]],
     get_outcome: _GetOutcome,
-    find_register_limit: FindRegisterLimit,
+    limit_to_scope: Callable[[EffectShown], EffectShown],
 ) -> dict[str, list[EffectShown]]:
     """Give each step one effect at each office that it concerns, in the order of the scenario's offices.
 
@@ -74,7 +74,7 @@ def merge_step_effects(
     for step in scenario.steps:
         if by_office := effects_with_repetitions.get(step.id):
             ordered = (by_office[office.code] for office in scenario.offices if office.code in by_office)
-            merged_effects[step.id] = [withdraw_if_hidden(effect, find_register_limit) for effect in ordered]
+            merged_effects[step.id] = list(map(limit_to_scope, ordered))
     return merged_effects
 
 

@@ -1,8 +1,9 @@
-"""Finds the targets of a transaction, and judges each by its best request at the end of the run.
+"""Finds the targets of a transaction, and judges each by what its best request has achieved.
 
 A target is one right in one jurisdiction. A dealing is effective there if it binds third parties, and a filing if it
 is pending or registered. A filing that claims priority must also have that priority: without it, nothing has passed
-from one office to the other.
+from one office to the other. A target stays effective when the right or the licence ends later. Only an application that
+the office refuses, and an entry that turns out to be void or outranked, never had effect.
 
 An assignment is meant for wherever its right was live when it was concluded. The classes or the share that a rival has
 taken from it are a further target, which is ineffective.
@@ -19,14 +20,13 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.metrics.law_at_end import LawAtEnd
+from ipchain.metrics.law_at_end import LawAtEnd, is_effective, precedes_absence
 from ipchain.metrics.step_effects import list_offices_answering_later
 from ipchain.metrics.transactions import Request
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.legal_effect import FLAWS, INTERNATIONAL_BUREAU, classify_standing
-from ipchain.rights.missing_law import find_missing_for_status
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.priority import find_missing_priority_fact
-from ipchain.rights.status import outlives_term
 from ipchain.scenario.completing.filings import PlannedFilings
 from ipchain.scenario.sections.steps import Assign, Extend, License, Register, Step
 from ipchain.trace import EffectShown
@@ -49,14 +49,14 @@ class Target(Struct, frozen=True, gc=False):
 
 
 class Attempt(Struct, frozen=True, gc=False):
-    """What one request has achieved at one office. Only a dealing can have the result "ended".
+    """What one request has achieved at one office.
 
     `since` is the first day of effect. `contract_on` is the day of the contract, or else of the request.
     """
 
     request: Request
     office: OfficeId
-    result: TargetResult | Literal["ended"]
+    result: TargetResult
     contract_on: date | None = None
     since: date | None = None
     counts_from_contract: bool = False
@@ -64,13 +64,12 @@ class Attempt(Struct, frozen=True, gc=False):
 
 
 def judge_targets(attempts: Sequence[Attempt]) -> tuple[Target, ...]:
-    """Judge the targets of one transaction from the attempts of its requests. An ended dealing has none."""
+    """Judge the targets of one transaction from the attempts of its requests."""
     attempts_by_target: defaultdict[tuple[str, OfficeId], list[Attempt]] = defaultdict(list)
     began_on = date.max
     for attempt in attempts:
-        if attempt.result != "ended":
-            attempts_by_target[attempt.request.right, attempt.office].append(attempt)
-            began_on = min(began_on, attempt.contract_on or began_on)
+        attempts_by_target[attempt.request.right, attempt.office].append(attempt)
+        began_on = min(began_on, attempt.contract_on or began_on)
 
     targets = []
     for (right, office), own_attempts in attempts_by_target.items():
@@ -126,7 +125,7 @@ class RequestJudge:
     # ---- filings that claim priority ---------------------------------------------------------------
 
     def _judge_priority_filing(self, request: Request) -> Attempt:
-        """Judge the filing as the questions `status` and `ranks_from` do."""
+        """Judge the filing as the questions `status` and `ranks_from` do, but regardless of its later end."""
         law = self._law
         office = request.office
         if office == INTERNATIONAL_BUREAU or request.outcome in {"", "refused"}:
@@ -136,14 +135,14 @@ class RequestJudge:
 
         registers = law.find_registers(request.right, office)
         right = registers.right(RightId(request.right)) if registers else None
-        part = right.find_part(office, law.today) if right else None
-        if registers is None or right is None or part is None:
+        part = self._find_part_in_family(request.right, office)
+        if registers is None or right is None or part is None or part.was_refused:
             return Attempt(request, office, "ineffective")
 
         profile = law.profiles[office]
-        is_status_unknown = law.find_scope_limit(right.id, office) or find_missing_for_status(right, profile, law.today)
-        if not part.is_live and not is_status_unknown:
-            return Attempt(request, office, "ineffective")
+        filed_on = part.status_history[0].since
+        limit = law.find_scope_limit(right.id, office)
+        is_out_of_scope = limit is not None and part.is_live and not precedes_absence(filed_on, limit)
         is_priority_unknown = (
             not profile.knows(right.kind)
             or find_missing_priority_fact(right, part)
@@ -151,9 +150,14 @@ class RequestJudge:
         )
         if right.basis and right.basis.failure_reason and not is_priority_unknown:
             return Attempt(request, office, "ineffective")
-        if is_status_unknown or is_priority_unknown or outlives_term(part, law.today):
+        if is_out_of_scope or is_priority_unknown:
             return Attempt(request, office, "unknown")
-        return Attempt(request, office, "effective", request.requested_on, part.status_history[0].since)
+        return Attempt(request, office, "effective", request.requested_on, filed_on)
+
+    def _find_part_in_family(self, right_id: str, office: OfficeId) -> RegisterPart | None:
+        """Find the right's part at this office, also if an assignment has since split it off."""
+        right_ids = (right_id, *self._iter_divisions(right_id, office))
+        return next(filter(None, (self._law.find_part(member, office) for member in right_ids)), None)
 
     # ---- offices for which the ledger gives no effect ----------------------------------------------
 
@@ -177,8 +181,8 @@ class RequestJudge:
 
         # Before the edition 2027-01, an extension from another ledger leaves only the part that it opens.
         is_extension = request.verb == "extend" and request.outcome != "refused"
-        part = law.find_part(request.right, office) if is_extension else None
-        if part and part.is_live:
+        part = self._find_part_in_family(request.right, office) if is_extension else None
+        if part and not part.was_refused:
             return Attempt(request, office, "effective", request.requested_on, part.status_history[0].since)
         return Attempt(request, office, "ineffective", request.requested_on)
 
@@ -220,7 +224,7 @@ class RequestJudge:
             return []
         extensions = (filing for filing in self._filings.get(request.right, ()) if filing.position < request.position)
         effects = (effect for extension in extensions for effect in self._law.effects.get(extension.id, ()))
-        return [request.office, *(effect.office for effect in effects if _is_effective(effect))]
+        return [request.office, *(effect.office for effect in effects if is_effective(effect))]
 
     def _list_offices_on_other_ledgers(self, request: Request, step: Step) -> list[OfficeId]:
         """List where an assigned right is live on other ledgers, which may not have heard of the assignment."""
@@ -240,17 +244,18 @@ class RequestJudge:
         return offices
 
     def _list_live_offices(self, request: Request) -> list[OfficeId]:
-        """List the offices at which the right is live, except those to which it was extended after the request."""
+        """List the offices at which the right was live at the request, or had been filed and was accepted later."""
         earlier_offices = set(self._imported_offices.get(request.right, ()))
         later_offices: set[OfficeId] = set()
         for filing in self._filings.get(request.right, ()):
             is_earlier = filing.position < request.position
             (earlier_offices if is_earlier else later_offices).update(_list_filing_offices(filing))
 
+        day = request.entered_on or request.requested_on or self._law.today
         live_offices = []
         for office in self._law.profiles:
             part = self._law.find_part(request.right, office)
-            if part and part.is_live and office not in later_offices - earlier_offices:
+            if part and (part.is_live or part.was_live_on(day)) and office not in later_offices - earlier_offices:
                 live_offices.append(office)
         return live_offices
 
@@ -336,22 +341,15 @@ def _list_filing_offices(filing: Request) -> Sequence[OfficeId]:
     return act.to if isinstance(act, Extend) else (filing.office,)
 
 
-def _is_effective(effect: EffectShown) -> bool:
-    """Return whether a dealing binds third parties, or a filing is pending or registered."""
-    return effect.has_effect == "yes" or effect.reason == "not-registered-yet"
-
-
 def _read_effect(request: Request, effect: EffectShown) -> Attempt:
     contract_on = date.fromisoformat(effect.contract_on)
     began_on = min(contract_on, request.requested_on or contract_on)
-    if _is_effective(effect):
+    if is_effective(effect):
         since = date.fromisoformat(effect.entered_on if effect.verb == "extend" else effect.since)
         counts_from_contract = effect.reason in _EFFECTIVE_FROM_CONTRACT and since == contract_on
         is_partly_lost = effect.reason == "outranked-in-part"
         return Attempt(request, effect.office, "effective", began_on, since, counts_from_contract, is_partly_lost)
 
     standing = classify_standing(effect.has_effect, effect.reason)
-    if standing == "ended" and effect.verb != "extend":
-        return Attempt(request, effect.office, "ended")
     is_unknown = standing in {"unknown", "contested"}
     return Attempt(request, effect.office, "unknown" if is_unknown else "ineffective", began_on)

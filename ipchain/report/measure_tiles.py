@@ -47,7 +47,7 @@ _QUALIFIED_FACTS: Final = {
 
 _KEYS_WITHOUT_VALUE: Final = frozenset({
     "not-measured", "only-refused", "downtime-unknown", "unobserved-fault", "no-requests", "no-client-requests",
-    "no-transaction", "all-ended", "no-motion",
+    "no-transaction", "no-motion",
 })  # fmt: skip
 
 _CONSENSUS_ORDER: Final = ("time_to_final", "downtime", "leader_changes", "requests", "committed_load")
@@ -138,7 +138,7 @@ def _find_outcome_measures(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
     outcomes = get_outcomes(run.result)
     targets = outcomes.list_targets(None, None)
     if not targets:
-        yield "effective_share", _values("all-ended" if outcomes.transactions else "no-transaction")
+        yield "effective_share", _values("no-transaction")
         return
 
     transaction_count = Count(len(outcomes.transactions))

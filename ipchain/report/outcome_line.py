@@ -23,7 +23,7 @@ def describe_outcomes(outcomes: Outcomes) -> Sentence:
         for verb, targets in targets_by_verb.items()
         if targets
     )
-    clauses = [say("effective", shares=shares) if shares else say("all-ended")]
+    clauses = [say("effective", shares=shares)]
 
     longest_days, _ = measure_outcome(outcomes, "days_to_effect", "max")
     if longest_days:

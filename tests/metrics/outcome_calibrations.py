@@ -68,7 +68,7 @@ def end_on(day):
 
 
 IN_FIVE = (file(), extend("JP, CN, KR, RU"))
-FOUR_FILINGS = expect("extend", JP=0, CN=0, KR=0, RU=0)
+FOUR_FILINGS = expect("extend", 4, JP=0, CN=0, KR=0, RU=0)
 IN_TWO = (file(), extend("JP"))
 ONE_FILING = expect("extend", JP=0)
 RECORDALS = tuple(map(record, ("JP", "CN", "KR", "RU"), ("2026-09-03", "2026-09-05", "2026-09-11", "2026-10-01")))
@@ -88,10 +88,6 @@ ASSIGNMENTS = {
     ),
     "a stranger's sale is not measured": Case(write(*IN_TWO, sell(parties="from: cat, to: ben")), [ONE_FILING]),
     "a domestic sale is not measured": Case(write(file(), sell()), []),
-    "a sale refused for a freeze keeps its targets": Case(
-        write(*IN_TWO, "freeze: {right: nova, at_office: EM, grounds: a dispute}", sell()),
-        [ONE_FILING, expect("assign", EM=NO, JP=NO)],
-    ),
     "each office gets the holder's request": Case(
         write(*IN_FIVE, sell(), top=HUB + "recordal: each-office"),
         [FOUR_FILINGS, expect("assign", 5, EM=0, JP=0, CN=0, KR=0, RU=0)],
@@ -115,7 +111,7 @@ ASSIGNMENTS = {
             sell("2026-09-02", "KR", "from: ann, to: cat", "territory: [KR]"),
             RECORDALS[0],
         ),
-        [expect("extend", JP=0, KR=0), expect("assign", 2, EM=0, JP=2, KR=NO)],
+        [expect("extend", 2, JP=0, KR=0), expect("assign", 2, EM=0, JP=2, KR=NO)],
     ),
     "a sale for one territory has only that target": Case(
         write(*IN_FIVE, sell(more="territory: [JP]")), [FOUR_FILINGS, expect("assign", JP=NO)]
@@ -138,14 +134,14 @@ ASSIGNMENTS = {
             offices="EM, GB, JP",
             top=HUB + "dated_by: receipt\nfaults: [{at: 2026-09-02, until: 2026-09-21, crash: EM}]",
         ),
-        [expect("extend", GB=0, JP=0), expect("assign", 3, EM=0, GB=2, JP=20)],
+        [expect("extend", 2, GB=0, JP=0), expect("assign", 3, EM=0, GB=2, JP=20)],
     ),
 }
 
 # ---- dealings that others overtake between their contract and their entry -------------------------
 
 ONE_ENTRY = HUB + "assume: {all: {ledger.counts_as_recordal: yes}}"
-TWO_MORE = expect("extend", JP=0, CN=0)
+TWO_MORE = expect("extend", 2, JP=0, CN=0)
 
 
 def write_with_slow_office(*steps, others="JP, CN"):
@@ -209,11 +205,11 @@ OVERTAKEN = {
     ),
     "a part is surrendered before the entry": Case(
         write_with_slow_office(SLOW_SALE, SURRENDER),
-        [expect("extend", JP=NO, CN=0), expect("assign", EM=60, JP=NO, CN=60)],
+        [TWO_MORE, expect("assign", EM=60, JP=NO, CN=60)],
     ),
     "a part was surrendered before the contract": Case(
         write_with_slow_office(SURRENDER, sell("2026-09-03", "CN")),
-        [expect("extend", JP=NO, CN=0), expect("assign", EM=60, CN=60)],
+        [TWO_MORE, expect("assign", EM=60, CN=60)],
     ),
     "a territory is split off a right whose sale is never entered": Case(
         write(
@@ -233,7 +229,7 @@ OVERTAKEN = {
 LICENCES = {
     "a licence that binds by contract": Case(
         write(file(), extend("US, JP"), grant("EM, US, JP", more="signed: 2026-08-22"), offices="EM, US, JP"),
-        [expect("extend", US=0, JP=0), expect("license", EM=10, US=0, JP=NO)],
+        [expect("extend", 2, US=0, JP=0), expect("license", EM=10, US=0, JP=NO)],
     ),
     "requests for the same licence are one transaction": Case(
         write(
@@ -244,13 +240,14 @@ LICENCES = {
             grant("US", "2026-09-08", "US"),
             offices="EM, US, JP",
         ),
-        [expect("extend", US=0, JP=0), expect("license", 3, EM=0, JP=5, US=0)],
+        [expect("extend", 2, US=0, JP=0), expect("license", 3, EM=0, JP=5, US=0)],
     ),
     "a forwarded licence": Case(
         write(*IN_TWO, grant("EM, JP"), top=HUB + "recordal: forwarded"), [ONE_FILING, expect("license", EM=0, JP=0)]
     ),
-    "an ended licence keeps only its request": Case(
-        write(*IN_TWO, grant("EM, JP", more="term: 1 month"), end_on("2026-12-01")), [ONE_FILING, expect("license")]
+    "an ended licence keeps its results": Case(
+        write(*IN_TWO, grant("EM, JP", more="term: 1 month"), end_on("2026-12-01")),
+        [ONE_FILING, expect("license", EM=0, JP=NO)],
     ),
     "an ended licence under an older edition": Case(
         write(
@@ -261,7 +258,7 @@ LICENCES = {
             "jump: 3 months",
             top=HUB + "law: 2026-12\nduration: 10 s",
         ),
-        [ONE_FILING, expect("license")],
+        [ONE_FILING, expect("license", EM=0, JP=NO)],
     ),
 }
 
@@ -288,9 +285,9 @@ FILINGS = {
     "a priority bought in time but entered late is unknown": Case(
         write(file(), claim("2026-06-01", owner="ben"), sell(more="signed: 2026-05-04")), [expect("extend", JP=UNKNOWN)]
     ),
-    "a surrendered filing is ineffective, and ends the sale there": Case(
+    "a surrender neither undoes a filing nor hides an unrecorded sale": Case(
         write(*IN_TWO, sell(), "at: 2026-09-02, surrender: {right: nova, at_office: JP}"),
-        [expect("extend", JP=NO), expect("assign", EM=0)],
+        [ONE_FILING, expect("assign", EM=0, JP=NO)],
     ),
     "one request at WIPO under Madrid": Case(
         write(file(office="IB"), extend("EM, JP", "madrid", "IB"), sell(office="IB"), offices="IB, EM, JP"),
@@ -300,10 +297,16 @@ FILINGS = {
 
 # ---- unknown law, and the limits of the scope ----------------------------------------------------
 
+EXPULSION = (
+    "id: motion, at: 2026-09-10, propose: {at_office: EM, decision: expel-office, office: JP}",
+    "vote: {proposal: motion, ballots: {EM: yes, CN: yes, KR: yes, RU: yes}}",
+    end_on("2026-12-01"),
+)
+
 UNKNOWNS = {
     "an office without law": Case(
         write(file(), extend("JP, QA"), sell(), RECORDALS[0], record("QA", "2026-09-04"), offices="EM, JP, QA"),
-        [expect("extend", JP=0, QA=UNKNOWN), expect("assign", 3, EM=0, JP=2, QA=UNKNOWN)],
+        [expect("extend", 2, JP=0, QA=UNKNOWN), expect("assign", 3, EM=0, JP=2, QA=UNKNOWN)],
     ),
     # The United States has declared that WIPO's recordal needs further documents (Geneva Act, Art. 16(2)).
     "a Hague declaration": Case(
@@ -323,16 +326,9 @@ UNKNOWNS = {
         ),
         [expect("extend", EP=0), expect("assign", 2, JP=0, EP=UNKNOWN)],
     ),
+    # It may have recorded the sale since.
     "the register of an expelled office": Case(
-        write(
-            *IN_TWO,
-            sell(),
-            RECORDALS[0],
-            "id: motion, at: 2026-09-10, propose: {at_office: EM, decision: expel-office, office: JP}",
-            "vote: {proposal: motion, ballots: {EM: yes, CN: yes, KR: yes, RU: yes}}",
-            end_on("2026-12-01"),
-        ),
-        [expect("extend", JP=UNKNOWN), expect("assign", 2, EM=0, JP=UNKNOWN)],
+        write(*IN_TWO, sell(), *EXPULSION), [ONE_FILING, expect("assign", EM=0, JP=UNKNOWN)]
     ),
 }
 
@@ -387,7 +383,7 @@ FAULTS = {
     ),
     "an unanswered designation is unknown": Case(
         write(file(at="6 s"), extend("JP, CN"), top=HUB + "duration: 20 s\nfaults: [{at: 5 s, crash: CN}]"),
-        [expect("extend", JP=0, CN=UNKNOWN)],
+        [expect("extend", 2, JP=0, CN=UNKNOWN)],
     ),
     "a sale before a late answer is unknown there": Case(
         write(
@@ -438,7 +434,7 @@ links: [{id: bridge, between: [west, east]}]
 """
 SILENT_LINK = LEDGERS + "faults: [{at: 15 s, relay: {link: bridge, what: silent}}]"
 SHARED_MARK = (file(at="1 s"), extend("US, JP"))
-TWO_FILINGS = expect("extend", US=0, JP=0)
+TWO_FILINGS = expect("extend", 2, US=0, JP=0)
 LICENCE = "id: licence, " + grant("EM, JP", "20 s")
 RECOGNITION = "recognise: {entry_of: licence, at_office: JP}"
 
@@ -469,8 +465,106 @@ OTHER_ORIGINS = {
             offices="EM, US, JP, KR",
             top=LEDGERS + "law: 2026-12",
         ),
-        [TWO_FILINGS],
+        [expect("extend", US=0, JP=0)],
     ),
 }
 
-CASES = ASSIGNMENTS | OVERTAKEN | LICENCES | FILINGS | UNKNOWNS | FAULTS | OTHER_ORIGINS
+# ---- later events --------------------------------------------------------------------------------
+
+
+def surrender(at="2027-01-10", right="nova", office="JP"):
+    return f"at: {at}, surrender: {{right: {right}, at_office: {office}}}"
+
+
+def challenge(ground, at="2027-01-10", office="JP"):
+    return (
+        f"at: {at}, challenge: {{right: nova, at_office: {office}, by: dan, ground: {ground}}}",
+        f"decide: {{right: nova, at_office: {office}, upheld: yes}}",
+    )
+
+
+RECORDED_SALE = (*IN_TWO, sell(), RECORDALS[0])
+SALE_IN_TWO_DAYS = [ONE_FILING, expect("assign", 2, EM=0, JP=2)]
+LICENCE_IN_TWO_DAYS = [ONE_FILING, expect("license", 2, EM=0, JP=2)]
+RECORDED_LICENCE = (*IN_TWO, grant("EM"), grant("JP", "2026-09-03", "JP"))
+NEW_FILING = "at: 2027-03-01, extend: {right: nova, at_office: EM, to: [JP], route: direct}"
+PATENT_ABROAD = (file(office="KR", kind="patent"), extend("JP", office="KR"))
+
+LATER_EVENTS = {
+    "a later surrender": Case(write(*RECORDED_SALE, surrender()), SALE_IN_TWO_DAYS),
+    "a surrender on the day of the recordal": Case(write(*RECORDED_SALE, surrender("2026-09-03")), SALE_IN_TWO_DAYS),
+    "a surrender seconds after the sale": Case(
+        write(*TIMED_FILING, sell("6 s"), record("JP", "8 s"), surrender("10 s"), top=HUB + "duration: 20 s"),
+        [ONE_FILING, expect("assign", 2, EM=0, JP=0)],
+    ),
+    "a surrender seconds before the sale": Case(
+        write(*TIMED_FILING, surrender("6 s"), sell("8 s"), top=HUB + "duration: 20 s"), [ONE_FILING]
+    ),
+    "a later expiry": Case(write(*RECORDED_SALE, end_on("2040-01-10")), SALE_IN_TWO_DAYS),
+    "a later invalidation": Case(write(*RECORDED_SALE, *challenge("invalidity")), SALE_IN_TWO_DAYS),
+    "a later expulsion": Case(write(*RECORDED_SALE, *EXPULSION), SALE_IN_TWO_DAYS),
+    "a later sale by the former owner": Case(
+        write(*RECORDED_SALE, sell("2027-01-10", parties="from: ann, to: cat")), SALE_IN_TWO_DAYS
+    ),
+    "a later sale of one territory": Case(
+        write(*RECORDED_SALE, sell("2027-01-10", "JP", "from: ben, to: cat", "territory: [JP]")), SALE_IN_TWO_DAYS
+    ),
+    "a new filing after a surrender": Case(
+        write(*RECORDED_SALE, surrender(), NEW_FILING), [*SALE_IN_TWO_DAYS, ONE_FILING]
+    ),
+    "a licence in a right that expires": Case(write(*RECORDED_LICENCE, end_on("2040-01-10")), LICENCE_IN_TWO_DAYS),
+    "a priority filing that expires": Case(write(file(), claim("2026-06-01"), end_on("2040-01-10")), [ONE_FILING]),
+    "a priority filing that is sold for its territory": Case(
+        write(file(), claim("2026-06-01"), sell(office="JP", more="territory: [JP]").replace("nova", "later")),
+        [ONE_FILING],
+    ),
+    "the surrender of a basic mark": Case(write(file(), extend("JP", "madrid"), surrender(office="EM")), [ONE_FILING]),
+    "a withdrawn patent application": Case(write(*PATENT_ABROAD, surrender("2026-02-02")), [ONE_FILING]),
+    "a refused patent application": Case(
+        write(*PATENT_ABROAD, "at: 2026-02-02, decide: {right: nova, at_office: JP, upheld: yes}"),
+        [expect("extend", JP=NO)],
+    ),
+    "an application that is opposed with success": Case(
+        write(
+            file(office="JP"),
+            extend("EM", office="JP"),
+            "at: 2026-02-02, oppose: {right: nova, at_office: EM, by: dan}",
+            "decide: {right: nova, at_office: EM, upheld: yes}",
+        ),
+        [expect("extend", EM=NO)],
+    ),
+    "a later surrender on another ledger": Case(
+        write(*SHARED_MARK, LICENCE, RECOGNITION, surrender("32 s"), offices="EM, US, JP, KR", top=LEDGERS),
+        [TWO_FILINGS, expect("license", 2, EM=0, JP=0)],
+    ),
+}
+
+# ---- refusals, and the requests of an extension --------------------------------------------------
+
+
+def freeze(at="2026-08-03"):
+    return f"at: {at}, freeze: {{right: nova, at_office: EM, grounds: a dispute}}"
+
+
+REFUSALS = {
+    "the sale of a frozen right is not measured": Case(write(*IN_TWO, freeze(), sell()), [ONE_FILING]),
+    "a slow sale of a frozen right is not measured": Case(write_with_slow_office(freeze(), SLOW_SALE), [TWO_MORE]),
+    "a sale that a freeze has overtaken keeps its targets": Case(
+        write_with_slow_office(SLOW_SALE, freeze("2026-09-02")), [TWO_MORE, LOST_SALE]
+    ),
+    "a sale at an office without the right is not measured": Case(write(*IN_TWO, sell(office="KR")), [ONE_FILING]),
+    "the sale of an expired right is not measured": Case(write(*IN_TWO, sell("2040-01-10")), [ONE_FILING]),
+    "a repeated extension is not measured": Case(write(*IN_TWO, NEW_FILING), [ONE_FILING]),
+    "one request designates several offices": Case(
+        write(file(), extend("JP, CN", "madrid")), [expect("extend", JP=0, CN=0)]
+    ),
+    "an office outside the Madrid system needs its own request": Case(
+        write(file(), "extend: {right: nova, at_office: EM, to: [JP, CN, QA]}", offices="EM, JP, CN, QA"),
+        [expect("extend", 2, JP=0, CN=0, QA=UNKNOWN)],
+    ),
+    "each national phase needs a request": Case(
+        write(file(office="KR", kind="patent"), extend("JP, CN", "pct", "KR")), [TWO_MORE]
+    ),
+}
+
+CASES = ASSIGNMENTS | OVERTAKEN | LICENCES | FILINGS | UNKNOWNS | FAULTS | OTHER_ORIGINS | LATER_EVENTS | REFUSALS

@@ -14,7 +14,7 @@ import ipchain
 from ipchain.answers.replies import reply_to
 from ipchain.experiment import runner
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics import law_at_end, outcomes, step_effects, targets, transactions
+from ipchain.metrics import achieved_effects, law_at_end, outcomes, refusals, step_effects, targets, transactions
 from ipchain.metrics.final_ledger import FinalLedger
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
 from ipchain.scenario.sections.questions import Question
@@ -82,9 +82,9 @@ def test_the_metrics_have_the_values_that_follow_from_the_law(name):
 def test_the_other_statistics_of_days_and_requests():
     result = run(CASES["effective in all five"].text)
 
-    # Four filings and EM have 0 days, the recordals 2, 4, 10 and 30. There are one and five requests.
+    # Four filings and EM have 0 days, the recordals 2, 4, 10 and 30. There are four and five requests.
     assert read_statistics(result, "days_to_effect") == {"max": 30, "median": 0, "mean": Fraction(46, 9)}
-    assert read_statistics(result, "holder_requests") == {"total": 6, "mean": 3, "max": 5}
+    assert read_statistics(result, "holder_requests") == {"total": 9, "mean": Fraction(9, 2), "max": 5}
 
 
 @pytest.mark.slow
@@ -243,7 +243,7 @@ BUGS = {
     ),
     "a pending filing is ineffective": (
         "a European patent application",
-        edited(targets._is_effective, '"not-registered-yet"', '""'),
+        edited(law_at_end.is_effective, '"not-registered-yet"', '""'),
     ),
     "days count from the request": (
         "days count from the contract",
@@ -257,9 +257,17 @@ BUGS = {
         "requests for the same licence are one transaction",
         edited(targets._count_days, "if attempt.counts_from_contract:", "if False:"),
     ),
-    "an ended licence is ineffective": (
-        "an ended licence keeps only its request",
-        edited(targets._read_effect, 'standing == "ended"', "False"),
+    "the end of the run decides": (
+        "a later expiry",
+        edited(achieved_effects._may_hide_an_effect, "in _REASONS_AFTER_AN_END", "in ()"),
+    ),
+    "a new filing replaces the first": (
+        "a new filing after a surrender",
+        edited(achieved_effects._replay_effects, "new_effects | effects", "effects | new_effects"),
+    ),
+    "an overtaken request is rightly refused": (
+        "a sale that a freeze has overtaken keeps its targets",
+        edited(refusals.RefusalJudge.is_rightly_refused, "not self._is_out_of_order(request)", "True"),
     ),
     "a lost priority is effective": (
         "a lost priority is ineffective",
@@ -275,7 +283,7 @@ BUGS = {
     ),
     "a stranger's sale is measured": (
         "a stranger's sale is not measured",
-        edited(outcomes._lacks_title, "not in _LACK_OF_TITLE:", "not in ():"),
+        edited(outcomes._lacks_title, "not in LACK_OF_TITLE:", "not in ():"),
     ),
     "a domestic sale is measured": (
         "a domestic sale is not measured",
@@ -307,7 +315,7 @@ BUGS = {
     ),
     "an absence hides nothing": (
         "the register of an expelled office",
-        edited(step_effects.withdraw_if_hidden, "if limit else", "if False else"),
+        edited(law_at_end.LawAtEnd._withdraw_unless_achieved, "if limit is None:", "if True:"),
     ),
 }
 

@@ -3,7 +3,8 @@
 `ipchain.metrics` defines the metrics. A sample with a duration belongs to the window in which it began. For
 `outside_faults` it must lie wholly inside the window, so that requests delayed by a fault are excluded.
 
-A limit is decided only if the verdict is the same however the unfinished waits end.
+A limit is decided only if the verdict is the same however the unfinished waits end. A percentile with too few samples
+has no value, but lies between the smallest and the largest sample. It holds if both do, and is otherwise not tested.
 """
 
 from collections.abc import Sequence
@@ -24,6 +25,7 @@ from ipchain.checkers.verdict import (
 from ipchain.metrics.interop_metrics import InteropSource, find_basis_counts
 from ipchain.metrics.metric import (
     MIN_SAMPLES_FOR_P99,
+    PERCENTILES,
     MetricFold,
     Reading,
     SampleFilter,
@@ -78,21 +80,28 @@ class LimitChecker:
 
     def read(self, end: Micros) -> Reading:
         """Measure the statistic over the limit's window. It has no value if the run never reached the window."""
+        return self._read(self._check.stat, end)
+
+    def _read(self, stat: str, end: Micros) -> Reading:
         timeline = self._timeline
         if timeline.find_missing_reference(self._window) or not timeline.is_run_completed:
             return Reading(None, 0)
         windows = timeline.list_check_periods(self._window, end)
-        return self._measure(windows, end) if windows else Reading(None, 0)
+        return self._measure(stat, windows, end) if windows else Reading(None, 0)
 
     def _evaluate(self, end: Micros) -> CheckResult:
         check = self._check
         reading = self.read(end)
+        if self._lacks_samples(reading):
+            return self._evaluate_every_sample(reading, end)
         if reading.value is None:
             return build_untested_result(self._explain_missing_value(reading, end))
 
         baseline = Reading(Fraction(1), 1)
         if check.of_before:  # the bounds are multiples of the value before the window
-            baseline = self._measure_baseline(end)
+            baseline = self._measure_baseline(check.stat, end)
+        if self._lacks_samples(baseline):
+            return self._evaluate_every_sample(baseline, end)
         if baseline.value is None:
             name = self._window.during or self._window.after or ""
             return build_untested_result(observation_sentence("limit.no-before", name=name))
@@ -101,12 +110,54 @@ class LimitChecker:
         findings = {self._judge(*possible_range, factor) for factor in baseline.possible_range or (baseline.value,)}
         finding = findings.pop() if len(findings) == 1 else Finding.NOT_TESTED
         observed = self._describe_reading(reading, self._describe_bounds(*self._scale_bounds(baseline.value)))
+        observed = self._add_what_counts(observed)
         if finding is Finding.NOT_TESTED:
             remedy = self._suggest_remedy(end)
             observed = observation_sentence("limit.undecided", observed=observed, remedy=remedy)
         if finding is not Finding.DOES_NOT_HOLD:
             return CheckResult(finding, observed, reading.samples)
         return CheckResult(finding, observed, reading.samples, None, self._list_failing_offices(baseline.value, end))
+
+    def _lacks_samples(self, reading: Reading) -> bool:
+        return reading.value is None and reading.samples > 0 and self._check.stat in PERCENTILES
+
+    def _evaluate_every_sample(self, sparse_reading: Reading, end: Micros) -> CheckResult:
+        """Judge a percentile by its extreme samples, because it, or its baseline, has too few for a value."""
+        too_few = self._explain_missing_value(sparse_reading, end)
+        smallest, largest = (self._read(stat, end) for stat in ("min", "max"))
+        factors = self._list_extreme_factors(end)
+        if smallest.value is None or largest.value is None or not factors:
+            return build_untested_result(too_few)
+        if largest.unfinished:
+            observed = observation_sentence(
+                "limit.few-and-unfinished", samples=largest.samples, unfinished=largest.unfinished
+            )
+            remedy = self._suggest_remedy(end)
+            return build_untested_result(observation_sentence("limit.undecided", observed=observed, remedy=remedy))
+        if any(self._judge(smallest.value, largest.value, factor) is not Finding.HOLDS for factor in factors):
+            return build_untested_result(too_few)
+
+        low, _ = self._scale_bounds(max(factors))
+        _, high = self._scale_bounds(min(factors))
+        observed = observation_sentence(
+            "limit.every-sample",
+            bound=self._describe_bounds(low, high),
+            lowest=self._with_unit(smallest.value),
+            highest=self._with_unit(largest.value),
+            samples=largest.samples,
+            stat=self._check.stat,
+        )
+        return CheckResult(Finding.HOLDS, observed, largest.samples)
+
+    def _list_extreme_factors(self, end: Micros) -> list[Fraction]:
+        """List the extremes of the factor that scales the bounds. Empty if there is no baseline."""
+        if not self._check.of_before:
+            return [Fraction(1)]
+        baselines = [self._measure_baseline(self._check.stat, end)]
+        if self._lacks_samples(baselines[0]):
+            baselines = [self._measure_baseline(stat, end) for stat in ("min", "max")]
+        ranges = (baseline.possible_range or (baseline.value,) for baseline in baselines)
+        return [factor for factors in ranges for factor in factors if factor is not None]
 
     def _explain_missing_value(self, reading: Reading, end: Micros) -> str:
         timeline = self._timeline
@@ -152,6 +203,14 @@ class LimitChecker:
             return observation_sentence("limit.few-samples", stat=self._check.stat, **facts)
         return observation_sentence("observed:limit", **facts)
 
+    def _add_what_counts(self, observed: str) -> str:
+        """Qualify the two metrics whose names promise something else than they count."""
+        if self._check.metric == "deadlines_met" and not ALL_METRICS["deadlines_met"].is_plugin:
+            return observation_sentence("limit.only-timely", observed=observed)
+        if self._check.metric == "time_without_leader" and self._window.is_always:
+            return observation_sentence("limit.with-first-election", observed=observed)
+        return observed
+
     def _suggest_remedy(self, end: Micros) -> str:
         """Say how to let the unfinished waits end."""
         metric = ALL_METRICS[self._check.metric]
@@ -179,14 +238,14 @@ class LimitChecker:
                 failing_offices.append(payer)
         return tuple(failing_offices)
 
-    def _measure(self, windows: Sequence[Window], end: Micros) -> Reading:
+    def _measure(self, stat: str, windows: Sequence[Window], end: Micros) -> Reading:
         check = self._check
         is_contained = self._window.outside_faults
         sample_filter = SampleFilter(windows, end, check.of, check.at_office, is_contained, check.except_hit_by)
-        return self._gauge.read(check.stat, sample_filter)
+        return self._gauge.read(stat, sample_filter)
 
-    def _measure_baseline(self, end: Micros) -> Reading:
-        """Measure the same statistic from the start of the run until the window begins."""
+    def _measure_baseline(self, stat: str, end: Micros) -> Reading:
+        """Measure a statistic from the start of the run until the window begins."""
         during = self._window.during
         window_start = (
             self._timeline.find_anchor_time(self._window) if during is None else self._timeline.get_start_time(during)
@@ -197,7 +256,7 @@ class LimitChecker:
         windows = [
             (first, min(last, window_start)) for first, last in self._list_baseline_windows(end) if first < window_start
         ]
-        return self._measure(windows, end)
+        return self._measure(stat, windows, end)
 
     def _list_baseline_windows(self, end: Micros) -> tuple[Window, ...]:
         """List the whole run as one window or, under `outside_faults`, its periods without a fault."""

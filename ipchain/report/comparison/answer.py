@@ -319,8 +319,8 @@ class _AnswerWriter:
         """Describe each pair of variants, each step whose outcome differs, and each bottleneck."""
         sentences = list(map(self._describe_contrast, self._split_contrasts))
         is_omitted = any(cell.omits_opening_election for cell in self._summary.cells)
-        if is_omitted and any(figure.metric == "time_without_leader" for figure in self._summary.figures):
-            sentences.append(self._say("compared.opening-left-out"))
+        if any(figure.metric == "time_without_leader" for figure in self._summary.figures):
+            sentences.append(self._say("compared.opening-left-out" if is_omitted else "compared.opening-counted"))
         return (*sentences, *self._describe_differing_outcomes(), *self._limits.describe_all_bottlenecks())
 
     def write_tentative_differences(self) -> Iterator[str]:

@@ -4,14 +4,15 @@ An office that refuses the right during the run still counts, and a division cou
 """
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Final, NamedTuple
 
-from ipchain.names import OfficeId
+from ipchain.names import OfficeId, PartyId
+from ipchain.rights import clauses
 from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.routes import choose_route_from, choose_route_to
+from ipchain.rights.routes import DEFAULT_ROUTE_BY_KIND, DIRECT, check_entitlement, choose_route_from, choose_route_to
 from ipchain.scenario.checking.step_dates import find_earliest_step_times
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Assign, Extend, License, Register, Step
@@ -80,6 +81,23 @@ class PlannedFilings:
             INTERNATIONAL_BUREAU if office in designated_offices else office for office in self.split_territory(step)
         )
         return list(dict.fromkeys(registers))
+
+    def count_applications(self, extension: Extend, owners: Collection[str]) -> int:
+        """Count the holder's requests: one for all designations, and one for each direct filing or national phase."""
+        origin = build_office_law(self._profiles[extension.at_office])
+        if not origin.has(clauses.ROUTES) and extension.route != DIRECT:
+            return 1  # such an edition has no routes, and every extension is one designation
+
+        kind = self._kinds.get(extension.right.partition("/")[0], Kind.TRADE_MARK)
+        route = choose_route_from(origin, kind, extension.route)
+        parties = [PartyId(owner) for owner in owners]
+        if not route and check_entitlement(DEFAULT_ROUTE_BY_KIND.get(kind, ""), kind, parties, extension.homes, origin):
+            route = DIRECT
+
+        offices = (office for office in extension.to if office != INTERNATIONAL_BUREAU)
+        routes = [choose_route_to(build_office_law(self._profiles[office]), kind, route) for office in offices]
+        designation_count = sum(office_route in _ROUTES_THROUGH_WIPO for office_route in routes)
+        return max(1, len(routes) - designation_count + bool(designation_count))
 
     def _list_filings_before(self, step: Step) -> list[_Filing]:
         right_ids = dict.fromkeys((step.right.partition("/")[0], step.right))
