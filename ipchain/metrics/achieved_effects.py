@@ -23,7 +23,8 @@ _REASONS_AFTER_AN_END: Final = frozenset(
 )
 """The reasons that can hide the effect that an act had before."""
 
-_ENDED_STATUSES: Final = frozenset(state.value for state, phase in PHASE.items() if phase is Phase.ENDED)
+PHASE_BY_STATUS: Final = {state.value: phase for state, phase in PHASE.items()}
+"""The phase of each status as the trace names it."""
 
 
 def list_achieved_effects(final_effects: FinalEffects) -> Sequence[EffectShown]:
@@ -41,7 +42,8 @@ def _may_hide_an_effect(ledger: FinalLedger, effects: Sequence[EffectShown]) -> 
     if len(set(filings)) < len(filings):
         return True
     entries = ledger.select_events(EntryExecuted) if effects else ()
-    return any(type(entry) is EntryExecuted and entry.status_after in _ENDED_STATUSES for _, entry in entries)
+    statuses = {entry.status_after for _, entry in entries if type(entry) is EntryExecuted}
+    return Phase.ENDED in map(PHASE_BY_STATUS.get, statuses)
 
 
 def _replay_effects(ledger: FinalLedger) -> list[EffectShown]:

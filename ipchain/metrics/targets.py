@@ -20,16 +20,18 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
+from ipchain.metrics.achieved_effects import PHASE_BY_STATUS
 from ipchain.metrics.law_at_end import LawAtEnd, is_effective, precedes_absence
 from ipchain.metrics.step_effects import list_offices_answering_later
 from ipchain.metrics.transactions import Request
-from ipchain.names import OfficeId, RightId
+from ipchain.names import Micros, OfficeId, RightId
 from ipchain.rights.legal_effect import FLAWS, INTERNATIONAL_BUREAU, classify_standing
+from ipchain.rights.lifecycle import PHASE, Phase
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.priority import find_missing_priority_fact
 from ipchain.scenario.completing.filings import PlannedFilings
 from ipchain.scenario.sections.steps import Assign, Extend, License, Register, Step
-from ipchain.trace import EffectShown
+from ipchain.trace import EffectShown, EntryExecuted
 
 TargetResult = Literal["effective", "ineffective", "unknown"]
 
@@ -110,7 +112,30 @@ class RequestJudge:
             effects = self._law.effects.get(request.id, ())
             attempts = [_read_effect(request, effect) for effect in effects]
             attempts += self._judge_offices_without_effect(request, {effect.office for effect in effects})
-        return [attempt for attempt in attempts if attempt.office != INTERNATIONAL_BUREAU]
+        attempts = [attempt for attempt in attempts if attempt.office != INTERNATIONAL_BUREAU]
+        return list(map(self._apply_later_refusal, attempts)) if request.verb in {"register", "extend"} else attempts
+
+    def _apply_later_refusal(self, attempt: Attempt) -> Attempt:
+        """Make a pending filing ineffective if the office has refused it in the end."""
+        request = attempt.request
+        refusal_times = self._refusal_times.get((request.right, attempt.office), ())
+        if attempt.result == "effective" and any(at_us > request.requested_us for at_us in refusal_times):
+            return Attempt(request, attempt.office, "ineffective", attempt.contract_on)
+        return attempt
+
+    @cached_property
+    def _refusal_times(self) -> Mapping[tuple[str, OfficeId], Sequence[Micros]]:
+        """By right and office, when an application was refused. The states of a patent do not tell that."""
+        first_times: dict[str, tuple[Micros, EntryExecuted]] = {}
+        for _, records in self._law.ledger_events:
+            for now, event in records:
+                if type(event) is EntryExecuted and _refuses_application(event):
+                    first_times.setdefault(event.entry, (now, event))
+
+        refusal_times = defaultdict(list)
+        for now, entry in first_times.values():
+            refusal_times[entry.right, entry.register].append(now)
+        return refusal_times
 
     def find_office_of_first_filing(self, request: Request) -> OfficeId | None:
         """Find the office of the filing whose priority the request claims. None if it claims none that is known."""
@@ -136,7 +161,7 @@ class RequestJudge:
         registers = law.find_registers(request.right, office)
         right = registers.right(RightId(request.right)) if registers else None
         part = self._find_part_in_family(request.right, office)
-        if registers is None or right is None or part is None or part.was_refused:
+        if registers is None or right is None or part is None or _was_declined(part):
             return Attempt(request, office, "ineffective")
 
         profile = law.profiles[office]
@@ -182,7 +207,7 @@ class RequestJudge:
         # Before the edition 2027-01, an extension from another ledger leaves only the part that it opens.
         is_extension = request.verb == "extend" and request.outcome != "refused"
         part = self._find_part_in_family(request.right, office) if is_extension else None
-        if part and not part.was_refused:
+        if part and not _was_declined(part):
             return Attempt(request, office, "effective", request.requested_on, part.status_history[0].since)
         return Attempt(request, office, "ineffective", request.requested_on)
 
@@ -339,6 +364,17 @@ class RequestJudge:
 def _list_filing_offices(filing: Request) -> Sequence[OfficeId]:
     act = filing.step.act if filing.step else None
     return act.to if isinstance(act, Extend) else (filing.office,)
+
+
+def _was_declined(part: RegisterPart) -> bool:
+    return PHASE[part.status_history[0].state] is Phase.ENDED
+
+
+def _refuses_application(entry: EntryExecuted) -> bool:
+    if entry.verb not in {"refuse", "decide"} or entry.outcome != "final":
+        return False
+    was_pending = PHASE_BY_STATUS.get(entry.status_before) is Phase.PENDING
+    return PHASE_BY_STATUS.get(entry.status_after) is Phase.ENDED and (entry.verb == "refuse" or was_pending)
 
 
 def _read_effect(request: Request, effect: EffectShown) -> Attempt:

@@ -4,7 +4,7 @@
 
 Each story of `ipchain fuzz law` is run once, under the three values of `recordal` in turn. The expected
 targets come only from the steps and from the answers to `legal_effect`, and for a filing with a priority claim to
-`status` and `ranks_from`. They must give the run's `effective_share` and `unknown_effect_share`, overall and for each
+`status` and `ranks_from`. Where an act has ended, the answers on earlier days decide. They must give the run's `effective_share` and `unknown_effect_share`, overall and for each
 verb and office. The exit code is 1 if they do not.
 """
 
