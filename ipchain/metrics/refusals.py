@@ -20,7 +20,7 @@ from ipchain.metrics.legal_calendar import build_legal_calendar
 from ipchain.metrics.transactions import Request
 from ipchain.names import Micros
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Assign, License
-from ipchain.trace import EntryExecuted, Requested
+from ipchain.trace import EntryExecuted, Requested, StepDecided
 
 _Moment = tuple[date, Micros]
 
@@ -84,11 +84,13 @@ class RefusalJudge:
         assert request.entry is not None, request
         assert request.at_us is not None, request
         position = (request.at_us, request.entry.height, request.entry.index)
+        concluded_at = min(request.concluded_at, (request.requested_on or date.max, request.requested_us))
         for other in self._submissions.get(request.right.partition("/")[0], ()):
+            if other.requested_at == concluded_at:
+                continue
+            is_requested_first = other.requested_at < concluded_at
             is_entered_first = other.position is not None and other.position < position
-            if other.requested_at != request.concluded_at and is_entered_first != (
-                other.requested_at < request.concluded_at
-            ):
+            if is_requested_first != is_entered_first:
                 return True
         return False
 
@@ -99,6 +101,7 @@ class RefusalJudge:
         for scenario, records in self._law.ledger_events:
             calendar = build_legal_calendar(scenario.calendar, records)
             entries: dict[str, tuple[Micros, EntryExecuted]] = {}
+            decided_steps = {event.step for _, event in records if type(event) is StepDecided}
             for now, event in records:
                 if type(event) is EntryExecuted and event.outcome != "repeated":
                     entries.setdefault(event.reference, (now, event))
@@ -107,7 +110,8 @@ class RefusalJudge:
                 if type(event) is not Requested or event.verb in VERBS_WITHOUT_ENTRY:
                     continue
                 entered_us, entry = entries.get(event.request, (0, None))
-                if entry is None or entry.outcome != "refused":
+                is_pending = entry is None and event.request not in decided_steps
+                if is_pending or (entry is not None and entry.outcome != "refused"):
                     position = (entered_us, entry.height, entry.index) if entry else None
                     submission = _Submission((calendar.date_at(now), now), position)
                     submissions[event.right.partition("/")[0]].append(submission)

@@ -118,14 +118,16 @@ class RequestJudge:
     def _apply_later_refusal(self, attempt: Attempt) -> Attempt:
         """Make a pending filing ineffective if the office has refused it in the end."""
         request = attempt.request
-        refusal_times = self._refusal_times.get((request.right, attempt.office), ())
-        if attempt.result == "effective" and any(at_us > request.requested_us for at_us in refusal_times):
+        if attempt.result != "effective" or request.entry is None or request.at_us is None:
+            return attempt
+        filed_at = (request.at_us, request.entry.height, request.entry.index)
+        if any(refused_at > filed_at for refused_at in self._refusal_times.get((request.right, attempt.office), ())):
             return Attempt(request, attempt.office, "ineffective", attempt.contract_on)
         return attempt
 
     @cached_property
-    def _refusal_times(self) -> Mapping[tuple[str, OfficeId], Sequence[Micros]]:
-        """By right and office, when an application was refused. The states of a patent do not tell that."""
+    def _refusal_times(self) -> Mapping[tuple[str, OfficeId], Sequence[tuple[Micros, int, int]]]:
+        """By right and office, the time, height and index of each refusal. A patent's state does not tell one."""
         first_times: dict[str, tuple[Micros, EntryExecuted]] = {}
         for _, records in self._law.ledger_events:
             for now, event in records:
@@ -134,7 +136,7 @@ class RequestJudge:
 
         refusal_times = defaultdict(list)
         for now, entry in first_times.values():
-            refusal_times[entry.right, entry.register].append(now)
+            refusal_times[entry.right, entry.register].append((now, entry.height, entry.index))
         return refusal_times
 
     def find_office_of_first_filing(self, request: Request) -> OfficeId | None:

@@ -28,12 +28,14 @@ class LicenceDeal(NamedTuple):
     """A licence as a deal to be ranked, with what it covers at one office.
 
     `heads` are the licences above it, the owner's first. `missing_for_survival` would decide whether it still runs.
+    `ended_on` is `date.max` while it runs.
     """
 
     deal: Deal
     scope: Scope
     heads: tuple[Deal, ...]
     missing_for_survival: MissingFacts
+    ended_on: date = date.max
 
 
 def select_ranking_deals(licence: LicenceDeal, rival: LicenceDeal) -> tuple[Deal, Deal] | None:
@@ -55,9 +57,15 @@ def _extend_notice(deal: Deal, rival: LicenceDeal, ranking_deal: Deal) -> Deal:
 
 
 def list_rival_licences(
-    right: Right, acts: Sequence[RecordedAct], deals: Iterable[Deal], profile: LegalProfile, on: date
+    right: Right,
+    acts: Sequence[RecordedAct],
+    deals: Iterable[Deal],
+    profile: LegalProfile,
+    on: date,
+    *,
+    includes_ended: bool = False,
 ) -> Iterator[tuple[LicenceDeal, LicenceDeal]]:
-    """Yield each pair of competing licences among these deals.
+    """Yield each pair of competing licences among these deals. Those that have ended compete if `includes_ended`.
 
     A licence that the register refused competes if it binds without recordal, or if it was refused for the collision
     and signed no later than its rival was recorded.
@@ -78,7 +86,7 @@ def list_rival_licences(
         return
 
     regions = collect_regions((profile,))
-    running = list(_list_running(right, licences, profile, on))
+    running = list(_list_running(right, licences, profile, on, includes_ended=includes_ended))
     entered = {licence.number: candidate for licence, candidate in running if candidate.deal.is_entered}
     for licence, candidate in running:
         deal = candidate.deal
@@ -94,7 +102,7 @@ def list_rival_licences(
 
 
 def _list_running(
-    right: Right, licences: Sequence[tuple[Licence, Deal]], profile: LegalProfile, on: date
+    right: Right, licences: Sequence[tuple[Licence, Deal]], profile: LegalProfile, on: date, *, includes_ended: bool
 ) -> Iterator[tuple[Licence, LicenceDeal]]:
     """Yield the licences that still run at this office, and the exclusive sub-licences that may have survived."""
     office = profile.office
@@ -109,10 +117,11 @@ def _list_running(
     for licence, deal in licences:
         end = right.find_licence_end(licence, office, on)
         missing_facts = find_missing_for_survival(licence, end, right, office, on) if licence.exclusive else ()
-        if end is None or missing_facts:
+        ended_on = date.max if end is None or missing_facts else end.day
+        if ended_on == date.max or includes_ended:
             numbers = sorted(find_ancestor_licences(licence, by_number))
             heads = tuple(heads_by_number[number] for number in numbers if number in heads_by_number)
-            yield licence, LicenceDeal(deal, _build_scope(licence, right, profile), heads, missing_facts)
+            yield licence, LicenceDeal(deal, _build_scope(licence, right, profile), heads, missing_facts, ended_on)
 
 
 def _build_scope(licence: Licence, right: Right, profile: LegalProfile) -> Scope:

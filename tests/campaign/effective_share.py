@@ -4,7 +4,7 @@
 
 Each story of `ipchain fuzz law` is run once, under the three values of `recordal` in turn. The expected
 targets come only from the steps and from the answers to `legal_effect`, and for a filing with a priority claim to
-`status` and `ranks_from`. Where an act has ended, the answers on earlier days decide. They must give the run's `effective_share` and `unknown_effect_share`, overall and for each
+`status` and `ranks_from`. Where an act has ended, the answers on the run up to then decide. They must give the run's `effective_share` and `unknown_effect_share`, overall and for each
 verb and office. The exit code is 1 if they do not.
 """
 
@@ -20,12 +20,16 @@ from msgspec import structs
 from ipchain.answers.replies import reply_to
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.interop.layers import ReasonFamily, get_layer
 from ipchain.metrics.flaws import find_grantor_and_grantee
 from ipchain.metrics.outcome_metrics import break_down_outcome, measure_outcome
+from ipchain.rights.legal_effect import END_REASONS, classify_standing
+from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.questions import Question
 from ipchain.search.fuzz.schedule import draw_story_schedule
+from ipchain.trace import CalendarJumped, Requested, StepDecided, Trace
 
 RESULTS = {
     "in-effect": "effective",
@@ -34,7 +38,8 @@ RESULTS = {
     "contested": "unknown",
     "unknown": "unknown",
 }
-BEST_FIRST = ("effective", "unknown", "ineffective", "ended")
+BEST_FIRST = ("effective", "unknown", "ineffective")
+AFTER_AN_END = {*END_REASONS, "right-ended", "status-unknown", "survival-not-stated"}
 RECORDALS = ("each-office", "forwarded", "one-office")
 METRICS = {"effective_share": "effective", "unknown_effect_share": "unknown"}
 
@@ -86,11 +91,75 @@ def list_licence_terms(act):
     return act.right, act.licensor, act.licensee, act.exclusive, set(act.part_of)
 
 
-def ask_for_results(facts, step):
-    """Return the result of a step at each office that an answer names, or that the step names itself."""
-    if step.verb == "register":
-        return {step.office: ask_for_priority(facts, step)}
+class History:
+    """The facts of a run before each request and each jump of the calendar, and at its end."""
 
+    def __init__(self, facts):
+        self.final = facts
+        self._records = facts.result.trace.compact
+        self._facts_by_length = {len(self._records): facts}
+        self._marks = [
+            (index, event)
+            for index, (_, event) in enumerate(self._records)
+            if type(event) in {CalendarJumped, Requested, StepDecided}
+        ]
+
+    def iter_facts_after(self, step, *, before=None, backwards=False):
+        """Yield the facts at each moment after a step, and not after the request `before`, that may change its right."""
+        family = step.right.partition("/")[0]
+        lengths = []
+        is_decided = False
+        for index, event in self._marks:
+            if type(event) is StepDecided:
+                is_decided |= event.step == step.id
+            elif is_decided and (type(event) is CalendarJumped or event.right.partition("/")[0] == family):
+                lengths.append(index)
+                if type(event) is Requested and event.request == before:
+                    break
+        else:
+            lengths.append(len(self._records))
+        yield from map(self._cut, reversed(lengths) if backwards else lengths)
+
+    def _cut(self, length):
+        if length not in self._facts_by_length:
+            trace = Trace()
+            trace.compact.extend(self._records[:length])
+            result = replace(self.final.result, trace=trace, ended_at_us=self._records[length - 1][0])
+            self._facts_by_length[length] = RunFacts(result)
+        return self._facts_by_length[length]
+
+
+def find_effect(facts, step, office):
+    return next((effect for effect in facts.legal_effects.get(step.id, ()) if effect.office == office), None)
+
+
+def classify(effect):
+    return (
+        "effective"
+        if effect.reason == "not-registered-yet"
+        else RESULTS[classify_standing(effect.has_effect, effect.reason)]
+    )
+
+
+def ask_for_results(history, step):
+    """Return the result of a step at each office that an answer names, or that the step names itself."""
+    facts = history.final
+    if step.verb == "register":
+        results = {step.office: ask_for_priority(history, step)}
+    else:
+        results = ask_for_final_results(facts, step)
+        first_facts = next(history.iter_facts_after(step))
+        for office in {*results, *(effect.office for effect in first_facts.legal_effects.get(step.id, ()))}:
+            if result := ask_for_result_before_end(history, step, office):
+                results[office] = result
+
+    if step.verb in {"register", "extend"}:
+        refused_offices = (office for office in results if is_refused_later(facts, step, office))
+        results |= {office: "ineffective" for office in refused_offices if results[office] == "effective"}
+    return {office: "ineffective" if result == "ended" else result for office, result in results.items()}
+
+
+def ask_for_final_results(facts, step):
     reply = ask(facts, "legal_effect", of=step.id)
     standings = dict(reply.value) if isinstance(reply.value, dict) else {}
     for office in list_named_offices(facts, step, standings):
@@ -98,16 +167,95 @@ def ask_for_results(facts, step):
         standings |= value if isinstance(value, dict) else {office: "no-effect"}
     results = {office: RESULTS[standing] for office, standing in standings.items()}
 
-    if step.verb == "extend":
-        # The answer is about protection. It says of a pending application that it is not registered yet.
-        pending = {effect.office for effect in facts.legal_effects.get(step.id, ()) if is_pending(effect)}
-        results = {office: "ineffective" if result == "ended" else result for office, result in results.items()}
-        results |= dict.fromkeys(pending, "effective")
-    return results
+    # The answer is about protection. It says of a pending application that it is not registered yet.
+    pending = (
+        effect.office for effect in facts.legal_effects.get(step.id, ()) if effect.reason == "not-registered-yet"
+    )
+    return results | dict.fromkeys(pending, "effective")
 
 
-def is_pending(effect):
-    return effect.reason == "not-registered-yet"
+def ask_for_result_before_end(history, step, office):
+    """Return the last result before the act ended at this office. None if the final answer stands."""
+    final_effect = find_effect(history.final, step, office)
+    new_filing = find_new_filing(history, step, office)
+    if final_effect and not new_filing and final_effect.reason not in AFTER_AN_END:
+        return None
+    last_effect = None
+    for facts in history.iter_facts_after(step, before=new_filing, backwards=True):
+        effect = find_effect(facts, step, office)
+        last_effect = last_effect or effect
+        if effect is None or effect.reason in AFTER_AN_END:
+            continue
+        has_time_run_out = (
+            effect.reason == "time-to-record-runs" and (history.final.end_date - facts.end_date).days > 92
+        )
+        return "ineffective" if has_time_run_out else classify(effect)
+    return last_effect and classify(last_effect)
+
+
+def list_later_steps(facts, step, verbs):
+    steps = facts.list_steps_on(step.right)
+    return [other for other in steps[steps.index(step) + 1 :] if other.verb in verbs and find_entry(facts, other)]
+
+
+def find_entry(facts, step):
+    """Return the step's entry, if it was accepted."""
+    request = facts.requests.get(step.id)
+    return request.entry if request and request.entry and request.entry.outcome != "refused" else None
+
+
+def find_new_filing(history, step, office):
+    """Find the ID of the next extension to this office, if the step concerned the office before it."""
+    for other in list_later_steps(history.final, step, {"extend"}):
+        if office in other.act.to:
+            facts = next(history.iter_facts_after(step, before=other.id, backwards=True))
+            if find_effect(facts, step, office):
+                return other.id
+    return None
+
+
+def is_refused_later(facts, step, office):
+    for other in list_later_steps(facts, step, {"refuse", "decide"}):
+        entry = find_entry(facts, other)
+        before, after = (PHASE[State(status)] for status in (entry.status_before, entry.status_after))
+        if entry.register == office and after is Phase.ENDED and (other.verb == "refuse" or before is Phase.PENDING):
+            return True
+    return False
+
+
+def is_rightly_refused(facts, step):
+    """Return whether a ground of every office barred the step, and had done so at its contract or receipt."""
+    request = facts.requests.get(step.id)
+    if request is None or request.entry is None or request.entry.outcome != "refused":
+        return False
+    reason = request.entry.reason
+    if get_layer(reason, ReasonFamily.RIGHTS) or reason in {
+        "not-owner",
+        "goods-outside-right",
+        "priority-other-applicant",
+    }:
+        return False
+
+    stated_day = getattr(step.act, "signed", None) or step.received_on
+    if stated_day is None:
+        return True
+    family = step.right.partition("/")[0]
+    steps = [other for other in facts.steps.values() if other.right.partition("/")[0] == family]
+    if reason in {"no-part-here", "territory-outside-right"}:
+        filings = (other for other in steps if other.verb in {"register", "extend"})
+        offices = {office for other in filings for office in getattr(other.act, "to", (other.office,))}
+        if offices.isdisjoint({step.office, *getattr(step.act, "territory", ())}):
+            return True
+    earlier_steps = (other for other in steps[: steps.index(step)] if find_entry(facts, other))
+    if any(facts.find_day_of_entry(other.id) >= stated_day for other in earlier_steps):
+        return False
+
+    if stated_day >= facts.find_day_of_entry(step.id):
+        return True
+    if reason == "life-cycle":
+        part = facts.legal_state.rights[step.right].find_part(step.office, facts.end_date)
+        return part is not None and not part.was_live_on(stated_day)
+    return reason not in {"priority-too-late", "route-closed", "licence-ended", "term-beyond-right"}
 
 
 def list_named_offices(facts, step, standings):
@@ -117,10 +265,11 @@ def list_named_offices(facts, step, standings):
 
     offices = [find_register(facts, step, state) for state in step.act.territory if state not in standings]
     if not offices and not facts.legal_effects.get(step.id):
-        statuses = ask(facts, "status", right=step.right).value
         right = facts.legal_state.rights.get(step.right)
-        live_offices = [part.office for part in right.list_live_parts(facts.end_date)] if right else ()
-        offices = [office for office in live_offices if office in statuses and not is_added_later(facts, step, office)]
+        day = facts.find_day_of_entry(step.id) or facts.end_date
+        parts = right.list_parts_on(facts.end_date) if right else ()
+        live_offices = (part.office for part in parts if part.is_live or part.was_live_on(day))
+        offices = [office for office in live_offices if not is_added_later(facts, step, office)]
     if step.verb == "assign" and not step.act.territory:
         offices += list_offices_at_contract(facts, step)
     regions = standings if step.act.territory else ()
@@ -164,10 +313,17 @@ def is_added_later(facts, step, office):
     return first is not None and steps.index(first) > steps.index(step)
 
 
-def ask_for_priority(facts, step):
-    if facts.get_step_outcome(step.id) != "final":
+def ask_for_priority(history, step):
+    """Judge a filing by its status when it was entered, and by its last rank before a sale split it off."""
+    if history.final.get_step_outcome(step.id) != "final":
         return "ineffective"
-    status = ask(facts, "status", right=step.right, at_office=step.office).value[step.office]["is"]
+    first_facts = next(history.iter_facts_after(step))
+    status = ask(first_facts, "status", right=step.right, at_office=step.office).value[step.office]["is"]
+    facts = next(
+        facts
+        for facts in history.iter_facts_after(step, backwards=True)
+        if facts.legal_state.rights[step.right].find_part(step.office, facts.end_date)
+    )
     rank = ask(facts, "ranks_from", right=step.right, at_office=step.office).value
     if status == "no" or (rank != "unknown" and rank["claim"] == "lost"):
         return "ineffective"
@@ -240,19 +396,23 @@ def list_partial_losses(facts, group):
 
 def list_expected_targets(facts):
     """List the verb, office, right and result of each target."""
+    history = History(facts)
     targets = []
     for group in group_steps(facts.scenario.steps):
         results = defaultdict(list)
         for step in group:
-            for office, result in ask_for_results(facts, step).items():
+            step_results = ask_for_results(history, step)
+            if "effective" not in step_results.values() and is_rightly_refused(facts, step):
+                continue
+            for office, result in step_results.items():
                 if office != "IB":
                     results[office, step.right].append(result)
         best_results = {target: min(own, key=BEST_FIRST.index) for target, own in results.items()}
 
         offices = list_involved_offices(facts, group) | {office for office, _ in results}
-        if len(offices) > 1 and not lacks_title(facts, group, set(best_results.values())):
+        if results and len(offices) > 1 and not lacks_title(facts, group, set(best_results.values())):
             verb = "extend" if group[0].verb == "register" else group[0].verb
-            targets += [(verb, *target, result) for target, result in best_results.items() if result != "ended"]
+            targets += [(verb, *target, result) for target, result in best_results.items()]
             targets += [(verb, *target, "ineffective") for target in list_partial_losses(facts, group)]
     return targets
 

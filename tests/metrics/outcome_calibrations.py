@@ -513,6 +513,16 @@ LATER_EVENTS = {
         write(*RECORDED_SALE, surrender(), NEW_FILING), [*SALE_IN_TWO_DAYS, ONE_FILING]
     ),
     "a licence in a right that expires": Case(write(*RECORDED_LICENCE, end_on("2040-01-10")), LICENCE_IN_TWO_DAYS),
+    "a licence that was outranked until both expired": Case(
+        write(
+            *IN_TWO,
+            grant("JP", office="JP", more="exclusive: yes"),
+            grant("JP", "2026-09-03", more="exclusive: yes").replace("to: ben", "to: cat"),
+            end_on("2040-01-10"),
+            top=ONE_ENTRY,
+        ),
+        [ONE_FILING, expect("license", JP=NO)],
+    ),
     "a priority filing that expires": Case(write(file(), claim("2026-06-01"), end_on("2040-01-10")), [ONE_FILING]),
     "a priority filing that is sold for its territory": Case(
         write(file(), claim("2026-06-01"), sell(office="JP", more="territory: [JP]").replace("nova", "later")),
