@@ -246,7 +246,7 @@ def _compute_commit_rate(
             counts.append(CommitCount(sum(count_per_window(moments, [(first, last)])), last - first, last))
             continue
         next_first = spans[index + 1][0] if index + 1 < len(spans) else window_end
-        counts.append(commits.count((first, last), window_end, next_first))
+        counts.append(commits.count_period((first, last), window_end, next_first))
 
     if stat == "mean":
         duration_us = sum(count.duration_us for count in counts)

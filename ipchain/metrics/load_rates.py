@@ -33,7 +33,7 @@ class LoadCommits(NamedTuple):
     office_moments: Sequence[Micros]
     ordinary_latency_us: Micros
 
-    def count(self, period: Window, horizon: Micros, next_period_at: Micros) -> CommitCount:
+    def count_period(self, period: Window, horizon: Micros, next_period_at: Micros) -> CommitCount:
         """Count the commits of a period of load. Those after its end are seen until the horizon.
 
         A backlog that lasts into the next period counts there.

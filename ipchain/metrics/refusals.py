@@ -16,11 +16,11 @@ from ipchain.interop.layers import LAYER_OF, ReasonFamily
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.metrics.grantors import LACK_OF_TITLE
 from ipchain.metrics.law_at_end import LawAtEnd
-from ipchain.metrics.legal_calendar import build_legal_calendar
+from ipchain.metrics.legal_calendar import LegalCalendar
 from ipchain.metrics.transactions import Request
 from ipchain.names import Micros
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Assign, License
-from ipchain.trace import EntryExecuted, Requested, StepDecided
+from ipchain.trace import CalendarJumped, EntryExecuted, Requested, StepDecided
 
 _Moment = tuple[date, Micros]
 
@@ -99,14 +99,17 @@ class RefusalJudge:
         """The requests of any verb that were not refused, by the right from which theirs descends."""
         submissions = defaultdict(list)
         for scenario, records in self._law.ledger_events:
-            calendar = build_legal_calendar(scenario.calendar, records)
             entries: dict[str, tuple[Micros, EntryExecuted]] = {}
             decided_steps = {event.step for _, event in records if type(event) is StepDecided}
             for now, event in records:
                 if type(event) is EntryExecuted and event.outcome != "repeated":
                     entries.setdefault(event.reference, (now, event))
 
+            # A jump shares its timestamp with the steps around it, so only the order of the trace dates them.
+            calendar = LegalCalendar(((0, scenario.calendar),))
             for now, event in records:
+                if type(event) is CalendarJumped:
+                    calendar = LegalCalendar(((now, date.fromisoformat(event.to)),))
                 if type(event) is not Requested or event.verb in VERBS_WITHOUT_ENTRY:
                     continue
                 entered_us, entry = entries.get(event.request, (0, None))

@@ -2,8 +2,8 @@
 
 A target is one right in one jurisdiction. A dealing is effective there if it binds third parties, and a filing if it
 is pending or registered. A filing that claims priority must also have that priority: without it, nothing has passed
-from one office to the other. A target stays effective when the right or the licence ends later. Only an application that
-the office refuses, and an entry that turns out to be void or outranked, never had effect.
+from one office to the other. A target stays effective when the right or the licence ends later. Only an
+application that the office refuses, and an entry that turns out to be void or outranked, never had effect.
 
 An assignment is meant for wherever its right was live when it was concluded. The classes or the share that a rival has
 taken from it are a further target, which is ineffective.

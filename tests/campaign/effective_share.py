@@ -4,8 +4,9 @@
 
 Each story of `ipchain fuzz law` is run once, under the three values of `recordal` in turn. The expected
 targets come only from the steps and from the answers to `legal_effect`, and for a filing with a priority claim to
-`status` and `ranks_from`. Where an act has ended, the answers on the run up to then decide. They must give the run's `effective_share` and `unknown_effect_share`, overall and for each
-verb and office. The exit code is 1 if they do not.
+`status` and `ranks_from`. Where an act has ended, the answers on the run up to then decide. They must give the
+run's `effective_share` and `unknown_effect_share`, overall and for each verb and office.
+The exit code is 1 if they do not.
 """
 
 import argparse
@@ -105,7 +106,7 @@ class History:
         ]
 
     def iter_facts_after(self, step, *, before=None, backwards=False):
-        """Yield the facts at each moment after a step, and not after the request `before`, that may change its right."""
+        """Yield the facts before each later event that may change a step's right, up to the request `before`."""
         family = step.right.partition("/")[0]
         lengths = []
         is_decided = False

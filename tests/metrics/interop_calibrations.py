@@ -260,10 +260,10 @@ OUTCOMES = (
     Calibration(
         "holder_requests",
         "total",
-        # The extension, the sale and the recordals.
-        Case(UNRECORDED_IN_TWO, 1 + 1 + 1),
-        Case(RECORDED_EVERYWHERE, 1 + 1 + 2),
-        irrelevant_change=build_sale(("JP", "CN"), ("CN",)),
+        # The extension, the direct filing at QA, which is in no treaty, the sale and the recordals.
+        Case(UNRECORDED_IN_TWO, 2 + 1 + 1),
+        Case(RECORDED_EVERYWHERE, 2 + 1 + 2),
+        irrelevant_change=build_sale(("JP", "CN", "QA"), ("CN",)),
     ),
     Calibration(
         "days_to_effect",

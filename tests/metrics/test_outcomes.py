@@ -16,6 +16,7 @@ from ipchain.experiment import runner
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics import achieved_effects, law_at_end, outcomes, refusals, step_effects, targets, transactions
 from ipchain.metrics.final_ledger import FinalLedger
+from ipchain.rights import rival_licences
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
 from ipchain.scenario.sections.questions import Question
 from ipchain.trace import Requested
@@ -264,6 +265,10 @@ BUGS = {
     "a new filing replaces the first": (
         "a new filing after a surrender",
         edited(achieved_effects._replay_effects, "new_effects | effects", "effects | new_effects"),
+    ),
+    "an ended licence has no rival": (
+        "a licence that was outranked until both expired",
+        edited(rival_licences._list_running, "or includes_ended", ""),
     ),
     "an overtaken request is rightly refused": (
         "a sale that a freeze has overtaken keeps its targets",

@@ -122,7 +122,7 @@ def test_the_jurisdictions_without_effect_are_named_apart_from_the_unknown(resul
 def test_the_line_has_the_shares_the_days_and_the_requests():
     facts = RunFacts(run_sale())
     (line,) = list_interoperability_lines(facts)
-    assert line.endswith("assignments 2 of 4 (not in GB; 1 not known, in QA); the last after 60 days; 3 requests")
+    assert line.endswith("assignments 2 of 4 (not in GB; 1 not known, in QA); the last after 60 days; 4 requests")
     assert re.search("转让 2/4.GB 未生效.QA 有 1 项效力未知", list_interoperability_lines(facts, "zh")[0])
 
 
@@ -132,7 +132,7 @@ def test_the_line_has_the_shares_the_days_and_the_requests():
         ("disagreement_time", {"stats": {"max": 54 * SECOND}}, "owner or licence for up to 54 s"),
         ("disagreement_time", {"stats": {"max": 5_000}, "unfinished": 1}, "for at least 5 ms, and still do"),
         ("divergence", {"stats": {"mean": Fraction(1, 2)}}, "status divergence 50 %"),
-        ("deadlines_met", {"stats": {"mean": Fraction(0)}}, "deadlines met 0 %"),
+        ("deadlines_met", {"stats": {"mean": Fraction(0)}}, "timely requests counted as in time 0 %"),
     ],
 )
 def test_a_second_line_appears_for_what_needs_attention(name, changes, text):
@@ -221,7 +221,7 @@ def test_python_has_the_details_and_answers_by_verb():
     result = ipchain.run(ipchain.load(HEAD + SALE))
     assert result.metrics["days_to_effect"].unit == "days"
     assert result.metrics["days_to_effect"].detail["assign"] == result.metrics["days_to_effect"].detail["JP"] == 60
-    assert result.metrics["holder_requests"].detail == {"extend": 1, "assign": 2}
+    assert result.metrics["holder_requests"].detail == {"extend": 2, "assign": 2}
     assert result.metrics["unknown_effect_share"].detail["QA"] == 1
 
     answer = result.ask("metric", "days_to_effect", of="assign")
