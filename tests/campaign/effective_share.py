@@ -175,17 +175,27 @@ def ask_for_final_results(facts, step):
     return results | dict.fromkeys(pending, "effective")
 
 
+def has_ended(facts, step, office):
+    """Return whether the act has ended here, or the head licence of a refused sub-licence has."""
+    effect = find_effect(facts, step, office)
+    if effect is None or effect.reason != "sort-not-recorded" or step.verb != "license":
+        return effect is not None and effect.reason in AFTER_AN_END
+    steps = facts.list_steps_on(step.right)
+    licences = (other for other in steps[: steps.index(step)] if other.verb == "license")
+    return any(has_ended(facts, head, office) for head in licences if head.act.licensee == step.act.licensor)
+
+
 def ask_for_result_before_end(history, step, office):
     """Return the last result before the act ended at this office. None if the final answer stands."""
     final_effect = find_effect(history.final, step, office)
     new_filing = find_new_filing(history, step, office)
-    if final_effect and not new_filing and final_effect.reason not in AFTER_AN_END:
+    if final_effect and not new_filing and not has_ended(history.final, step, office):
         return None
     last_effect = None
     for facts in history.iter_facts_after(step, before=new_filing, backwards=True):
         effect = find_effect(facts, step, office)
         last_effect = last_effect or effect
-        if effect is None or effect.reason in AFTER_AN_END:
+        if effect is None or has_ended(facts, step, office):
             continue
         has_time_run_out = (
             effect.reason == "time-to-record-runs" and (history.final.end_date - facts.end_date).days > 92
