@@ -139,7 +139,8 @@ For a metric with details by kind of message, a kind takes the place of the stat
 It is 0 under a protocol that sends none.
 A plugin's metric takes statistics, but no filter.
 
-Percentiles use the nearest rank. `p99` needs 1,000 samples; with fewer, a limit on it is not tested.
+Percentiles use the nearest rank. `p99` needs 1,000 samples.
+With fewer, a limit on it holds if every sample is within the limit and none is unfinished; otherwise it is not tested.
 `p90` of fewer than 10 samples and `p95` of fewer than 20 are the maximum.
 The Consensus line then prints `(max)`, and other reports say so.
 Each metric below names the statistics that tables show, and the first is its default.
