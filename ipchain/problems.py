@@ -36,6 +36,9 @@ OVERRIDE_SOURCE: Final = "--set"
 IGNORED_OPTION_CODE: Final = "W621"
 """The code of the advice that an option or change has no effect. Whoever loads a scenario for a user shows it."""
 
+FOREIGN_SETTING_CODE: Final = "W662"
+"""The code of the warning that a setting is dropped, because the protocol or model has changed to one without it."""
+
 COST_ADVICE_CODE: Final = "W627"
 """The code of the advice on a faster way to write the scenario. It is shown before a run; `--strict` lets it pass."""
 

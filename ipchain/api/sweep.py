@@ -3,6 +3,7 @@
 The variants are those that the key `sweep` of a file gives (`ipchain.scenario.reading.sweeps`).
 """
 
+import logging
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from math import prod
@@ -10,7 +11,7 @@ from math import prod
 from ipchain.api.scenario_data import to_yaml_data
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.swept import read_stated_settings
-from ipchain.problems import ScenarioError, has_errors, in_order
+from ipchain.problems import SPELLING_CODE, ScenarioError, has_errors, in_order
 from ipchain.scenario import model
 from ipchain.scenario.reading.sweeps import SWEEP_CONFLICT_CODE
 from ipchain.scenario.reading.translation import VARIANTS, translate_setting
@@ -43,17 +44,26 @@ def build_sweep_overrides(
         return
 
     # The sweep replaces any unused variants of its keys.
-    overrides = (*(f"variants.{key}={{}}" for key in swept_keys), f"sweep={format_inline_yaml({**values_by_path})}")
-    settings, report = read_stated_settings(scenario, overrides)
+    removals = {key: f"variants.{key}={{}}" for key in swept_keys}
+    sweep = f"sweep={format_inline_yaml({**values_by_path})}"
+    settings, report = read_stated_settings(scenario, (*removals.values(), "sweep={}", sweep))
     for problem in report.problems:
         if problem.code == SWEEP_CONFLICT_CODE:
             raise UsageError("; ".join(filter(None, (problem.message, problem.note))))
     if has_errors(report.problems):
         raise ScenarioError(in_order(report.problems))
 
+    # The finished variants no longer show how they were merged, so loading them cannot give these warnings.
+    for problem in in_order(report.problems):
+        if problem.code != SPELLING_CODE and problem.spot.source.lines == (sweep,):
+            logging.getLogger("ipchain").warning("%s", problem.text())
+
+    unused_variants = read_stated_settings(scenario)[0].get("variants", {})
     variants_by_key = settings["variants"]
     assert isinstance(variants_by_key, dict), variants_by_key
     for key in swept_keys:
+        if key in unused_variants:
+            yield removals[key]
         yield f"variants.{key}={format_inline_yaml(variants_by_key[key])}"
         yield f"compare.axes.{key}={format_inline_yaml([*variants_by_key[key]])}"
 

@@ -20,7 +20,6 @@ from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, Problem
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.metric_words import ALL_METRICS
-from ipchain.vocabulary import to_name
 
 _MIN_SEEDS = 20
 
@@ -151,12 +150,9 @@ def _describe_missing_input(limit: Limit, verbs: Collection[str], top: ParsedMap
 
 
 def advise_on_comparison(top: ParsedMapping, report: ProblemReport) -> None:
-    """Warn about settings that no cell of a comparison uses, and about too few seeds for confidence intervals."""
+    """Warn about too few seeds for confidence intervals."""
     compare = top.get_mapping("compare")
-    if compare is None:
-        return
-    _warn_of_replaced_settings(top, compare, report)
-    if "seeds" not in compare.fields:
+    if compare is None or "seeds" not in compare.fields:
         return
 
     seed_count = 0
@@ -168,31 +164,3 @@ def advise_on_comparison(top: ParsedMapping, report: ProblemReport) -> None:
         report.add(
             "W605", compare.fields["seeds"].position, message, "", f"Write at least {_MIN_SEEDS}, such as '1-30'."
         )
-
-
-def _warn_of_replaced_settings(top: ParsedMapping, compare: ParsedMapping, report: ProblemReport) -> None:
-    """Warn about a setting that is lost, because every variant replaces its whole section and none repeats it."""
-    axes = compare.get_mapping("axes")
-    variants = top.get_mapping("variants")
-    if axes is None or variants is None:
-        return
-
-    for key in axes.key_positions:
-        section = top.get_mapping(key)
-        section_variants = variants.get_mapping(key)
-        if section is None or section_variants is None:
-            continue
-
-        repeated_settings: set[str] = set()
-        for variant in section_variants.fields.values():
-            if isinstance(variant, ParsedMapping):
-                repeated_settings.update(variant.key_positions)
-            else:
-                repeated_settings.add("model")  # `pbft` is short for `{model: pbft}`
-
-        for setting, position in section.key_positions.items():
-            if setting not in repeated_settings:
-                name = to_name(key, setting)
-                message = f"no cell has '{name}': every variant of '{key}' takes the place of all that is written here"
-                report.add("W617", position, message, "", f"Write it in the variants of '{key}' too.")
-                break

@@ -35,5 +35,10 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W651": True,
     "W652": True,
     "W660": True,
+    "W661": True,
+    "W662": True,
+    "W663": True,
+    "W664": True,
+    "W665": True,
 }
 """By code. `error_pages.toml` explains each."""

@@ -5,7 +5,7 @@
 {Acme Ltd: {home: GB}}        ->  {Acme-Ltd: {home: GB, name: Acme Ltd}}
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from itertools import count
 
@@ -13,27 +13,24 @@ from ipchain.problems import truncate
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.yaml import values
-from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, get_text
 
 
-def expand_parties_in_file(top: MapNode, report: ProblemReport) -> MapNode:
-    """Expand the parties of a whole file, so that `--set` or an extending file can refer to one by id."""
-    entries = (
-        Entry(entry.key, expand_parties(entry.value, report)) if entry.key.text == "parties" else entry
-        for entry in top.entries
-    )
-    return MapNode(top.spot, tuple(entries))
+def expand_parties(node: Node, report: ProblemReport, declared: Node | None = None) -> Node:
+    """Return the parties as a mapping by id. A scalar is left for the reader to report.
 
-
-def expand_parties(node: Node, report: ProblemReport) -> Node:
-    """Return the parties as a mapping by id. A scalar is left for the reader to report."""
+    `declared` are the expanded parties that these will be merged with. A party of the same name gets the same id.
+    """
     if isinstance(node, ScalarNode):
         return node
     written_entries = node.entries if isinstance(node, MapNode) else _list_entries(node, report)
+    declared_entries = declared.entries if isinstance(declared, MapNode) else ()
+    ids_by_name = {get_text(entry.value, "name"): entry.key.text for entry in declared_entries}
     used_ids = {entry.key.text for entry in written_entries}
+    used_ids.update(entry.key.text for entry in declared_entries if get_text(entry.value, "name"))
     entries = []
     for entry in written_entries:
-        party = _ensure_valid_id(entry, used_ids)
+        party = _ensure_valid_id(entry, used_ids, ids_by_name)
         used_ids.add(party.key.text)
         entries.append(party)
     return MapNode(node.spot, tuple(entries))
@@ -67,7 +64,7 @@ def _parse_item(item: Node) -> Entry | None:
     return item.entries[0] if len(item.entries) == 1 else None
 
 
-def _ensure_valid_id(party: Entry, used_ids: Collection[str]) -> Entry:
+def _ensure_valid_id(party: Entry, used_ids: Collection[str], ids_by_name: Mapping[str, str]) -> Entry:
     """Derive an id for a party whose key is not a valid one, and keep that key as the party's name."""
     key = party.key
     if not key.text or key.text.startswith(NOTE_PREFIX) or _is_valid_id(key.text):
@@ -84,6 +81,8 @@ def _ensure_valid_id(party: Entry, used_ids: Collection[str]) -> Entry:
     elif not isinstance(name, ScalarNode) or name.text != key.text:
         return party  # the key is meant as an id, so the reader reports it
 
+    if key.text in ids_by_name:
+        return Entry(replace(key, text=ids_by_name[key.text]), details)
     party_id = values.hyphenate(key.text)
     is_usable = key.text.isascii() and _is_valid_id(party_id) and not party_id.startswith(NOTE_PREFIX)
     if not is_usable or party_id in used_ids:

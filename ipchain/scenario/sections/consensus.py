@@ -22,7 +22,7 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import OVERRIDE_SOURCE, Position
+from ipchain.problems import FOREIGN_SETTING_CODE, OVERRIDE_SOURCE, Position
 from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.reading.binding import (
     OFFICES,
@@ -394,15 +394,21 @@ def _check_foreign_settings(
     block: ParsedMapping, model: str, model_leaf: ParsedScalar | None, report: ProblemReport
 ) -> None:
     """Report settings that belong to other models."""
-    is_model_overridden = model_leaf is not None and model_leaf.position.source.name == OVERRIDE_SOURCE
     for key, position in block.key_positions.items():
-        # `--set` drops the settings of the file's model; which ones a plugin keeps is known only here.
-        if is_model_overridden and position.source.name != OVERRIDE_SOURCE:
-            continue
         declaration = CONSENSUS.find_key(key)
-        if declaration and declaration.models and model not in declaration.models:
-            name = to_name(CONSENSUS.name, key)
-            message = f"'{name}' is a setting of {' and '.join(declaration.models)}, not of {model}"
+        if not declaration or not declaration.models or model in declaration.models:
+            continue
+        name = to_name(CONSENSUS.name, key)
+        message = f"'{name}' is a setting of {' and '.join(declaration.models)}, not of {model}"
+        # A change of protocol drops such settings, but which ones a plugin has is known only here.
+        may_be_inherited = (
+            model_leaf is not None
+            and model_leaf.plugin is not None
+            and (position.source.name != OVERRIDE_SOURCE or position.source == model_leaf.position.source)
+        )
+        if may_be_inherited:
+            report.add(FOREIGN_SETTING_CODE, position, f"{message}, so it is dropped")
+        else:
             report.add("E201", position, message, "remove it")
 
 

@@ -44,6 +44,7 @@ _GROUP: Final = KeyGroup(
             Scalar("legal-term"),
             "how long before the ledger's date a receipt may be dated; an older entry is refused",
             default="14 days, but an entry that was delayed longer counts from the ledger's day",
+            models=("receipt",),
         ),
     ),
     value=DatedBy,

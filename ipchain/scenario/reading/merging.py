@@ -1,0 +1,409 @@
+"""The rule by which a change is merged into a scenario: by `extends`, `--set`, `Scenario.set`, `sweep` or `but_for`.
+
+1. Short forms are written out, so `consensus: pbft` changes only the protocol.
+2. Groups merge by key. A key replaces those that it excludes.
+3. Lists of groups merge by id: a complete entry replaces that of its id, and an incomplete one is merged into it.
+4. Any other value replaces the old one. So do a list whose entries lack ids, and `{}` at the end of a path.
+5. Last, a section whose model has changed loses the settings that the new model lacks.
+
+Whatever is lost is reported, unless the change is an empty list or group, which can only mean that.
+
+Not here: parsing overrides (`overrides`), and named variants, which are not merged (`checking.replaced_settings`).
+"""
+
+from collections.abc import Iterable, Sequence
+from typing import Final, NamedTuple
+
+from ipchain.problems import FOREIGN_SETTING_CODE, IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, truncate
+from ipchain.scenario.reading.abbreviations import expand_value, find_child_shape
+from ipchain.scenario.reading.assumed_paths import flatten_facts
+from ipchain.scenario.reading.binding import KeyGroup, MappingOf, Shape, TaggedGroup
+from ipchain.scenario.reading.corrections import find_entry, find_equivalent_keyword
+from ipchain.scenario.reading.dropped_values import (
+    DroppedValue,
+    KeyPath,
+    find_dropped_values,
+    find_type_key,
+    format_dropped_values,
+    format_path,
+)
+from ipchain.scenario.reading.long_forms import get_group_shape, get_item_shape, is_roster, lists_groups, to_long_form
+from ipchain.scenario.reading.model_settings import MODEL_KEY, find_foreign_settings, has_models
+from ipchain.scenario.reading.parsed import ProblemReport
+from ipchain.scenario.reading.party_lists import expand_parties
+from ipchain.scenario.reading.reader import NOTE_PREFIX
+from ipchain.scenario.reading.translation import translate_keys
+from ipchain.scenario.sections.assume import ASSUME
+from ipchain.scenario.sections.questions import ASK
+from ipchain.scenario.sections.top_level import PARTIES, TOP_LEVEL_KEYS
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, get_text
+from ipchain.suggestions import format_short_list
+
+REPLACED_VALUES_CODE: Final = "W661"
+KEPT_ENTRIES_CODE: Final = "W664"
+WRITTEN_TWICE_CODE: Final = "W665"
+
+_TEXT_KEYS: Final = ("text", "withheld")
+"""Two ways to give the same confidential text, so nothing is lost when one replaces the other."""
+
+_ASSUMED_FACTS: Final = find_child_shape(ASSUME.shape, "")
+
+
+class _ModelChange(NamedTuple):
+    """The shape of a section whose model is set, and the keys that are written together with that model."""
+
+    shape: KeyGroup
+    own_keys: frozenset[str] = frozenset()
+
+
+class Merger:
+    """Merges changes that apply together, such as all overrides, into an expanded and translated tree.
+
+    Call `finish` after the last one. Until then no model drops a setting, so the order of the changes does not matter.
+    """
+
+    def __init__(self, report: ProblemReport) -> None:
+        self._report = report
+        self._model_changes: dict[KeyPath, _ModelChange] = {}
+        self._changed_paths: set[KeyPath] = set()
+
+    def merge_file(self, base: MapNode, derived: MapNode) -> MapNode:
+        """Merge a file over the file that it extends."""
+        return self._merge_groups(base, derived, TOP_LEVEL_KEYS, ())
+
+    def set_path(
+        self, tree: Node, path: Sequence[str], value: Node, position: Position, shape: Shape = TOP_LEVEL_KEYS
+    ) -> Node:
+        """Merge a value in at a path of key ids. New keys and errors get `position`, where the path is written."""
+        return self._set_below(tree, shape, (), tuple(path), value, position)
+
+    def finish(self, tree: Node) -> Node:
+        """Drop the settings that the new models lack."""
+        for path, change in self._model_changes.items():
+            section = get_at_path(tree, path)
+            if not isinstance(section, MapNode):
+                continue
+            governance = get_at_path(tree, (*path[:-1], "governance")) or get_at_path(tree, ("governance",))
+            for setting in find_foreign_settings(section, change.shape, governance):
+                if setting[0] not in change.own_keys:  # that is a mistake, which the reader reports
+                    self._report_foreign_setting(section, path, setting)
+                    tree = remove_at_path(tree, (*path, *setting))
+        return tree
+
+    # ---- following a path ------------------------------------------------------------------------
+
+    def _set_below(
+        self, node: Node | None, shape: Shape | None, path: KeyPath, rest: KeyPath, value: Node, position: Position
+    ) -> Node:
+        """Return the node at `path`, with the value merged in at the `rest` of the path. None is a missing node."""
+        if not rest:
+            return self._set_value(node, value, shape, path, position)
+        key = rest[0]
+
+        if node is None:
+            node = MapNode(position, ())
+        elif shape is PARTIES:
+            node = expand_parties(node, self._report)
+        elif not (isinstance(node, ListNode) and key.isdigit()):
+            node = to_long_form(node, shape)
+        if isinstance(node, ScalarNode):  # the reader reports that this value takes no keys
+            node = MapNode(node.spot, (Entry(ScalarNode(node.spot, MODEL_KEY), node),))
+        if isinstance(node, ListNode):
+            return self._set_in_list(node, shape, path, rest, value, position)
+
+        group_shape = get_group_shape(shape)
+        key_node = ScalarNode(position, key)
+        node = self._remove_excluded_keys(node, [key_node], group_shape, path)
+        entry = _find_same_key(node, key, group_shape)
+        child_shape = find_child_shape(group_shape, key)
+        child = self._set_below(entry.value if entry else None, child_shape, (*path, key), rest[1:], value, position)
+        self._changed_paths.add((*path, key))
+        if rest == (MODEL_KEY,):
+            self._note_model_change(group_shape, path, ())
+
+        if entry is None:
+            return MapNode(node.spot, (*node.entries, Entry(key_node, child)))
+        return replace_entry(node, entry, Entry(entry.key if rest[1:] else key_node, child))
+
+    def _set_in_list(
+        self, node: ListNode, shape: Shape | None, path: KeyPath, rest: KeyPath, value: Node, position: Position
+    ) -> Node:
+        key = rest[0]
+        item_shape = get_item_shape(shape)
+        items = list(node.items)
+        for index, item in enumerate(items):
+            item_id = get_text(item, "id")
+            if key not in {str(index), item_id}:
+                continue
+            item_path = (*path, item_id or str(index))
+            if rest[1:]:
+                items[index] = self._set_below(item, item_shape, item_path, rest[1:], value, position)
+            else:
+                items[index] = self._merge_item(item, _normalise(value, item_shape), item_shape, item_path)
+            return ListNode(node.spot, tuple(items))
+
+        message = f"the list has no entry '{truncate(key)}'"
+        self._report.add("E404", position, message, "name an entry by its id, or by its number from 0")
+        return node
+
+    def _set_value(self, old: Node | None, value: Node, shape: Shape | None, path: KeyPath, position: Position) -> Node:
+        if _is_empty(value):
+            return value
+        value = _normalise(value, shape)
+        if old is None:
+            self._note_new_value(value, shape, path)
+            return value
+        self._report_kept_entries(old, value, shape, path, position)
+        return self._merge(old, value, shape, path, position)
+
+    def _note_new_value(self, value: Node, shape: Shape | None, path: KeyPath) -> None:
+        """Record the model of a section that the scenario lacks, since a later change may add a setting to it."""
+        group = to_long_form(value, shape)
+        if isinstance(group, MapNode) and group.get(MODEL_KEY) is not None:
+            self._note_model_change(get_group_shape(shape), path, group.keys())
+
+    # ---- merging two values ----------------------------------------------------------------------
+
+    def _merge(self, old: Node, new: Node, shape: Shape | None, path: KeyPath, position: Position) -> Node:
+        """Merge the value `new`, whose key is at `position`, over `old`."""
+        if shape is ASK.shape:
+            return self._replace_question(old, new, path, position)
+        if shape is _ASSUMED_FACTS:
+            return _merge_facts(old, new)
+        if shape is PARTIES:
+            old = expand_parties(old, self._report)
+            new = expand_parties(new, self._report, declared=old)
+        if isinstance(old, ListNode) and isinstance(new, ListNode) and lists_groups(shape):
+            return self._merge_lists(old, new, shape, path, position)
+
+        old_group = to_long_form(old, shape)
+        new_group = new if is_roster(shape) else to_long_form(new, shape)
+        if not isinstance(old_group, MapNode) or not isinstance(new_group, MapNode):
+            self._report_replaced(find_dropped_values(old, new, shape, path), path, position, "")
+            return new
+
+        if (
+            isinstance(old, ListNode)
+            and is_roster(shape)
+            and any(_is_empty(entry.value) for entry in new_group.entries)
+        ):
+            self._report_kept_entries(old, new, shape, path, position)
+        merged = self._merge_groups(old_group, new_group, get_group_shape(shape), path)
+        keeps_short_form = new_group is not new and len(merged.entries) == 1
+        return new if keeps_short_form else merged
+
+    def _merge_groups(self, old: MapNode, new: MapNode, shape: Shape | None, path: KeyPath) -> MapNode:
+        """Merge by key, also where an office or a key is spelt differently. Keys that `old` lacks come last."""
+        old = self._remove_excluded_keys(old, [entry.key for entry in new.entries], shape, path)
+        unmerged_entries = {entry.key.text: entry for entry in new.entries}
+        entries = []
+        for old_entry in old.entries:
+            key = old_entry.key.text
+            entry = _find_same_key(new, key, shape)
+            # If `old` has both spellings, the entry belongs to the one that is spelt the same.
+            is_for_another_key = entry is not None and entry.key.text != key and old.get(entry.key.text) is not None
+            if entry is None or is_for_another_key or unmerged_entries.pop(entry.key.text, None) is None:
+                entries.append(old_entry)
+                continue
+            child_shape = find_child_shape(shape, key)
+            value = self._merge(old_entry.value, entry.value, child_shape, (*path, key), entry.key.spot)
+            entries.append(Entry(entry.key, value))
+
+        self._changed_paths.update((*path, entry.key.text) for entry in new.entries)
+        if new.get(MODEL_KEY) is not None:
+            self._note_model_change(shape, path, new.keys())
+        return MapNode(new.spot, (*entries, *unmerged_entries.values()))
+
+    def _merge_lists(
+        self, old: ListNode, new: ListNode, shape: Shape | None, path: KeyPath, position: Position
+    ) -> Node:
+        if not new.items:
+            return new
+        if not _has_ids(new):
+            advice = "Repeat what should stay."
+            if find_child_shape(get_item_shape(shape), "id") is not None:
+                advice = "To add to the list instead, give every new entry an 'id'."
+            self._report_replaced(find_dropped_values(old, new, shape, path), path, position, advice)
+            return new
+
+        unmerged_items: dict[str, Node] = {}
+        for item in new.items:
+            item_id = get_text(item, "id")
+            if earlier_item := unmerged_items.get(item_id):
+                message = f"'{format_path((*path, item_id))}' is written twice, and only the later entry is used"
+                self._report.add(WRITTEN_TWICE_CODE, _locate_id(earlier_item), message, "give it an id of its own")
+            unmerged_items[item_id] = item
+
+        items = []
+        for item in old.items:
+            item_id = get_text(item, "id")
+            new_item = unmerged_items.pop(item_id, None)
+            item_path = (*path, item_id)
+            items.append(
+                item if new_item is None else self._merge_item(item, new_item, get_item_shape(shape), item_path)
+            )
+        return ListNode(new.spot, (*items, *unmerged_items.values()))
+
+    def _merge_item(self, old: Node, new: Node, shape: Shape | None, path: KeyPath) -> Node:
+        """Merge two entries of a list that have the same id or index."""
+        if not isinstance(old, MapNode) or not isinstance(new, MapNode):
+            return new
+        changes_kind = find_type_key(new, shape) not in {"", find_type_key(old, shape)}
+        if not changes_kind and not _is_complete(new, shape):
+            return self._merge_groups(old, new, shape, path)
+
+        id_entry = old.get_entry("id")
+        if id_entry is not None and new.get("id") is None:
+            new = MapNode(new.spot, (id_entry, *new.entries))
+        advice = "A complete entry replaces that of the same id. Repeat what should stay, or write only what changes."
+        position = new.spot if new.get_entry("id") is id_entry else _locate_id(new)
+        self._report_replaced(find_dropped_values(old, new, shape, path), path, position, advice)
+        return new
+
+    def _replace_question(self, old: Node, new: Node, path: KeyPath, position: Position) -> Node:
+        """Replace `ask` as one value: merging two questions by key would give one question of two kinds."""
+        if isinstance(old, ListNode) and len(old.items) > 1 and not _is_empty(new):
+            dropped_questions = find_dropped_values(old, new, ASK.shape, path)
+            self._report_replaced(dropped_questions, path, position, "Repeat what should stay.")
+        return new
+
+    def _remove_excluded_keys(
+        self, group: MapNode, new_keys: Sequence[ScalarNode], shape: Shape | None, path: KeyPath
+    ) -> MapNode:
+        """Remove the keys that the new ones exclude. Two changes that exclude each other are left for the reader."""
+        exclusive_sets = shape.mutually_exclusive if isinstance(shape, KeyGroup | TaggedGroup) else ()
+        new_names = {key.text for key in new_keys}
+        for new_key in new_keys:
+            excluded_keys = [key for keys in exclusive_sets if new_key.text in keys for key in keys]
+            for key in excluded_keys:
+                entry = _find_same_key(group, key, shape)
+                if entry is None or key in new_names:
+                    continue
+                if key not in _TEXT_KEYS:
+                    if (*path, key) in self._changed_paths:
+                        continue
+                    dropped = [DroppedValue((*path, key), entry.key.spot)]
+                    self._report_replaced(dropped, (*path, new_key.text), new_key.spot, "The two exclude each other.")
+                group = remove_key(group, entry.key.text)
+        return group
+
+    def _note_model_change(self, shape: Shape | None, path: KeyPath, own_keys: Iterable[str]) -> None:
+        if isinstance(shape, KeyGroup) and has_models(shape):
+            self._model_changes[path] = _ModelChange(shape, frozenset(own_keys))
+
+    # ---- warnings --------------------------------------------------------------------------------
+
+    def _report_replaced(self, dropped: Iterable[DroppedValue], path: KeyPath, position: Position, advice: str) -> None:
+        if names := format_dropped_values(dropped):
+            message = f"this value of '{format_path(path)}' drops {names}"
+            self._report.add(REPLACED_VALUES_CODE, position, message, "", advice or "Repeat what should stay.")
+
+    def _report_foreign_setting(self, section: MapNode, path: KeyPath, setting: KeyPath) -> None:
+        parent = get_at_path(section, setting[:-1])
+        entry = parent.get_entry(setting[-1]) if isinstance(parent, MapNode) else None
+        assert entry is not None, setting
+        name = format_path((*path, *setting))
+        reason = f"{truncate(get_text(section, MODEL_KEY))} has no such setting"
+        if (*path, *setting) in self._changed_paths or entry.value.spot.source.name == OVERRIDE_SOURCE:
+            self._report.add(IGNORED_OPTION_CODE, entry.value.spot, f"'{name}' has no effect: {reason}")
+        else:
+            self._report.add(FOREIGN_SETTING_CODE, entry.key.spot, f"'{name}' is dropped: {reason}")
+
+    def _report_kept_entries(
+        self, old: Node, new: Node, shape: Shape | None, path: KeyPath, position: Position
+    ) -> None:
+        """Warn if a table or list, which its author may have meant as the whole, is merged with further entries."""
+        old_group = to_long_form(old, shape)
+        is_table = isinstance(get_group_shape(shape), MappingOf) and shape is not _ASSUMED_FACTS
+        if is_table and isinstance(old_group, MapNode) and isinstance(new, MapNode):
+            names = [entry.key.text for entry in old_group.entries if find_entry(new, entry.key.text) is None]
+        elif isinstance(old, ListNode) and isinstance(new, ListNode) and lists_groups(shape) and _has_ids(new):
+            new_ids = {get_text(item, "id") for item in new.items}
+            old_names = (get_text(item, "id") or str(index) for index, item in enumerate(old.items))
+            names = [name for name in old_names if name not in new_ids]
+        else:
+            return
+
+        if kept_names := [f"'{truncate(name)}'" for name in names if not name.startswith(NOTE_PREFIX)]:
+            name = format_path(path)
+            message = f"'{name}' is merged, so it also keeps {format_short_list(kept_names)}"
+            empty_value = "[]" if isinstance(new, ListNode) else "{}"
+            advice = f"To replace it, set '{name}={empty_value}' first, or write a named variant."
+            self._report.add(KEPT_ENTRIES_CODE, position, message, "", advice)
+
+
+def _normalise(value: Node, shape: Shape | None) -> Node:
+    return translate_keys(expand_value(value, shape), shape)
+
+
+def _merge_facts(old: Node, new: Node) -> Node:
+    """Merge the assumptions about one office, whose facts may be written with dots or nested."""
+    old_facts = flatten_facts(old)
+    new_facts = new if isinstance(new, MapNode) else flatten_facts(new)
+    if not isinstance(old_facts, MapNode) or not isinstance(new_facts, MapNode):
+        return new
+    return flatten_facts(MapNode(new.spot, (*old_facts.entries, *new_facts.entries)))
+
+
+def _is_complete(node: Node, shape: Shape | None) -> bool:
+    """Return whether an entry of a list has its type key and all required keys, so that it could stand alone."""
+    if not isinstance(node, MapNode):
+        return True
+    if isinstance(shape, TaggedGroup):
+        type_key = find_type_key(node, shape)
+        details = node.get(type_key)
+        return details is not None and _is_complete(details, get_group_shape(shape.word(type_key).shape))
+    fields = shape.fields if isinstance(shape, KeyGroup) else ()
+    return all(_find_same_key(node, key.name, shape) for key in fields if key.is_required)
+
+
+def _find_same_key(group: MapNode, key: str, shape: Shape | None) -> Entry | None:
+    """Find the entry of a key in any spelling that is corrected later, such as `Block size` or `USPTO`."""
+    entry = find_entry(group, key)
+    if entry is not None or not isinstance(shape, KeyGroup | TaggedGroup):
+        return entry
+    return group.get_entry(find_equivalent_keyword(key, group.keys(), shape.name))
+
+
+def _has_ids(node: ListNode) -> bool:
+    return all(get_text(item, "id") for item in node.items)
+
+
+def _locate_id(item: Node) -> Position:
+    return (get_at_path(item, ("id",)) or item).spot
+
+
+def _is_empty(node: Node) -> bool:
+    if isinstance(node, ScalarNode):
+        return not node.text
+    return not (node.items if isinstance(node, ListNode) else node.entries)
+
+
+# ---- trees --------------------------------------------------------------------------------------
+
+
+def get_at_path(node: Node | None, keys: Sequence[str]) -> Node | None:
+    """Return the value that these keys lead to through mappings, or None if there is none."""
+    for key in keys:
+        node = node.get(key) if isinstance(node, MapNode) else None
+    return node
+
+
+def remove_at_path(node: Node, keys: Sequence[str]) -> Node:
+    """Remove the value that these keys lead to through mappings, if there is one."""
+    entry = node.get_entry(keys[0]) if isinstance(node, MapNode) else None
+    if entry is None or not isinstance(node, MapNode):
+        return node
+    if len(keys) == 1:
+        return remove_key(node, keys[0])
+    return replace_entry(node, entry, Entry(entry.key, remove_at_path(entry.value, keys[1:])))
+
+
+def remove_key(node: MapNode, key: str) -> MapNode:
+    """Return the mapping without this key."""
+    return MapNode(node.spot, tuple(entry for entry in node.entries if entry.key.text != key))
+
+
+def replace_entry(node: MapNode, old_entry: Entry, new_entry: Entry) -> MapNode:
+    """Return the mapping with one entry in place of another."""
+    return MapNode(node.spot, tuple(new_entry if entry is old_entry else entry for entry in node.entries))
