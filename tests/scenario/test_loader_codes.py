@@ -282,6 +282,23 @@ CASES = [
         "compare: {axes: {consensus: [raft, authority]}}"),
         "no cell has 'block_size'",
     ),
+    (
+        "W661",
+        "faults: [{id: cut, at: 1 s, for: 1 s, crash: EM}]\nsweep: {⟦faults⟧: [[{at: 2 s, for: 1 s, crash: RU}]]}",
+        "drops 'faults.cut' (crash)",
+    ),
+    ("W662", "consensus: {⟦pre_vote⟧: no}\nsweep: {consensus: [hub]}", "hub has no such setting"),
+    (
+        "W663",
+        "consensus: hub\nvariants: {consensus: {⟦small⟧: {block_size: 5}}}\ncompare: {axes: {consensus: [small]}}",
+        "drops 'consensus.protocol'",
+    ),
+    (
+        "W664",
+        "governance: {model: weighted, weights: {EM: 3, RU: 1}}\nsweep: {⟦governance.weights⟧: [{EM: 2}]}",
+        "also keeps 'RU'",
+    ),
+    ("W665", "sweep: {⟦consensus⟧: [raft], consensus.protocol: [hub]}", "is swept twice"),
     ("W618", "faults:\n  - {id: p, at: 1 s, for: 2 s, partition: {ring: ⟦yes⟧}}", "in a ring of 3"),
     ("W650", "governance: {⟦quota⟧: 1/3}", "can both win"),
     ("W619", f"{LINKED}  - {{id: it, ⟦propose⟧: {{{UPGRADE}, link: bridge, signatures: 3}}}}\n{ADOPTED}", "2 signers"),

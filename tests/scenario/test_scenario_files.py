@@ -186,7 +186,7 @@ def test_an_override_may_be_a_list_or_a_group():
 def test_another_model_drops_the_settings_of_the_written_one():
     piece = "offices: [EM, RU, AU, JP]\nconsensus: {model: raft, heartbeat: 100 ms, block_size: 7}"
     scenario, problems = parse(whole(piece), "x", overrides=("consensus.model=pbft",))
-    assert problems == ()
+    assert [problem.code for problem in problems] == ["W662"]
     assert (scenario.consensus.model, scenario.consensus.settings.block_size) == ("pbft", 7)
 
 

@@ -15,6 +15,7 @@ The records and the scenario suffice to analyse the comparison again, with anoth
 """
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path, PurePath
@@ -32,6 +33,7 @@ from ipchain.experiment.comparisons.finished_runs import (
     decode_cache_line,
     encode_cache_line,
 )
+from ipchain.problems import ScenarioError
 from ipchain.report.advice.sheet import render_advice_files
 from ipchain.report.comparison.advised import apply_advice_to_summary, format_advice_junit
 from ipchain.report.comparison.build_summary import summarize_comparison
@@ -177,7 +179,7 @@ def read_comparison(folder: Path) -> Comparison:
         text, stored_registers=result_folder.read_stored_registers(), reader_release=find_reader_release(result_folder)
     )
     return rebuild_comparison(
-        _keep_stored_metrics(load_stored(text, resolved_yaml), summary),
+        _keep_stored_metrics(_load_as_run(text, resolved_yaml, result_folder), summary),
         tuple(runs),
         cells=origin.cells,
         seeds=origin.seeds,
@@ -186,6 +188,32 @@ def read_comparison(folder: Path) -> Comparison:
         strict=summary.strict,
         ended=summary.ended,
     )
+
+
+def _load_as_run(text: ScenarioText, resolved_yaml: bytes, files: ResultFolder) -> Scenario:
+    """Load the author's file, or else the resolved one if the author's no longer gives the cells that were run.
+
+    Releases up to 0.5.0 merged sweeps, overrides and base files by other rules.
+    """
+    resolved_text = msgspec.structs.replace(text, source=resolved_yaml, overrides=list_legacy_overrides(files))
+    try:
+        scenario = load_stored(text, resolved_yaml)
+    except ScenarioError:
+        return load_stored(resolved_text)
+
+    settings = _strip_remarks(dump_resolved_yaml(scenario))
+    if settings == _strip_remarks(resolved_yaml.decode(errors="replace")):
+        return scenario
+    # The texts may differ merely because another release wrote the stored one.
+    with suppress(ScenarioError):
+        resolved_scenario = load_stored(resolved_text)
+        if _strip_remarks(dump_resolved_yaml(resolved_scenario)) != settings:
+            return resolved_scenario
+    return scenario
+
+
+def _strip_remarks(resolved_yaml: str) -> list[str]:
+    return [line.partition(" #")[0].rstrip() for line in resolved_yaml.splitlines() if not line.startswith("#")]
 
 
 def _keep_stored_metrics(scenario: Scenario, summary: ComparisonSummary) -> Scenario:

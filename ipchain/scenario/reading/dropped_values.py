@@ -80,13 +80,13 @@ def _find_dropped_items(
             successor = new_items[index]
 
         if successor is None or find_type_key(successor, item_shape) != kind:
-            yield DroppedValue(item_path, item.spot, kind and to_name(_get_name(item_shape), kind))
+            yield DroppedValue(item_path, item.spot, _name_kind(kind, item_shape))
         else:
             yield from find_dropped_values(item, successor, item_shape, item_path, pairs_by_index=pairs_by_index)
 
 
-def _get_name(shape: Shape | None) -> str:
-    return shape.name if isinstance(shape, TaggedGroup) else ""
+def _name_kind(type_key: str, shape: Shape | None) -> str:
+    return to_name(shape.name, type_key) if isinstance(shape, TaggedGroup) else ""
 
 
 def _format_without_id(item: Node) -> str:

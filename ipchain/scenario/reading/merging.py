@@ -19,6 +19,7 @@ from ipchain.scenario.reading.abbreviations import expand_value, find_child_shap
 from ipchain.scenario.reading.assumed_paths import flatten_facts
 from ipchain.scenario.reading.binding import KeyGroup, MappingOf, Shape, TaggedGroup
 from ipchain.scenario.reading.corrections import find_entry, find_equivalent_keyword
+from ipchain.scenario.reading.dates import FAULT_DATE_KEYS
 from ipchain.scenario.reading.dropped_values import (
     DroppedValue,
     KeyPath,
@@ -34,6 +35,7 @@ from ipchain.scenario.reading.party_lists import expand_parties
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.reading.translation import translate_keys
 from ipchain.scenario.sections.assume import ASSUME
+from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.questions import ASK
 from ipchain.scenario.sections.top_level import PARTIES, TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, get_text
@@ -46,7 +48,13 @@ WRITTEN_TWICE_CODE: Final = "W665"
 _TEXT_KEYS: Final = ("text", "withheld")
 """Two ways to give the same confidential text, so nothing is lost when one replaces the other."""
 
+_START_KEYS: Final = ("at", "after", *(key for key, meaning in FAULT_DATE_KEYS.items() if meaning == "at"))
+"""A fault needs one of these."""
+
+_REPEAT: Final = "Repeat what should stay."
+
 _ASSUMED_FACTS: Final = find_child_shape(ASSUME.shape, "")
+"""The shape of the assumptions about one office."""
 
 
 class _ModelChange(NamedTuple):
@@ -179,7 +187,7 @@ class Merger:
         old_group = to_long_form(old, shape)
         new_group = new if is_roster(shape) else to_long_form(new, shape)
         if not isinstance(old_group, MapNode) or not isinstance(new_group, MapNode):
-            self._report_replaced(find_dropped_values(old, new, shape, path), path, position, "")
+            self._report_replaced(find_dropped_values(old, new, shape, path), path, position)
             return new
 
         if (
@@ -219,9 +227,14 @@ class Merger:
     ) -> Node:
         if not new.items:
             return new
+        item_shape = get_item_shape(shape)
+        is_single_group = isinstance(item_shape, KeyGroup) and len(old.items) == len(new.items) == 1
+        if is_single_group and not _has_ids(new) and not _is_complete(new.items[0], item_shape):
+            # As `load.until` needs no index, `load: {until: 5 s}` needs no id.
+            return ListNode(new.spot, (self._merge_item(old.items[0], new.items[0], item_shape, (*path, "0")),))
         if not _has_ids(new):
-            advice = "Repeat what should stay."
-            if find_child_shape(get_item_shape(shape), "id") is not None:
+            advice = _REPEAT
+            if find_child_shape(item_shape, "id") is not None:
                 advice = "To add to the list instead, give every new entry an 'id'."
             self._report_replaced(find_dropped_values(old, new, shape, path), path, position, advice)
             return new
@@ -239,9 +252,7 @@ class Merger:
             item_id = get_text(item, "id")
             new_item = unmerged_items.pop(item_id, None)
             item_path = (*path, item_id)
-            items.append(
-                item if new_item is None else self._merge_item(item, new_item, get_item_shape(shape), item_path)
-            )
+            items.append(item if new_item is None else self._merge_item(item, new_item, item_shape, item_path))
         return ListNode(new.spot, (*items, *unmerged_items.values()))
 
     def _merge_item(self, old: Node, new: Node, shape: Shape | None, path: KeyPath) -> Node:
@@ -264,7 +275,7 @@ class Merger:
         """Replace `ask` as one value: merging two questions by key would give one question of two kinds."""
         if isinstance(old, ListNode) and len(old.items) > 1 and not _is_empty(new):
             dropped_questions = find_dropped_values(old, new, ASK.shape, path)
-            self._report_replaced(dropped_questions, path, position, "Repeat what should stay.")
+            self._report_replaced(dropped_questions, path, position)
         return new
 
     def _remove_excluded_keys(
@@ -293,10 +304,12 @@ class Merger:
 
     # ---- warnings --------------------------------------------------------------------------------
 
-    def _report_replaced(self, dropped: Iterable[DroppedValue], path: KeyPath, position: Position, advice: str) -> None:
+    def _report_replaced(
+        self, dropped: Iterable[DroppedValue], path: KeyPath, position: Position, advice: str = _REPEAT
+    ) -> None:
         if names := format_dropped_values(dropped):
             message = f"this value of '{format_path(path)}' drops {names}"
-            self._report.add(REPLACED_VALUES_CODE, position, message, "", advice or "Repeat what should stay.")
+            self._report.add(REPLACED_VALUES_CODE, position, message, "", advice)
 
     def _report_foreign_setting(self, section: MapNode, path: KeyPath, setting: KeyPath) -> None:
         parent = get_at_path(section, setting[:-1])
@@ -352,6 +365,8 @@ def _is_complete(node: Node, shape: Shape | None) -> bool:
     if isinstance(shape, TaggedGroup):
         type_key = find_type_key(node, shape)
         details = node.get(type_key)
+        if shape is FAULT and type_key != "chaos" and not any(_find_same_key(node, key, shape) for key in _START_KEYS):
+            return False
         return details is not None and _is_complete(details, get_group_shape(shape.word(type_key).shape))
     fields = shape.fields if isinstance(shape, KeyGroup) else ()
     return all(_find_same_key(node, key.name, shape) for key in fields if key.is_required)

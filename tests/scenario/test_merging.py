@@ -1,0 +1,295 @@
+"""`extends`, `--set`, `Scenario.set` and `sweep` merge by one rule, and report what they drop."""
+
+import logging
+
+import pytest
+
+import ipchain
+from ipchain.report.comparison.folder import read_comparison
+from ipchain.scenario import loader
+from ipchain.scenario.changes import parse_change
+from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.loader import examine, load_all_cells, parse, reread
+from ipchain.scenario.reading import merging
+
+HEAD = "ipchain: 1\ntitle: Merged\nduration: 40 s\n"
+OFFICES = "offices: [EM, GB, JP, US]\n"
+OUTAGE = "faults:\n  - {id: outage, at: 5 s, for: 10 s, crash: GB}\n"
+FILING = "{id: filing, at: 6 s, register: {right: nova, kind: trade-mark, at_office: GB, owner: Ann}}"
+BASE_PBFT = (
+    f"consensus: pbft\nparties: [Ann]\nsteps: [{FILING}]\n{OUTAGE}"
+    "expect:\n  - {id: tolerant, power: {min_byzantine: 1}}\n"
+)
+MERGE_CODES = {"W617", "W621", "W661", "W662", "W663", "W664", "W665"}
+
+
+def complete(text):
+    return HEAD + ("" if text.startswith("offices:") else OFFICES) + text
+
+
+def check(scenario, problems):
+    assert scenario is not None, [problem.text() for problem in problems]
+    return scenario, [problem for problem in problems if problem.code in MERGE_CODES]
+
+
+def read(text, *overrides):
+    return check(*parse(complete(text), "merged.ipchain.yaml", overrides=overrides))
+
+
+def extend(folder, base, derived):
+    (folder / "base.ipchain.yaml").write_text(complete(base), encoding="utf-8")
+    (folder / "derived.ipchain.yaml").write_text(f"extends: base.ipchain.yaml\n{derived}", encoding="utf-8")
+    return check(*examine(folder / "derived.ipchain.yaml"))
+
+
+def resolve(scenario):
+    return [line.partition(" #")[0].rstrip() for line in dump_resolved_yaml(scenario).splitlines()[2:]]
+
+
+def list_codes(warnings):
+    return [warning.code for warning in warnings]
+
+
+def list_protocols(scenario):
+    return {"+".join(dict(cell.cell).values()): cell.consensus for cell in load_all_cells(scenario)}
+
+
+def read_protocol(settings):
+    return read(f"consensus: {{{settings}}}")[0].consensus
+
+
+# ---- extends and overrides ----------------------------------------------------------------------
+
+WEIGHTED = "governance: {model: weighted, quota: 3/4, weights: {EM: 3, GB: 1}, voting_period: 9 s}"
+LEDGERS = "ledgers: {west: {offices: [EM, GB, JP, US], consensus: CONSENSUS}, east: {offices: [EM, GB]}}"
+
+CHANGES = [
+    (
+        "consensus: pbft",
+        "consensus: {block_interval: 100 ms}",
+        "consensus: {protocol: pbft, block_interval: 100 ms}",
+        [],
+    ),
+    ("consensus: {block_interval: 10 ms}", "consensus: pbft", "consensus: {protocol: pbft, block_interval: 10 ms}", []),
+    (
+        "consensus: {pre_vote: no, block_size: 7}",
+        "consensus: PBFT",
+        "consensus: {protocol: pbft, block_size: 7}",
+        ["W662"],
+    ),
+    ("consensus: {validators: [EM, GB, JP]}", "consensus: hub", "consensus: hub", ["W662"]),
+    ("consensus: {block_size: 7}", "consensus: {Block Size: 9}", "consensus: {block_size: 9}", []),
+    ("governance: rotating-chair", "governance: {turn: 9 s}", "governance: {model: rotating-chair, turn: 9 s}", []),
+    (WEIGHTED, "governance: rotating-chair", "governance: {model: rotating-chair, voting_period: 9 s}", ["W662"] * 2),
+    ("dated_by: {at_most: 3 days}", "dated_by: order", "dated_by: order", ["W662"]),
+    ("dated_by: {at_most: 3 days}", "dated_by: receipt", "dated_by: {at_most: 3 days}", []),
+    ("network: {loss: 1 %}", "network: {delay: 5 ms}", "network: {loss: 1 %, delay: 5 ms}", []),
+    (
+        LEDGERS.replace("CONSENSUS", "pbft"),
+        "ledgers: {west: {consensus: {block_size: 7}}, east: {}}",
+        LEDGERS.replace("CONSENSUS", "{protocol: pbft, block_size: 7}"),
+        [],
+    ),
+    (OUTAGE, "faults: [{id: outage, for: 3 s}]", OUTAGE.replace("10 s", "3 s"), []),
+    (OUTAGE, "faults: [{id: outage, until: 9 s}]", OUTAGE.replace("for: 10 s", "until: 9 s"), ["W661"]),
+    (OUTAGE, "faults: [{id: outage, at: 5 s, crash: GB}]", OUTAGE.replace("for: 10 s, ", ""), ["W661"]),
+    (OUTAGE, "faults: [{at: 9 s, for: 1 s, crash: US}]", "faults: [{at: 9 s, for: 1 s, crash: US}]", ["W661"]),
+    (OUTAGE, "faults: []", "", []),
+    (OUTAGE, "faults: [{id: outage, for: 1 s}, {id: outage, for: 3 s}]", OUTAGE.replace("10 s", "3 s"), ["W665"]),
+    ("load: {rate: 1/s, until: 8 s}", "load: {until: 5 s}", "load: {rate: 1/s, until: 5 s}", []),
+    ("load: {rate: 1/s, until: 8 s}", "load: 2/s", "load: 2/s", ["W661"]),
+    ("load: 1/s", "load: 2/s", "load: 2/s", []),
+    ("expect: [agreement]", "expect: [liveness, agreement]", "expect: [liveness, agreement]", []),
+    ("offices: {EM: {weight: 3}, GB: {}, JP: {}}", "offices: [EM, GB]", "offices: [EM, GB]", ["W661"]),
+]
+
+
+@pytest.mark.sampled(3)
+@pytest.mark.parametrize(("base", "change", "edited", "codes"), CHANGES)
+def test_extends_and_set_give_the_file_as_edited_by_hand(tmp_path, base, change, edited, codes):
+    expected = resolve(read(edited)[0])
+    for scenario, warnings in (extend(tmp_path, base, change), read(base, change.replace(": ", "=", 1))):
+        assert resolve(scenario) == expected
+        assert list_codes(warnings) == codes
+
+
+def test_a_list_without_ids_names_the_faults_and_checks_that_it_drops(tmp_path):
+    derived = (
+        "faults:\n  - {at: 20 s, for: 5 s, crash: US}\n"
+        "expect:\n  - limit: {metric: commit_latency, stat: max, above: 8 s}\n"
+    )
+    scenario, warnings = extend(tmp_path, BASE_PBFT, derived)
+    assert [fault.id for fault in scenario.faults] == ["fault-1"]
+    assert [(warning.code, warning.line) for warning in warnings] == [("W661", 2), ("W661", 4)]
+    assert "'faults.outage'" in warnings[0].message
+    assert "'expect.tolerant'" in warnings[1].message
+
+
+def test_a_list_of_offices_takes_the_details_of_one(tmp_path):
+    expected = resolve(read("offices: {EM: {}, GB: {weight: 3}, JP: {}, US: {}}")[0])
+    for scenario, warnings in (extend(tmp_path, "", "offices: {GB: {weight: 3}}"), read("", "offices.GB.weight=3")):
+        assert (resolve(scenario), warnings) == (expected, [])
+
+
+def test_offices_that_are_listed_again_warn_of_those_that_stay(tmp_path):
+    scenario, (warning,) = extend(tmp_path, "", "offices: {EM: {}, GB: {}, JP: {weight: 2}}")
+    assert len(scenario.offices) == 4
+    assert (warning.code, "'US'" in warning.message) == ("W664", True)
+
+
+def test_a_list_with_ids_is_replaced_only_after_it_is_emptied():
+    second = "faults=[{id: second, at: 20 s, for: 1 s, crash: US}]"
+    scenario, warnings = read(OUTAGE, second)
+    assert ([fault.id for fault in scenario.faults], list_codes(warnings)) == (["outage", "second"], ["W664"])
+    scenario, warnings = read(OUTAGE, "faults=[]", second)
+    assert ([fault.id for fault in scenario.faults], warnings) == (["second"], [])
+
+
+def test_parties_without_usable_ids_are_merged_by_name(tmp_path):
+    scenario, _ = extend(tmp_path, "parties: [张三, 李四]", "parties: [王五, 李四]")
+    assert [party.name for party in scenario.parties] == ["张三", "李四", "王五"]
+
+
+@pytest.mark.parametrize("base", ["", "consensus: {block_size: 7}"])
+def test_a_setting_that_the_new_protocol_lacks_has_no_effect_in_either_order(base):
+    overrides = ("consensus.pre_vote=no", "consensus=pbft")
+    for ordered in (overrides, overrides[::-1]):
+        scenario, warnings = read(base, *ordered)
+        assert (scenario.consensus.model, list_codes(warnings)) == ("pbft", ["W621"])
+
+
+def test_a_protocol_that_is_changed_back_has_its_settings():
+    scenario, warnings = read("consensus: {pre_vote: no}", "consensus=pbft", "consensus=raft")
+    assert (scenario.consensus, warnings) == (read_protocol("pre_vote: no"), [])
+
+
+def test_a_setting_that_is_written_beside_the_wrong_protocol_is_an_error():
+    _, problems = parse(complete("consensus: raft"), "x", overrides=["consensus={protocol: pbft, pre_vote: no}"])
+    assert list_codes(problems) == ["E201"]
+
+
+@pytest.mark.slow
+def test_a_plugin_protocol_reports_the_settings_that_it_drops():
+    text = "consensus: {protocol: hub, reminder: 2 s, block_size: 7}\n"
+    scenario, warnings = read(f"{text}sweep: {{consensus: ['ipchain.consensus.raft.core:RaftCore']}}")
+    assert (scenario.consensus.settings.block_size, list_codes(warnings)) == (7, ["W662"])
+
+
+def test_a_what_if_change_keeps_the_other_settings():
+    scenario, _ = read(
+        "consensus: {block_size: 7}\nfaults: [{id: cut, at: 1 s, for: 2 s, partition: [[EM], [GB, JP, US]]}]\n"
+        "ask: {always: agreement}"
+    )
+    (question,) = scenario.ask
+    change = parse_change("consensus=pbft", scenario, question, reread)
+    assert change.changed_fields["consensus"] == read_protocol("protocol: pbft, block_size: 7")
+    change = parse_change("cut.partition={isolate: JP}", scenario, question, reread)
+    assert change.changed_fields["faults"][0].for_us == scenario.faults[0].for_us
+
+
+# ---- sweeps and variants ------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(("first", "second"), [("hub", "raft"), ("raft", "pbft")])
+def test_a_sweep_of_the_protocol_keeps_the_first_leader(first, second):
+    text = f"consensus: {{protocol: {first}, first_leader: JP}}\nsweep: {{consensus: [{first}, {second}]}}"
+    scenario, warnings = read(text)
+    assert list_protocols(scenario) == {
+        name: read_protocol(f"protocol: {name}, first_leader: JP") for name in (first, second)
+    }
+    assert warnings == []
+
+
+def test_the_order_of_swept_paths_changes_only_the_names():
+    paths = ("consensus.block_size: [1, 100]", "consensus: [raft, pbft]")
+    size_first, protocol_first = (
+        list_protocols(read(f"sweep: {{{', '.join(ordered)}}}")[0]) for ordered in (paths, paths[::-1])
+    )
+    assert size_first["1-raft"] == protocol_first["raft-1"] == read_protocol("block_size: 1")
+    assert size_first["100-pbft"] == protocol_first["pbft-100"] == read_protocol("protocol: pbft, block_size: 100")
+
+
+def test_a_list_of_protocols_is_merged_like_one(tmp_path):
+    expected = {name: read_protocol(f"protocol: {name}, block_size: 7") for name in ("raft", "pbft")}
+    lines = ("consensus: [raft, pbft]", "consensus: {block_size: 7}")
+    for base, derived in (lines, lines[::-1]):
+        assert list_protocols(extend(tmp_path, base, derived)[0]) == expected
+
+
+@pytest.mark.parametrize(
+    ("section", "variants", "codes", "named"),
+    [
+        ("consensus: pbft", "consensus: {a: {block_size: 5}, b: hub}", ["W663"], "consensus.protocol"),
+        ("consensus: {block_size: 5}", "consensus: {a: {block_size: 9}, b: hub}", ["W663"], "consensus.block_size"),
+        ("consensus: {block_size: 5, first_leader: JP}", "consensus: {a: raft, b: hub}", ["W617"] * 2, "block_size"),
+        ("consensus: {pre_vote: no}", "consensus: {a: {pre_vote: yes}, b: hub}", [], ""),
+        ("consensus: {pre_vote: no}", "consensus: {a: pbft, b: hub}", ["W662"], "consensus.pre_vote"),
+        (OUTAGE, "faults: {a: [], b: [{at: 1 s, for: 1 s, pause: EM}]}", ["W663"], "faults.outage"),
+        ("network: {loss: 1 %}", "trial: {a: {network: {delay: 5 ms}}, b: {consensus: hub}}", ["W663"], "network.loss"),
+    ],
+)
+def test_a_named_variant_says_what_it_drops(section, variants, codes, named):
+    axis = variants.partition(":")[0]
+    scenario, warnings = read(f"{section}\nvariants: {{{variants}}}\ncompare: {{axes: {{{axis}: [a, b]}}}}")
+    assert list_codes(warnings) == codes
+    assert all(named in warning.message for warning in warnings[:1])
+    assert check(*parse(dump_resolved_yaml(scenario), "resolved"))[1] == []
+
+
+@pytest.mark.slow
+def test_a_sweep_in_python_keeps_the_settings_and_replaces_unused_variants(caplog):
+    text = f"consensus: {{first_leader: JP}}\n{WEIGHTED}\nvariants: {{consensus: {{hub: {{block_size: 5}}}}}}"
+    scenario = ipchain.load_text(complete(text), "merged.ipchain.yaml")
+    with caplog.at_level(logging.WARNING, "ipchain"):
+        swept = scenario.sweep({"consensus": ["hub"], "governance.weights": [{"EM": 2}]})
+    assert list(list_protocols(swept.value).values()) == [read_protocol("protocol: hub, first_leader: JP")]
+    assert "W664" in caplog.text
+
+
+# ---- runs ---------------------------------------------------------------------------------------
+
+
+def run_cells(text):
+    comparison = ipchain.load_text(f"ipchain: 1\ntitle: Swept\n{text}", "swept.ipchain.yaml")
+    return [ipchain.run(ipchain.Scenario(cell)) for cell in load_all_cells(comparison.value)]
+
+
+@pytest.mark.slow
+def test_a_swept_hub_stalls_while_its_office_is_down_and_raft_does_not():
+    hub, raft = run_cells(
+        "offices: [IB, EM, JP, US, CN]\nconsensus: {protocol: hub, first_leader: IB}\nduration: 20 s\n"
+        "load: {rate: 0.5/s, at_offices: [EM, JP], until: 8 s}\nfaults: [{at: 2 s, for: 12 s, crash: IB}]\n"
+        "sweep: {consensus: [hub, raft]}\nbuilt_in: off\n"
+        "expect:\n"
+        "  - {limit: {metric: commit_latency, stat: max, above: 6 s}, where: {consensus: hub}}\n"
+        "  - {limit: {metric: commit_latency, stat: max, below: 6 s}, where: {consensus: raft}}\n"
+    )
+    assert hub.ok
+    assert raft.ok
+
+
+@pytest.mark.slow
+def test_an_equivocating_first_leader_forks_swept_raft_and_not_pbft():
+    raft, pbft = run_cells(
+        "offices: {EM: {}, GB: {}, JP: {}, QM: {name: Meridia, near: EM}}\n"
+        "consensus: {protocol: raft, first_leader: QM}\nduration: 15 s\nload: {rate: 1/s, until: 6 s}\n"
+        "faults: [{id: lie, at: 2 s, for: 4 s, byzantine: {office: QM, behaviour: equivocate}}]\n"
+        "sweep: {consensus: [raft, pbft]}\nbuilt_in: off\nexpect: [agreement, fault-coverage]\n"
+    )
+    assert not raft.ok
+    assert pbft.ok
+
+
+@pytest.mark.slow
+def test_a_comparison_that_was_merged_by_the_old_rule_opens_with_the_cells_that_ran(tmp_path, monkeypatch):
+    def clear_caches():
+        loader.parse_variants.cache_clear()
+        loader._make_cell_loader.cache_clear()
+
+    text = complete("consensus: {first_leader: JP}\nsweep: {consensus: [hub]}\ncompare: {seeds: 1}\n")
+    with monkeypatch.context() as old_rule:
+        old_rule.setattr(merging, "to_long_form", lambda node, _: node)
+        ipchain.compare(ipchain.load_text(text, "old.ipchain.yaml"), jobs=1).write(tmp_path / "old")
+    clear_caches()
+    (cell,) = read_comparison(tmp_path / "old").cells.values()
+    assert cell.consensus == read_protocol("protocol: hub")
