@@ -126,9 +126,7 @@ class _OptionalLists:
                 values[key] = f"[{', '.join(self._format_remaining_items(key).values())}]"
         if self._switches is not None:
             values[_SWITCHES] = format_inline_yaml([*self._switches])
-        # Expectations with ids would be merged with those of the text.
-        removals = [f"{_EXPECT}=[]"] if _EXPECT in values else []
-        return [*self._overrides, *removals, *(f"{key}={value}" for key, value in values.items())]
+        return [*self._overrides, *(f"{key}={value}" for key, value in values.items())]
 
     def ignore_invalid_items(self, errors: Iterable[Problem]) -> bool:
         """Ignore each expectation that has an error and each switch that names nothing. False if there is none."""

@@ -485,6 +485,7 @@ FIVE_MOTIONS = (WEIGHTED, format_motions(ADOPTED, REJECTED, LAPSED, LAPSED, LAPS
 # EM alone has a majority in the west. The east follows what its own rule would adopt: two of the three offices.
 LINKED_LEDGERS = (
     "offices=[EM, JP, US, AU, KR]",
+    "consensus={}",  # without the first leader, which is not in both ledgers
     "consensus={model: hub, block_interval: 0 s}",
     "ledgers={west: {offices: [EM, JP, US]}, east: {offices: [AU, KR]}}",
     "ledgers.west.governance={model: weighted, quota: 1/2, weights: {EM: 3, JP: 1, US: 1}}",

@@ -5,6 +5,7 @@ import logging
 import pytest
 
 import ipchain
+from ipchain.cli.app import main
 from ipchain.report.comparison.folder import read_comparison
 from ipchain.scenario import loader
 from ipchain.scenario.changes import parse_change
@@ -137,12 +138,21 @@ def test_offices_that_are_listed_again_warn_of_those_that_stay(tmp_path):
     assert (warning.code, "'US'" in warning.message) == ("W664", True)
 
 
-def test_a_list_with_ids_is_replaced_only_after_it_is_emptied():
-    second = "faults=[{id: second, at: 20 s, for: 1 s, crash: US}]"
-    scenario, warnings = read(OUTAGE, second)
-    assert ([fault.id for fault in scenario.faults], list_codes(warnings)) == (["outage", "second"], ["W664"])
-    scenario, warnings = read(OUTAGE, "faults=[]", second)
-    assert ([fault.id for fault in scenario.faults], warnings) == (["second"], [])
+def test_a_complete_entry_is_added_by_extends_and_is_the_whole_list_at_a_path(tmp_path):
+    second = "[{id: second, at: 20 s, for: 1 s, crash: US}]"
+    scenario, warnings = extend(tmp_path, OUTAGE, f"faults: {second}")
+    assert ([fault.id for fault in scenario.faults], warnings) == (["outage", "second"], [])
+    scenario, warnings = read(OUTAGE, f"faults={second}")
+    assert ([fault.id for fault in scenario.faults], list_codes(warnings)) == (["second"], ["W661"])
+
+
+def test_a_table_is_replaced_only_after_it_is_emptied():
+    weights = "governance.weights={JP: 2}"
+    scenario, warnings = read(WEIGHTED, weights)
+    assert resolve(scenario) == resolve(read(WEIGHTED.replace("GB: 1", "GB: 1, JP: 2"))[0])
+    assert list_codes(warnings) == ["W664"]
+    scenario, warnings = read(WEIGHTED, "governance.weights={}", weights)
+    assert (resolve(scenario), warnings) == (resolve(read(WEIGHTED.replace("EM: 3, GB: 1", "JP: 2"))[0]), [])
 
 
 def test_parties_without_usable_ids_are_merged_by_name(tmp_path):
@@ -286,10 +296,12 @@ def test_a_comparison_that_was_merged_by_the_old_rule_opens_with_the_cells_that_
         loader.parse_variants.cache_clear()
         loader._make_cell_loader.cache_clear()
 
+    monkeypatch.chdir(tmp_path)
     text = complete("consensus: {first_leader: JP}\nsweep: {consensus: [hub]}\ncompare: {seeds: 1}\n")
+    (tmp_path / "old.ipchain.yaml").write_text(text)
     with monkeypatch.context() as old_rule:
         old_rule.setattr(merging, "to_long_form", lambda node, _: node)
-        ipchain.compare(ipchain.load_text(text, "old.ipchain.yaml"), jobs=1).write(tmp_path / "old")
+        assert main(["run", "old.ipchain.yaml", "--jobs", "1", "-q"]) == 0
     clear_caches()
-    (cell,) = read_comparison(tmp_path / "old").cells.values()
+    (cell,) = read_comparison(tmp_path / "runs" / "old").cells.values()
     assert cell.consensus == read_protocol("protocol: hub")

@@ -201,19 +201,21 @@ def _load_as_run(text: ScenarioText, resolved_yaml: bytes, files: ResultFolder) 
     except ScenarioError:
         return load_stored(resolved_text)
 
-    settings = _strip_remarks(dump_resolved_yaml(scenario))
-    if settings == _strip_remarks(resolved_yaml.decode(errors="replace")):
+    settings = _list_setting_lines(dump_resolved_yaml(scenario))
+    if settings == _list_setting_lines(resolved_yaml.decode(errors="replace")):
         return scenario
     # The texts may differ merely because another release wrote the stored one.
     with suppress(ScenarioError):
         resolved_scenario = load_stored(resolved_text)
-        if _strip_remarks(dump_resolved_yaml(resolved_scenario)) != settings:
+        if _list_setting_lines(dump_resolved_yaml(resolved_scenario)) != settings:
             return resolved_scenario
     return scenario
 
 
-def _strip_remarks(resolved_yaml: str) -> list[str]:
-    return [line.partition(" #")[0].rstrip() for line in resolved_yaml.splitlines() if not line.startswith("#")]
+def _list_setting_lines(resolved_yaml: str) -> list[str]:
+    """List the lines without remarks, and without the captions of steps, which each release words in its own way."""
+    lines = (line for line in resolved_yaml.splitlines() if not line.lstrip().startswith(("#", "say:")))
+    return [line.partition(" #")[0].rstrip() for line in lines]
 
 
 def _keep_stored_metrics(scenario: Scenario, summary: ComparisonSummary) -> Scenario:

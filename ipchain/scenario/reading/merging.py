@@ -3,7 +3,8 @@
 1. Short forms are written out, so `consensus: pbft` changes only the protocol.
 2. Groups merge by key. A key replaces those that it excludes.
 3. Lists of groups merge by id: a complete entry replaces that of its id, and an incomplete one is merged into it.
-4. Any other value replaces the old one. So do a list whose entries lack ids, and `{}` at the end of a path.
+4. Any other value replaces the old one, and so does a list whose entries lack ids. At the end of a path, so do `{}`
+   and a list of complete entries: that is the only way to remove something.
 5. Last, a section whose model has changed loses the settings that the new model lacks.
 
 Whatever is lost is reported, unless the change is an empty list or group, which can only mean that.
@@ -160,6 +161,10 @@ class Merger:
         value = _normalise(value, shape)
         if old is None:
             self._note_new_value(value, shape, path)
+            return value
+        if _is_whole_list(value, shape):
+            advice = f"Repeat what should stay, or change one entry by its path, as in '{format_path(path)}.ID.KEY'."
+            self._report_replaced(find_dropped_values(old, value, shape, path), path, position, advice)
             return value
         self._report_kept_entries(old, value, shape, path, position)
         return self._merge(old, value, shape, path, position)
@@ -325,23 +330,17 @@ class Merger:
     def _report_kept_entries(
         self, old: Node, new: Node, shape: Shape | None, path: KeyPath, position: Position
     ) -> None:
-        """Warn if a table or list, which its author may have meant as the whole, is merged with further entries."""
+        """Warn if a table, which its author may have meant as the whole, is merged with further entries."""
         old_group = to_long_form(old, shape)
         is_table = isinstance(get_group_shape(shape), MappingOf) and shape is not _ASSUMED_FACTS
-        if is_table and isinstance(old_group, MapNode) and isinstance(new, MapNode):
-            names = [entry.key.text for entry in old_group.entries if find_entry(new, entry.key.text) is None]
-        elif isinstance(old, ListNode) and isinstance(new, ListNode) and lists_groups(shape) and _has_ids(new):
-            new_ids = {get_text(item, "id") for item in new.items}
-            old_names = (get_text(item, "id") or str(index) for index, item in enumerate(old.items))
-            names = [name for name in old_names if name not in new_ids]
-        else:
+        if not is_table or not isinstance(old_group, MapNode) or not isinstance(new, MapNode):
             return
 
-        if kept_names := [f"'{truncate(name)}'" for name in names if not name.startswith(NOTE_PREFIX)]:
+        old_keys = (entry.key.text for entry in old_group.entries if not entry.key.text.startswith(NOTE_PREFIX))
+        if kept_names := [f"'{truncate(key)}'" for key in old_keys if find_entry(new, key) is None]:
             name = format_path(path)
             message = f"'{name}' is merged, so it also keeps {format_short_list(kept_names)}"
-            empty_value = "[]" if isinstance(new, ListNode) else "{}"
-            advice = f"To replace it, set '{name}={empty_value}' first, or write a named variant."
+            advice = f"To replace it, set '{name}={{}}' first, or write a named variant."
             self._report.add(KEPT_ENTRIES_CODE, position, message, "", advice)
 
 
@@ -356,6 +355,14 @@ def _merge_facts(old: Node, new: Node) -> Node:
     if not isinstance(old_facts, MapNode) or not isinstance(new_facts, MapNode):
         return new
     return flatten_facts(MapNode(new.spot, (*old_facts.entries, *new_facts.entries)))
+
+
+def _is_whole_list(value: Node, shape: Shape | None) -> bool:
+    """Return whether the value at the end of a path is a list that can stand alone, and so replaces the old one."""
+    if not isinstance(value, ListNode) or shape is ASK.shape:
+        return False
+    item_shape = get_item_shape(shape)
+    return shape is PARTIES or (lists_groups(shape) and all(_is_complete(item, item_shape) for item in value.items))
 
 
 def _is_complete(node: Node, shape: Shape | None) -> bool:
