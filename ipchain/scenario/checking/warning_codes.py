@@ -37,6 +37,11 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W651": True,
     "W652": True,
     "W660": True,
+    "W661": True,
+    "W662": True,
+    "W663": True,
+    "W664": True,
+    "W665": True,
     "W666": False,  # the limit is judged as it always was
     "W668": True,
     "W669": True,
