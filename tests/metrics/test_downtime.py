@@ -1,6 +1,7 @@
 """Downtime and throughput on runs whose faults and load give their values."""
 
 import pytest
+from wording import wording
 
 import ipchain
 from ipchain.names import DAY, SECOND
@@ -67,6 +68,7 @@ def test_unobserved_time_leaves_a_limit_untested_only_if_all_of_it_would_break_t
     expect = [limit_downtime(at_most="4 s"), limit_downtime(below="4 s"), limit_downtime(above="4 s")]
     result = run(duration="8 s", consensus="pbft", faults=faults, expect=expect)
     assert list_findings(result, 3) == ["HOLDS", "NOT_TESTED", "DOES_NOT_HOLD"]
+    assert wording("observed.limit.add-request") in result.verdicts[1].observed
     assert (result.metrics["downtime"].total, result.metrics["downtime"].lower_bounds) == (0, ("total", "max"))
 
 

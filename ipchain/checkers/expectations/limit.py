@@ -112,7 +112,8 @@ class LimitChecker:
         observed = self._describe_reading(reading, self._describe_bounds(*self._scale_bounds(baseline.value)))
         observed = self._add_what_counts(observed)
         if finding is Finding.NOT_TESTED:
-            remedy = self._suggest_remedy(end)
+            is_unobserved = reading.is_open and not reading.unfinished
+            remedy = observation_sentence("limit.add-request") if is_unobserved else self._suggest_remedy(end)
             observed = observation_sentence("limit.undecided", observed=observed, remedy=remedy)
         if finding is not Finding.DOES_NOT_HOLD:
             return CheckResult(finding, observed, reading.samples)
@@ -192,6 +193,9 @@ class LimitChecker:
     def _describe_reading(self, reading: Reading, bound: str) -> str:
         assert reading.value is not None, reading
         facts = {"value": self._with_unit(reading.value), "bound": bound, "samples": reading.samples}
+        if reading.is_open and reading.possible_range is not None and not reading.unfinished:
+            _, highest_value = reading.possible_range
+            return observation_sentence("limit.unobserved", highest=self._with_unit(highest_value), **facts)
         if to_metric_reading(ALL_METRICS[self._check.metric], reading).is_lower_bound:
             return observation_sentence("limit.lower-bound", unfinished=reading.unfinished, **facts)
         if reading.is_open and reading.possible_range is not None:
