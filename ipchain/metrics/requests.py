@@ -233,6 +233,9 @@ def get_request_tracker(folds: Folds) -> RequestTracker:
 
 NO_SAMPLE: Final = -1
 
+_VERBS_WITHOUT_CLIENT: Final = frozenset({"propose", "vote", "import"})
+"""The requests of generated motions and of imported registers."""
+
 WaitEnd = Callable[[RequestTimeline], Micros | None]
 """Returns when a request's wait was over: None if it is still open, and `NO_SAMPLE` if the request does not count."""
 
@@ -253,8 +256,8 @@ def find_time_committed_everywhere(request: RequestTimeline) -> Micros | None:
 
 
 def find_reply_time(request: RequestTimeline) -> Micros | None:
-    """Return when the client had a reply, even a refusal. A step has no client."""
-    return NO_SAMPLE if request.is_step else request.replied_at
+    """Return when the client had a reply, even a refusal. Only the load has clients."""
+    return NO_SAMPLE if request.is_step or request.verb in _VERBS_WITHOUT_CLIENT else request.replied_at
 
 
 WAIT_ENDS: Final[Mapping[str, WaitEnd]] = {

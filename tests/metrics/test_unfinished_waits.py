@@ -222,3 +222,12 @@ def test_a_slow_network_hides_no_wait_that_outlasts_all_others():
     result = run(STORY, {"metric": "time_to_final", "stat": "max", "below": "10 s"}, **keys)
     assert result.request_counts.pending == 1
     assert list_findings(result) == ["DOES_NOT_HOLD"]
+
+
+@pytest.mark.slow
+def test_generated_ballots_wait_for_no_response():
+    keys = {"offices": 4, "consensus": "hub", "duration": "20 s", "load": {"rate": "1 / s", "until": "5 s"}}
+    keys |= {"clients": {"delay": "10 ms"}, "motions": {"rate": "1 / s", "arrivals": "evenly-spaced", "until": "3 s"}}
+    result = ipchain.run(ipchain.load(keys), keep_messages=False)
+    assert result.metrics["motions_adopted"].samples
+    assert result.metrics["response_time"].unfinished == 0
