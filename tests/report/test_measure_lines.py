@@ -6,6 +6,7 @@ from wording import wording
 import ipchain
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.names import SECOND
 from ipchain.report.measures import describe_measures
 
 IDLE = "ipchain: 1\ntitle: Idle\noffices: [EM, GB, JP, US]\nconsensus: hub\nduration: 3 s\n"
@@ -37,9 +38,9 @@ UNOBSERVED = "downtime not observed during a fault without requests"
     ("faults", "downtime"),
     [
         ("", "no downtime"),
-        ("{at: 3 s, for: 2 s, crash: EM}", "downtime 2 s (worst office: EM, 2 s)"),
+        ("{at: 3 s, for: 2 s, crash: EM}", "downtime 2 s"),
         ("{at: 500 ms, for: 2 s, crash: US}", "no downtime (worst office: US, 2 s)"),
-        ("{at: 3 s, crash: all}", "downtime at least 5 s (worst office: EM, 5 s)"),
+        ("{at: 3 s, crash: all}", "downtime at least 5 s"),
     ],
 )
 def test_the_consensus_line_has_the_account_and_the_downtime(faults, downtime):
@@ -117,5 +118,12 @@ def test_an_unanswered_act_is_counted_beside_the_share_that_ignores_it():
 
 def test_a_crash_that_waits_for_its_moment_is_an_outage_only_from_then():
     fault = "{at: 0 s, for: 3 s, crash: {office: EM, when: after-persist}}"
-    line = lines_of(f"{ONE_FILING.replace('hub', 'pbft')}faults: [{fault}]\n")["consensus"]
-    assert line.split("; ")[2].endswith("(worst office: EM, 2.3 s)")
+    result = run(ipchain.load(f"{ONE_FILING.replace('hub', 'pbft')}faults: [{fault}]\n").value)
+    (since_us, _), *_ = RunFacts(result).service.find_downtime("EM").periods
+    assert since_us >= SECOND
+
+
+def test_the_consensus_line_names_an_office_that_was_down_much_longer_than_the_ledger():
+    faults = "faults: [{at: 3 s, for: 1 s, crash: EM}, {at: 2 s, for: 11 s, crash: US}]\n"
+    line = lines_of(ONE_FILING.replace("8 s", "15 s") + faults)["consensus"]
+    assert line.split("; ")[2] == "downtime 1 s (worst office: US, 11 s)"

@@ -4,6 +4,7 @@ import json
 import re
 
 import pytest
+from wording import wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -12,7 +13,7 @@ pytestmark = pytest.mark.slow
 
 HEAD = "ipchain: 1\ntitle: Scale\noffices: 4\nconsensus: hub\nduration: 12 s\n"
 LOAD = "load: {rate: 0.5/s, until: 10 s}\n"
-NOTE = "differ in offered load"
+NOTE, _ = wording("compared.loads-differ", rates="RATES").split("RATES")
 GAIN = re.compile(r"throughput in entries per second (rose|fell)|factor")
 
 
