@@ -27,7 +27,7 @@ A version of the generator is called a draw. A numbered draw never changes, so a
   several of its timeouts.
 - The default, `latest`, is not pinned: it has all of draw 6, under the newest law, and adds `late_messages`,
   `slow_links`, `pipeline_gaps`, and the dealings of 2027-03 in the stories. One schedule in eight has
-  `independent_execution`.
+  `independent_execution`. The name of a user's protocol does not affect its schedules.
 
 `fault_kinds` draws the faults, and `tuning` the protocol settings.
 """
@@ -124,6 +124,15 @@ def get_law_of_draw(draw: Draw) -> str:
 def _get_base_law(draw: Draw) -> str:
     """Return the edition of the law for all other schedules."""
     return NEWEST_EDITION if draw == "latest" else EDITION_2026
+
+
+def _create_stream(model: str, seed: int, draw: Draw, feature: str = "") -> RandomStream:
+    """Create the random stream of one feature of a schedule.
+
+    In `latest` all plugins share their streams, so that a failing seed also tests a fixed copy of another name.
+    """
+    family = "plugin" if draw == "latest" and model not in get_args(ModelName) else model
+    return RandomStream(seed, f"fuzz:{family}:{feature}" if feature else f"fuzz:{family}")
 
 
 CONTESTED: Final = RightId("contested")
@@ -308,10 +317,10 @@ def draw_schedule(
     It has `non_validators` more offices, which never take part in consensus.
     """
     # Each feature has its own random stream, so that a change to one leaves the others as they are.
-    rng = RandomStream(seed, f"fuzz:{model}")
-    acts_rng = RandomStream(seed, f"fuzz:{model}:acts")
-    story_rng = RandomStream(seed, f"fuzz:{model}:story")
-    byzantine_rng = RandomStream(seed, f"fuzz:{model}:liars")
+    rng = _create_stream(model, seed, draw)
+    acts_rng = _create_stream(model, seed, draw, "acts")
+    story_rng = _create_stream(model, seed, draw, "story")
+    byzantine_rng = _create_stream(model, seed, draw, "liars")
 
     # The consortium. Real offices are never shown as Byzantine.
     is_bft = MODELS[model].trust == "may lie"
@@ -345,7 +354,7 @@ def draw_schedule(
     faults = draw_storm(rng, fault_targets, storm_us)
     if loss:
         faults = (*faults, build_fault("weak-lines", "lose", MessageFault(loss), 0, storm_us))
-    silence_rng = RandomStream(seed, f"fuzz:{model}:silences")
+    silence_rng = _create_stream(model, seed, draw, "silences")
     if silence_rng.happens(1, 8):
         faults = (*faults, *draw_total_outages(silence_rng, timing, storm_us))
 
@@ -359,7 +368,7 @@ def draw_schedule(
         load=(build_filing_load(rate, offices, 0, storm_us),),
         faults=faults,
     )
-    window_us = 0 if draw == 1 else RandomStream(seed, f"fuzz:{model}:relay").choose(_RELAY_WINDOWS_US)
+    window_us = 0 if draw == 1 else _create_stream(model, seed, draw, "relay").choose(_RELAY_WINDOWS_US)
     scenario = replace(
         _with_offices(scenario, offices, draw),
         parties=(Party(_OWNER, "Ann", offices[0]),),
@@ -368,21 +377,21 @@ def draw_schedule(
 
     # Motions, and concurrent assignments of one right.
     probe_office = rng.choose(offices)
-    scenario = _with_governance(scenario, model, non_validators, storm_us, probe_office)
-    contention_rng = RandomStream(seed, f"fuzz:{model}:contention")
+    scenario = _with_governance(scenario, model, draw, non_validators, storm_us, probe_office)
+    contention_rng = _create_stream(model, seed, draw, "contention")
     if MODELS[model].confirms and contention_rng.happens(1, 4):
         scenario = with_contested_right(scenario, contention_rng, storm_us)
     if draw == 1:
         return maybe_with_byzantine_offices(
-            _with_healing(scenario, model, fault_targets, probe_office), byzantine_rng, always=liars
+            _with_healing(scenario, model, draw, fault_targets, probe_office), byzantine_rng, always=liars
         )
 
     # Legal acts, and the healing.
     if has_acts:
         scenario = add_random_acts(scenario, acts_rng, probe_office)
-    scenario = _with_occasions(scenario, model, fault_targets, probe_office)
+    scenario = _with_occasions(scenario, model, draw, fault_targets, probe_office)
     if not any(fault.id.startswith(OUTSIDE_CORE_PREFIX) for fault in scenario.faults):
-        scenario = _with_whole_core(scenario, fault_targets.timing, RandomStream(seed, f"fuzz:{model}:whole"))
+        scenario = _with_whole_core(scenario, fault_targets.timing, _create_stream(model, seed, draw, "whole"))
     if has_story:
         outside_core = {fault.id.removeprefix(OUTSIDE_CORE_PREFIX) for fault in scenario.faults}
         core = [office for office in offices if office not in outside_core]
@@ -413,12 +422,12 @@ def draw_schedule(
     scenario = replace(scenario, expect=expectations)
     byzantine_scenario = maybe_with_byzantine_offices(scenario, byzantine_rng)
     if byzantine_scenario is scenario:
-        certificate_rng = RandomStream(seed, f"fuzz:{model}:certificates")
+        certificate_rng = _create_stream(model, seed, draw, "certificates")
         byzantine_scenario = _with_changed_messages(scenario, certificate_rng, always=liars)
     if is_custom_bft:
         return with_custom_protocol_attacks(byzantine_scenario, fault_targets, storm_us)
     if is_at_least(draw, 3):
-        return _with_false_certificates(byzantine_scenario, RandomStream(seed, f"fuzz:{model}:false"))
+        return _with_false_certificates(byzantine_scenario, _create_stream(model, seed, draw, "false"))
     return byzantine_scenario
 
 
@@ -447,16 +456,16 @@ def _draw_storm_length_and_load(
 
 
 def _with_governance(
-    scenario: Scenario, model: ModelName, non_validators: int, storm_us: Micros, probe_office: OfficeId
+    scenario: Scenario, model: ModelName, draw: Draw, non_validators: int, storm_us: Micros, probe_office: OfficeId
 ) -> Scenario:
     """Add the non-validators if there are any. Otherwise add motions or membership changes to half of the schedules."""
-    motion_rng = RandomStream(scenario.seed, f"fuzz:{model}:motions")
+    motion_rng = _create_stream(model, scenario.seed, draw, "motions")
     if non_validators:
         return with_non_validators(scenario, motion_rng, non_validators, storm_us, probe_office)
     if not motion_rng.happens(1, 2):
         return scenario
 
-    membership_rng = RandomStream(scenario.seed, f"fuzz:{model}:members")
+    membership_rng = _create_stream(model, scenario.seed, draw, "members")
     if MODELS[model].next_epoch is not None and membership_rng.happens(3, 5):
         return with_changing_members(scenario, membership_rng, MODELS[model].smallest, storm_us, probe_office)
     return with_motions(scenario, motion_rng, storm_us, probe_office)
@@ -510,7 +519,7 @@ def maybe_draw_non_validator_schedule(model: ModelName, seed: int, *, liars: boo
     Where a validator is Byzantine, one of these members may be too. There is no such schedule for a user's protocol,
     nor for a hub, which always has such members.
     """
-    rng = RandomStream(seed, f"fuzz:{model}:non-validators")
+    rng = _create_stream(model, seed, draw, "non-validators")
     if model == "hub" or model not in get_args(ModelName) or not rng.happens(1, 5):
         return None
 
@@ -531,7 +540,7 @@ def maybe_draw_history_schedule(
 
     With `liars`, only a user's protocol gets one.
     """
-    if not RandomStream(seed, f"fuzz:{model}:has-history").happens(1, 10) or not list_histories(model):
+    if not _create_stream(model, seed, draw, "has-history").happens(1, 10) or not list_histories(model):
         return None
     if liars and model in get_args(ModelName):
         return None
@@ -539,7 +548,7 @@ def maybe_draw_history_schedule(
     if not liars:
         return scenario
 
-    rng = RandomStream(seed, f"fuzz:{model}:history-liar")
+    rng = _create_stream(model, seed, draw, "history-liar")
     office = rng.choose(scenario.consensus.members[1:])
     # With a single behaviour, the office often takes part in every step, as the history needs.
     behaviours = (rng.choose(tuple(TYPE_DRIVEN_ATTACKS)),)
@@ -550,7 +559,7 @@ def maybe_draw_history_schedule(
 
 def draw_history_schedule(model: ModelName, seed: int, draw: Draw = LATEST_DRAW) -> Scenario:
     """Draw a schedule with one of the `histories` in place of the storm. All offices recover."""
-    rng = RandomStream(seed, f"fuzz:{model}:history")
+    rng = _create_stream(model, seed, draw, "history")
     history = rng.choose(list_histories(model))
     extra_offices = rng.choose((1, 2) if history is with_interrupted_changes else (0, 0, 0, 1))
     return _build_history_schedule(model, seed, rng, history, extra_offices, draw)
@@ -561,7 +570,7 @@ def maybe_draw_leader_change_schedule(model: ModelName, seed: int, draw: Draw = 
 
     Where no other history fits the protocol, every second seed has one.
     """
-    rng = RandomStream(seed, f"fuzz:{model}:leader-changes")
+    rng = _create_stream(model, seed, draw, "leader-changes")
     if model == "hub" or not rng.happens(1, 5 if list_histories(model) else 2):
         return None
     extra_offices = rng.choose((0, 0, 0, 0, 1, 2, 2) if MODELS[model].smallest < 4 else (0, 0, 0, 1))
@@ -573,7 +582,7 @@ def maybe_draw_late_message_schedule(model: ModelName, seed: int) -> Scenario | 
 
     Where no other history fits the protocol, one seed in three has one.
     """
-    rng = RandomStream(seed, f"fuzz:{model}:late-messages")
+    rng = _create_stream(model, seed, LATEST_DRAW, "late-messages")
     if model == "hub" or not rng.happens(1, 7 if list_histories(model) else 3):
         return None
     extra_offices = rng.choose((0, 0, 1, 2, 2) if MODELS[model].smallest < 4 else (0, 0, 0, 1))
@@ -594,7 +603,7 @@ def _build_history_schedule(
     targets = FaultTargets(offices, MODELS[model].tolerated(len(offices)), timing)
     scenario = history(scenario, rng, targets)
     has_bare_quorum = history is with_leader_changes and rng.happens(3, 4)
-    scenario = _with_healing(scenario, model, targets, offices[0], recover="fewest" if has_bare_quorum else "all")
+    scenario = _with_healing(scenario, model, draw, targets, offices[0], recover="fewest" if has_bare_quorum else "all")
     guarantees = () if history is with_lost_disk else ("honest-proofs-hold", MESSAGES_KEEP_RULES)
     return replace(scenario, expect=(*scenario.expect, *map(_expect_always, guarantees)))
 
@@ -604,7 +613,7 @@ def maybe_draw_slow_link_schedule(model: ModelName, seed: int) -> Scenario | Non
 
     There is none for a user's protocol, whose timeouts cannot be fitted to the links.
     """
-    rng = RandomStream(seed, f"fuzz:{model}:slow-links")
+    rng = _create_stream(model, seed, LATEST_DRAW, "slow-links")
     if model not in get_args(ModelName) or not rng.happens(1, 7):
         return None
 
@@ -619,7 +628,7 @@ def maybe_draw_slow_link_schedule(model: ModelName, seed: int) -> Scenario | Non
 
     targets = FaultTargets(offices, MODELS[model].tolerated(len(offices)), timing)
     scenario = slow_links.with_large_filings(scenario, rng, targets, filing_bytes)
-    scenario = _with_healing(scenario, model, targets, rng.choose(offices))
+    scenario = _with_healing(scenario, model, LATEST_DRAW, targets, rng.choose(offices))
     guarantees = ("honest-proofs-hold",) if model == "hub" else ("honest-proofs-hold", MESSAGES_KEEP_RULES)
     return replace(scenario, expect=(*scenario.expect, *map(_expect_always, guarantees)))
 
@@ -633,7 +642,7 @@ def maybe_with_pipeline_gap(scenario: Scenario) -> Scenario:
     has_calm_ending = any(expectation.id in {STEADY_LEADER, _ALL_AGREE} for expectation in scenario.expect)
     if model not in get_args(ModelName) or has_calm_ending:
         return scenario
-    rng = RandomStream(scenario.seed, f"fuzz:{model}:pipeline-gap")
+    rng = _create_stream(model, scenario.seed, LATEST_DRAW, "pipeline-gap")
     if model != "pbft" and not rng.happens(1, 8):
         return scenario
 
@@ -662,13 +671,16 @@ def _expects_steady_leader(scenario: Scenario) -> bool:
     return any(expectation.id == STEADY_LEADER for expectation in scenario.expect)
 
 
-def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets, probe_office: OfficeId) -> Scenario:
+def _with_occasions(
+    scenario: Scenario, model: ModelName, draw: Draw, targets: FaultTargets, probe_office: OfficeId
+) -> Scenario:
     """Add one of the `occasions` to half of the schedules, and then the healing to all."""
-    rng = RandomStream(scenario.seed, f"fuzz:{model}:occasions")
+    rng = _create_stream(model, scenario.seed, draw, "occasions")
     roll = rng.below(8)
     storm_us = scenario.duration_us
     if roll == 0 and model != "hub":
-        return _with_steady_leader(occasions.with_calm_network(scenario, rng, targets), model, targets, probe_office)
+        calm_scenario = occasions.with_calm_network(scenario, rng, targets)
+        return _with_steady_leader(calm_scenario, model, draw, targets, probe_office)
     if roll == 1:
         scenario = occasions.with_deaf_office(scenario, rng, targets)
     elif roll == 2:
@@ -682,11 +694,11 @@ def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets,
     if roll in {2, 3} and isinstance(settings, RaftSettings) and rng.happens(2, 3):
         # Without these guards, elections follow each other and an old leader does not step down.
         unguarded_settings = replace(settings, pre_vote=rng.happens(1, 3), check_quorum=False)
-        healed_scenario = _with_healing(scenario, model, targets, probe_office, recover="all")
+        healed_scenario = _with_healing(scenario, model, draw, targets, probe_office, recover="all")
         return replace(healed_scenario, consensus=replace(healed_scenario.consensus, settings=unguarded_settings))
 
     # One in four of the offices outside the core stays up instead, but receives nothing.
-    healed_scenario = _with_healing(scenario, model, targets, probe_office)
+    healed_scenario = _with_healing(scenario, model, draw, targets, probe_office)
     faults = []
     for old_fault in healed_scenario.faults:
         if old_fault.id.startswith(OUTSIDE_CORE_PREFIX) and rng.happens(1, 4):
@@ -730,10 +742,10 @@ def _with_whole_core(scenario: Scenario, timing: ConsortiumTiming, rng: RandomSt
 
 
 def _with_steady_leader(
-    scenario: Scenario, model: ModelName, targets: FaultTargets, probe_office: OfficeId
+    scenario: Scenario, model: ModelName, draw: Draw, targets: FaultTargets, probe_office: OfficeId
 ) -> Scenario:
     """Heal every office, and expect the leader to stay: throughout, or after a storm once the backlog is gone."""
-    healed_scenario = _with_healing(scenario, model, targets, probe_office, recover="all")
+    healed_scenario = _with_healing(scenario, model, draw, targets, probe_office, recover="all")
     has_storm = len(scenario.faults) > 1
     steady_leader = replace(_expect_always(STEADY_LEADER), after="core-goes-on" if has_storm else None)
     last_us = healed_scenario.steps[-1].at_us or 0
@@ -757,6 +769,7 @@ _Recovery = Literal["all", "some", "fewest"]
 def _with_healing(
     scenario: Scenario,
     model: ModelName,
+    draw: Draw,
     fault_targets: FaultTargets,
     probe_office: OfficeId,
     *,
@@ -766,7 +779,7 @@ def _with_healing(
 
     The core must make progress while the other offices stay faulty. Sometimes all are healed at the end.
     """
-    rng = RandomStream(scenario.seed, f"fuzz:{model}:core")
+    rng = _create_stream(model, scenario.seed, draw, "core")
     healed_us = scenario.duration_us
     timing = fault_targets.timing
     consensus_settings = scenario.consensus.settings
@@ -795,7 +808,7 @@ def _with_healing(
         end_us += within_us
         expectations.append(_expect_agreement(within_us))
     if not outages:
-        guard_rng = RandomStream(scenario.seed, f"fuzz:{model}:guards")
+        guard_rng = _create_stream(model, scenario.seed, draw, "guards")
         consensus_settings = with_random_raft_guards(consensus_settings, guard_rng)
     return replace(
         scenario,
