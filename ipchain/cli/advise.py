@@ -56,14 +56,16 @@ def advise(
 
     printer = RunPrinter(output, alone=False)
     stopwatch = Stopwatch()
+    cache = RunCache(build_cache_path(needs.name, runs))
     with treat_termination_as_interrupt(), open_progress_display(printer, "advising") as on_progress:
         result = search.advise(
             needs if seed is None else replace(needs, seed=seed),
             where=WorkerPool(jobs, scheduler or None),
-            cache=RunCache(build_cache_path(needs.name, needs.source, runs)),
+            cache=cache,
             fresh=fresh,
             progress=on_progress,
         )
+    cache.prune()
 
     invocation = stopwatch.build_invocation("ipchain", *sys.argv[1:])
     seed_option = () if seed is None else ("--seed", str(seed))

@@ -1,12 +1,11 @@
 """`ipchain run` for a scenario with a `compare` section: run every cell (combination of settings) with every seed.
 
 The result is one table, one folder and one exit code. Runs are cached in `.finished` as they finish, so the same
-command resumes after an interruption, and a command with more seeds runs only the new ones.
+command resumes after an interruption, and after an edit it runs only what is new or changed.
 
 `ipchain.experiment.comparisons.comparison` does the running, and `ipchain.report.comparison.folder` the saving.
 """
 
-import hashlib
 import os
 import shlex
 import sys
@@ -51,7 +50,6 @@ from ipchain.report.junit import add_wall_time
 from ipchain.report.markdown import describe_differences
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.summary import ASSUMED_LAW_NOTE
-from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.sentence import Section
@@ -176,9 +174,7 @@ def _run_and_save(
     Return the comparison, what was saved, and the elapsed time. Raises ComputerError and InvariantViolation.
     """
     stopwatch = Stopwatch()
-    cache = RunCache(
-        build_cache_path(planned.scenario.name, select_source_to_store(planned.scenario), settings.runs_folder)
-    )
+    cache = RunCache(build_cache_path(planned.scenario.name, settings.runs_folder))
     # Concurrent live runs would delay one another.
     default_jobs = None if settings.transport == "simulated" else 1
     comparison = compare(
@@ -198,6 +194,7 @@ def _run_and_save(
         progress=on_progress,
         reader=build_short_reply,
     )
+    cache.prune()
 
     staging_folder = settings.runs_folder / f".{slugify(planned.scenario.name, MAX_NAME_LENGTH)}.kept"
     try:
@@ -255,10 +252,9 @@ def format_comparison_command(planned: PlannedComparison, settings: RunSettings)
     return shlex.join(arguments)
 
 
-def build_cache_path(name: str, source: bytes, runs: Path) -> Path:
-    """Return the path of the cache file. There is one per scenario text and code version, which keeps it small."""
-    input_hash = hashlib.sha256(source + code_sha256().encode()).hexdigest()[:12]
-    return runs / CACHE_FOLDER / f"{slugify(name, MAX_NAME_LENGTH - 13)}-{input_hash}.jsonl"
+def build_cache_path(name: str, runs: Path) -> Path:
+    """Return the path of the cache file. There is one per scenario name and code version."""
+    return runs / CACHE_FOLDER / f"{slugify(name, MAX_NAME_LENGTH - 13)}-{code_sha256()[:12]}.jsonl"
 
 
 def _save_full_runs(

@@ -152,7 +152,6 @@ def test_finished_runs_are_not_played_again(tmp_path, whole, monkeypatch):
 def test_another_scenario_or_program_takes_nothing_from_the_cache(tmp_path, monkeypatch):
     cache = tmp_path / "runs.jsonl"
     compare(small(), where=ONE, cache=RunCache(cache), seeds=[1])
-    assert compare(small(TEXT + "# a remark\n"), where=ONE, cache=RunCache(cache), seeds=[1]).new_run_count == 4
     assert compare(small(overrides=("duration=31 s",)), where=ONE, cache=RunCache(cache), seeds=[1]).new_run_count == 4
     assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], signatures="ed25519").new_run_count == 4
     for module in ("comparison", "comparison_run"):

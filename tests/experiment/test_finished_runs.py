@@ -7,11 +7,11 @@ import pytest
 
 from ipchain.errors import ComputerError
 from ipchain.experiment.comparisons.finished_runs import (
+    MAX_VERSIONS,
     DamagedRecord,
     Finding,
     FinishedRun,
     RunCache,
-    compute_cache_key,
     decode_cache_line,
     encode_cache_line,
 )
@@ -72,22 +72,6 @@ def test_a_record_without_its_seal_checked_would_pass():
     assert msgspec.convert(raw, FinishedRun).findings[0].word == "does-not-hold"
     with pytest.raises(DamagedRecord):
         decode_cache_line(changed, "here")
-
-
-def test_keys_depend_on_every_value_and_not_on_their_order():
-    assert compute_cache_key(a=1, b=[2]) == compute_cache_key(b=[2], a=1)
-    assert (
-        len(
-            {
-                compute_cache_key(a=1),
-                compute_cache_key(a=2),
-                compute_cache_key(b=1),
-                compute_cache_key(a="1"),
-                compute_cache_key(a=[1]),
-            }
-        )
-        == 5
-    )
 
 
 # ---- the shelf ----------------------------------------------------------------------------------
@@ -154,3 +138,30 @@ def test_without_a_file_runs_are_kept_for_the_moment():
     cache = RunCache(None)
     cache.put("k", run())
     assert cache.get("k") == run()
+
+
+def test_pruning_keeps_the_used_and_the_newest_versions_of_each_run(tmp_path):
+    path = tmp_path / "runs.jsonl"
+    versions = [f"version-{number}" for number in range(MAX_VERSIONS + 2)]
+    lines = [encode_cache_line("other-seed", run(2)), *(encode_cache_line(key, run(1)) for key in versions)]
+    path.write_bytes(b"".join(lines))
+    cache = RunCache(path)
+    cache.get(versions[0])
+    RunCache(path).put("of-another-command", run(3))
+
+    cache.prune()
+
+    pruned = RunCache(path)
+    assert [key for key in versions if pruned.get(key) is None] == versions[1:3]
+    assert (pruned.get("other-seed"), pruned.get("of-another-command")) == (run(2), run(3))
+
+
+def test_pruning_drops_the_line_of_a_replaced_run(tmp_path):
+    path = tmp_path / "runs.jsonl"
+    cache = RunCache(path)
+    cache.put("key", run(1))
+    cache.put("key", run(1, stalled=True))
+
+    cache.prune()
+
+    assert path.read_bytes() == encode_cache_line("key", run(1, stalled=True))

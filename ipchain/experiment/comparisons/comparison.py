@@ -3,8 +3,8 @@
 Runs are ordered by seed: seed 1 in every cell, then seed 2. A comparison that stops early therefore still has paired
 samples.
 
-Finished runs go into a cache at once and are not repeated. A different trace from the same code and inputs is a bug in
-ipchain.
+Finished runs go into a cache at once and are not repeated. Without plugins, a different trace from the same code and
+inputs is a bug in ipchain.
 
 Not here: verdicts (`tally`), estimates and differences (`estimates`), files (`report`).
 """
@@ -23,7 +23,15 @@ from ipchain.experiment.comparisons.comparison_run import (
     hash_resolved_scenario,
     list_cell_questions,
 )
-from ipchain.experiment.comparisons.finished_runs import DamagedRecord, Finding, FinishedRun, RunCache, Word
+from ipchain.experiment.comparisons.finished_runs import (
+    DamagedRecord,
+    Finding,
+    FinishedRun,
+    RunCache,
+    Word,
+    record_sha256,
+)
+from ipchain.experiment.comparisons.run_inputs import hash_run_inputs
 from ipchain.experiment.comparisons.tally import (
     Asked,
     Check,
@@ -211,11 +219,18 @@ def compare(
         cache = RunCache(None)
     expectations = {name: list_expectations(cell, strict=strict) for name, cell in selected_cells.items()}
     collector = _RunCollector(
-        expectations, strict=strict, fail_fast=fail_fast, cache=cache, fresh=fresh, progress=progress
+        expectations,
+        strict=strict,
+        fail_fast=fail_fast,
+        cache=cache,
+        fresh=fresh,
+        has_plugins=bool(scenario.plugins),
+        progress=progress,
     )
 
     scenario_text = to_scenario_text(scenario, allow_large=allow_large)
     data_digests = {name: hash_resolved_scenario(cell) for name, cell in selected_cells.items()}
+    input_digests = {name: hash_run_inputs(cell) for name, cell in selected_cells.items()}
     planned_runs = [(name, seed) for seed in common_seeds for name in selected_cells]
     for name in selected_cells:
         additional_seeds = plan.seeds_of(name, common_seeds)[len(common_seeds) :]
@@ -235,6 +250,7 @@ def compare(
             speed=speed,
             question_reader=reader if list_cell_questions(selected_cells[name]) else None,
             omits_opening_election=compares_models,
+            inputs_digest=input_digests[name],
         )
         for name, seed in planned_runs
     ]
@@ -344,6 +360,7 @@ class _RunCollector:
         fail_fast: bool,
         cache: RunCache,
         fresh: bool,
+        has_plugins: bool,
         progress: Callable[[Standing], None] | None,
     ) -> None:
         self.runs: list[FinishedRun] = []
@@ -353,6 +370,7 @@ class _RunCollector:
         self._fail_fast = fail_fast
         self._cache = cache
         self._fresh = fresh
+        self._has_plugins = has_plugins
         self._progress = progress
         self._total = 0
 
@@ -388,15 +406,22 @@ class _RunCollector:
         return "budget" if gate.is_late else "failed"
 
     def _add_new_run(self, task: RunTask, run: FinishedRun) -> None:
-        cached_run = self._cache.get(task.cache_key)
         # A run that exceeded its time budget is neither cached nor compared: it may finish next time.
         if run.is_whole:
-            if cached_run is None:
-                self._cache.put(task.cache_key, run)
-            elif cached_run.is_whole and cached_run.trace_sha256 != run.trace_sha256:
-                raise InvariantViolation("run.same-seed-same-trace", cell=run.cell, seed=run.seed)
+            self._store_run(task, run)
         self.new_run_count += 1
         self._add_run(run)
+
+    def _store_run(self, task: RunTask, run: FinishedRun) -> None:
+        """Cache a run, in place of an earlier one with the same key. A plugin may read what no key covers."""
+        key = task.cache_key
+        cached_run = self._cache.get(key)
+        if cached_run is not None and record_sha256(cached_run) == record_sha256(run):
+            return
+        has_other_trace = cached_run is not None and cached_run.trace_sha256 != run.trace_sha256
+        if has_other_trace and not self._has_plugins:
+            raise InvariantViolation("run.same-seed-same-trace", cell=run.cell, seed=run.seed)
+        self._cache.put(key, run)
 
     def _add_run(self, run: FinishedRun) -> None:
         self.runs.append(run)

@@ -7,6 +7,8 @@ checksum, and is synced before its run counts as done. A truncated or changed li
 import errno
 import hashlib
 import os
+from collections import Counter
+from contextlib import suppress
 from fractions import Fraction
 from pathlib import Path
 from typing import Any, Final, Literal
@@ -24,6 +26,9 @@ from ipchain.names import Micros
 from ipchain.sentences.localized import LocalizedText
 
 FORMAT: Final = "ipchain.finished-run/1"
+
+MAX_VERSIONS: Final = 8
+"""How many runs of one cell and seed survive pruning, so that an edit can be undone without a rerun."""
 
 Word = Literal["holds", "does-not-hold", "not-tested"]
 EndedWord = Literal["completed", "interrupted", "budget", "halted", "late"]
@@ -155,11 +160,6 @@ def record_sha256(run: FinishedRun) -> str:
     return hashlib.sha256(msgspec.json.encode(run, order="deterministic")).hexdigest()
 
 
-def compute_cache_key(**inputs: Any) -> str:
-    """Compute the hexadecimal digest of a run's inputs, which are plain values. Their order does not matter."""
-    return hashlib.sha256(msgspec.json.encode(inputs, order="deterministic")).hexdigest()
-
-
 def encode_cache_line(key: str, run: FinishedRun) -> bytes:
     """Encode a run as one line of JSON, with its key and a checksum of both."""
     raw = msgspec.json.encode(run)
@@ -193,6 +193,8 @@ class RunCache:
         self.path = path
         self.damaged_records: tuple[DamagedRecord, ...] = ()
         self._runs: dict[str, FinishedRun] = {}
+        self._used_keys: set[str] = set()
+        self._line_count = 0
         if path is not None:
             self._read(path)
 
@@ -201,11 +203,13 @@ class RunCache:
 
     def get(self, key: str) -> FinishedRun | None:
         """Return the run with this key, or None if it is not cached."""
+        self._used_keys.add(key)
         return self._runs.get(key)
 
     def put(self, key: str, run: FinishedRun) -> None:
         """Store a run durably. Raises ComputerError."""
-        self._runs[key] = run
+        self._used_keys.add(key)
+        self._add(key, run)
         if self.path is None:
             return
         try:
@@ -220,6 +224,34 @@ class RunCache:
                 os.close(descriptor)
         except OSError as error:
             raise ComputerError(f"cannot keep a finished run in {self.path}: {error.strerror}") from error
+
+    def prune(self) -> None:
+        """Keep `MAX_VERSIONS` runs of each cell and seed: those that were just used, and then the newest.
+
+        So a command with fewer seeds or cells never costs the runs of the others.
+        """
+        if self.path is None or len(self._select_runs_to_keep()) == self._line_count:
+            return
+        with suppress(ComputerError):  # a file that cannot be pruned is still valid
+            self._read(self.path)  # another command may have added runs
+            self._runs = self._select_runs_to_keep()
+            self._rewrite_file(self.path)
+
+    def _select_runs_to_keep(self) -> dict[str, FinishedRun]:
+        keys = sorted(self._runs, key=self._used_keys.__contains__)
+        version_counts = Counter((run.cell, run.seed) for run in self._runs.values())
+        runs = {}
+        for key in keys:
+            run = self._runs[key]
+            if version_counts[run.cell, run.seed] > MAX_VERSIONS:
+                version_counts[run.cell, run.seed] -= 1
+            else:
+                runs[key] = run
+        return runs
+
+    def _add(self, key: str, run: FinishedRun) -> None:
+        self._runs[key] = run
+        self._line_count += 1
 
     @staticmethod
     def _find_separator(descriptor: int) -> bytes:
@@ -238,6 +270,7 @@ class RunCache:
         except OSError as error:
             raise ComputerError(f"cannot read {path}: {error.strerror}") from error
 
+        self._line_count = 0
         damaged: list[DamagedRecord] = []
         for number, line in enumerate(lines, 1):
             if not line:
@@ -247,17 +280,18 @@ class RunCache:
             except DamagedRecord as error:
                 damaged.append(error)
                 continue
-            self._runs[key] = run
+            self._add(key, run)
 
         self.damaged_records = tuple(damaged)
         if damaged:
-            self._rewrite_file(path)
+            self._rewrite_file(path)  # so that they are reported only once
 
     def _rewrite_file(self, path: Path) -> None:
-        """Rewrite the file without damaged lines, so that they are reported only once."""
+        """Replace the file with one line for each run in memory."""
         temporary_path = path.with_name(f".{path.name}.{os.getpid()}")
         try:
             temporary_path.write_bytes(b"".join(encode_cache_line(key, run) for key, run in self._runs.items()))
             temporary_path.replace(path)
         except OSError as error:
             raise ComputerError(f"cannot repair {path}: {error.strerror}") from error
+        self._line_count = len(self._runs)
