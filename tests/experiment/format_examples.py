@@ -69,6 +69,7 @@ Application number,Mark,Status,Filing date,Expiry date,Owner,Nice classes,Agent
 FILES["other-marks.csv"] = FILES["marks.csv"].replace("Borealis", "Boreal")
 FILES["other-delays.csv"] = FILES["delays.csv"].replace("121", "90")
 
+_LONG_TEXT = "A run knows only roughly how long a confidential text is. " * 20
 VALUES = {
     "extends": ["base.ipchain.yaml"],
     "plugins": [{"long": {"check": "own.py:is_long"}}],
@@ -106,7 +107,7 @@ VALUES = {
     "variants": [{"trial": {"only": {"built_in": "off"}}}],
     "compare": [{"axes": {"trial": ["only"]}, "seeds": ["2"]}],
     "compare.axes": [{"network": ["far", "farther", "near"]}, {"trial": ["only"], "built_in": ["off"]}],
-    "compare.exclude": [[{"network": "farther"}]],
+    "compare.exclude": [[{"network": "near"}], [{"network": "farther"}]],
     "compare.seeds": [["2"]],
     "compare.metrics": [["throughput.p90"]],
     "compare.needs": ["study.needs.yaml"],
@@ -114,7 +115,21 @@ VALUES = {
     "voters.model": ["own.py:ballot"],
     "voters.blocs.model": ["own.py:ballot"],
     "voters.offices.model": ["own.py:ballot"],
-    "holdings.named": [["mt-1"]],
+    "holdings.named": [["MT-1"]],
+    "steps.confidential.text": [_LONG_TEXT],
+    "steps.register.confidential.text": [_LONG_TEXT],
+    "steps.deposit.text": [_LONG_TEXT],
+    "load.register": [{"kind": "patent"}],
+    "motions": [{"rate": "10/min", "until": "2 s"}],
+    "ledgers": [{"west": {"offices": ["EM", "GB"]}, "east": {"offices": ["JP", "US"]}}],
+    "ledgers.offices": [["AU", "CH", "DE", "EM"]],
+    "ledgers.governance.members": ["all"],
+    "ask.outcome.deal": ["trade"],
+    "expect.eventually.held_by": ["at least 2 offices"],
+    "expect.settles.open_at": [["GB"]],
+    "compare.plots.x": ["time_to_final.p99"],
+    "compare.plots.y": ["time_to_final.p90"],
+    "measure.bootstrap": ["2000"],
 }
 """Values for the keys whose type does not suggest a valid one."""
 
@@ -133,6 +148,7 @@ _PROTOCOLS = (
     "model: tendermint",
     "model: authority",
     "model: hub",
+    "members: [EM, GB, JP]",
 )
 _GOVERNANCE = (
     "decisions: {upgrade: {quota: 1/2}}, endorse: {register: 2}, emergency: {signers: [EM, GB], after: 9 s, needed: 1}",
@@ -282,7 +298,8 @@ ask:
   - {{correct: {{right: nova, at_office: EM, owner: bo}}}}
   - {{unfreeze: {{right: nova, at_office: EM}}}}
   - id: licence
-    license: {{right: nova, at_office: EM, from: ann, to: bo, territory: [EM], royalty: {{amount: 9 EUR, every: 1 year}}}}
+    license:
+      {{right: nova, at_office: EM, from: ann, to: bo, territory: [EM], royalty: {{amount: 9 EUR, every: 1 year}}}}
   - {{pay: {{right: nova, at_office: EM, for: royalty, by: bo, to: ann, amount: 10 EUR}}}}
   - {{challenge: {{right: nova, at_office: EM, by: bo, ground: invalidity}}}}
   - {{advertise: {{right: nova, at_office: EM}}}}
@@ -324,7 +341,7 @@ steps:
 """,
     """offices: [EM, GB, JP, US, AU, CH, DE]
 duration: 20 s
-parties: {ann: {name: Ann, home: EM}}
+parties: [ann, bo]
 ledgers:
   west: {offices: [EM, GB, JP], governance: {members: [EM, GB, JP]}}
   east: {offices: [AU, CH, JP]}
@@ -335,6 +352,8 @@ links:
 load: [{rate: 1/s, at_offices: [JP], until: 3 s, ledger: west}]
 steps:
   - {id: filing, register: {right: nova, kind: trade-mark, at_office: EM, owner: ann}}
+  - {id: licence, license: {right: nova, at_office: EM, from: ann, to: bo, territory: [EM]}}
+  - {recognise: {entry_of: licence, at_office: AU}}
   - {id: away, move: {right: nova, at_office: EM, to_office: AU}}
   - {id: again, move: {right: nova, at_office: EM, to_office: US}}
   - {propose: {at_office: EM, decision: upgrade, reopens: bridge}}
@@ -349,7 +368,7 @@ expect:
   - {always: same-ledger, ledger: west}
 """,
     f"""{_LOAD}
-offices: {{QM: {{name: Meridia, near: EM}}, QN: {{name: Norland, near: US}}, QP: {{name: Pacifica, near: AU}}, JP: {{}}}}
+offices: {{QM: {{name: Meridia, near: EM}}, QN: {{name: Norland, near: US}}, AU: {{}}, JP: {{}}}}
 consensus: pbft
 faults:
   - {{id: lies, at: 1 s, byzantine: {{office: QM, behaviour: equivocate}}}}
@@ -364,6 +383,14 @@ duration: 6 s
 ledgers: {west: {offices: [QM, QN]}, east: {offices: [JP, AU]}}
 links: [{id: bridge, between: [west, east]}]
 faults: [{at: 1 s, for: 1 s, relay: {link: bridge, what: lying, signers: [QM, QN]}}]
+""",
+    f"""{_FOUR}{_LOAD}
+governance: {{emergency: {{signers: [EM, GB], after: 2 s}}}}
+steps: [{{at: 4 s, refound: {{at_office: EM, members: [EM, GB]}}}}]
+""",
+    """offices: {EM: {recordal_time: 3 days}, GB: {}, JP: {}}
+parties: [ann]
+steps: [{at: 2026-02-02, register: {right: nova, kind: trade-mark, at_office: EM, owner: ann}}]
 """,
     f"""offices: [MT, EM, GB]
 {_LOAD}
@@ -402,11 +429,15 @@ compare:
   labels: {{network: {{near: short links}}}}
   include: [{{network: farther}}]
   seeds: [1]
-  more_seeds: {{near: [2]}}
+  more_seeds: {{far: [2]}}
   baseline: {{network: far}}
-  plots: [{{x: throughput, y: time_to_final, along: network}}]
+  plots: [{{x: throughput.p90, y: time_to_final, along: network}}]
 expect:
   - {{id: quick, limit: {{metric: time_to_final, below: 5 s}}, where: {{network: [near, far]}}, runs: at least 1}}
+""",
+    f"""{_FOUR}{_LOAD}
+variants: {{consensus: {{raft: raft, hub: hub}}}}
+compare: {{axes: {{consensus: [raft, hub]}}, seeds: [1], needs: study.needs.yaml}}
 """,
 ]
 
