@@ -148,7 +148,6 @@ _PROTOCOLS = (
     "model: tendermint",
     "model: authority",
     "model: hub",
-    "members: [EM, GB, JP]",
 )
 _GOVERNANCE = (
     "decisions: {upgrade: {quota: 1/2}}, endorse: {register: 2}, emergency: {signers: [EM, GB], after: 9 s, needed: 1}",
@@ -394,7 +393,9 @@ steps: [{at: 2026-02-02, register: {right: nova, kind: trade-mark, at_office: EM
 """,
     f"""offices: [MT, EM, GB]
 {_LOAD}
-ledgers: {{west: {{offices: [MT, EM]}}, east: {{offices: [MT, GB]}}}}
+ledgers:
+  west: {{offices: [MT, EM]}}
+  east: {{offices: [MT, GB], consensus: {{members: [GB]}}, governance: {{quota: 1/2}}}}
 holdings:
   MT: {{files: marks.csv, ledger: west}}
 """,

@@ -23,7 +23,7 @@ from ipchain.scenario.sections.faults import Chaos, Fault
 from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.scenario.sections.steps import Load, Step
 
-_PROSE: Final = ("title", "description", "authors", "tags", "date_obstacle")
+_PROSE: Final = ("title", "description", "authors", "tags", "date_obstacle", "warnings")
 _LOADER_INPUTS: Final = ("path", "source", "overrides", "beside", "stored_registers", "code")
 """What the other fields were read from. The contents of plugin, office, register and delay files are among those."""
 
