@@ -1,10 +1,11 @@
 """After an edit of any key of the format, a cached comparison equals a cold one."""
 
+from copy import deepcopy
 from dataclasses import replace
 from functools import lru_cache
 
 import pytest
-from format_edits import KEYS, iter_edits, load_data, read_own_example
+from format_edits import KEYS, iter_edits, iter_examples, load_data, read_own_example
 from format_examples import EXAMPLES
 
 from ipchain.experiment.comparisons import run_inputs
@@ -106,3 +107,17 @@ def test_comments_change_no_key(text):
     commented = load_text(replace(to_scenario_text(scenario), source=source, path="elsewhere/example.ipchain.yaml"))
 
     assert list_cache_keys(commented) == list_cache_keys(scenario)
+
+
+@pytest.mark.broad
+def test_no_prose_or_line_number_reaches_a_cached_run():
+    examples = [example for example in iter_examples() if example.data.get("expect")]
+    for example in (*examples[:6], *examples[6::8]):
+        reworded = {**deepcopy(example.data), "title": "Another title", "description": "Another description"}
+        for section, keys in (("steps", ("say", "why")), ("faults", ("say",)), ("expect", ("say", "why"))):
+            for entry in reworded.get(section, ()):
+                entry.update(dict.fromkeys(keys, "Other words"))
+
+        cached = check_cached_equals_cold(load_data(example, example.data), load_data(example, reworded))
+
+        assert cached.new_run_count == 0, example.source.name
