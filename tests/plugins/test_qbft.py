@@ -96,7 +96,7 @@ def test_the_guide_quotes_the_example_and_its_commands_end_as_it_says(folder):
 @pytest.mark.slow
 def test_a_finding_is_replayed_and_shrunk_by_the_printed_commands(folder):
     search = shlex.split(
-        "fuzz bugs.py:ForgottenLock --allow-code --liars --generator 6 --fail-fast --jobs 1 --found 'my finds'"
+        "fuzz bugs.py:ForgottenLock --allow-code --liars --seeds 1-300 --fail-fast --jobs 1 --found 'my finds'"
     )
     replay, shrink = printed(command(search, folder)[1])
 
