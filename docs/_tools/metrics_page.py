@@ -110,17 +110,19 @@ It is the longest of these, and so about 2 to 4 s with the default settings:
 Whether a quorum exists follows from the faults and the routes; whether it works must be observed.
 The ledger, or one office (`at_office`), is down in these periods:
 
-| Period | From | Until |
-| --- | --- | --- |
-| no quorum | too few offices run and reach one another, the office is outside the quorum, or a hub reaches under half of the running validators | that ends |
-| failover | the leader or the quorum is lost, and a request waits; under Raft also without one | the next commit |
-| no progress | requests wait inside the quorum and none is committed for `measure.deadline`; under a fault that slows or disturbs the quorum, for the ordinary latency of the settings | the next commit |
+- **No quorum:** too few offices run and reach one another, or the office is outside the quorum.
+  A hub that reaches under half of the running validators serves only those.
+- **Failover:** from the loss of the leader or the quorum until the next commit, while a request waits.
+  Under Raft, idle time without a leader counts too.
+- **No progress:** requests wait inside the quorum, and none is committed for `measure.deadline`.
+  Under a fault that disturbs the quorum, such as loss, the ordinary latency of the settings is enough.
 
 The first election does not count, nor does a wait for a faulty endorser.
 Days that the calendar skips count without a quorum, and in a wait beyond the deadline.
 Reports give the office with the most downtime beside the ledger.
 
-PBFT, HotStuff, Tendermint and authority replace a leader only when a request waits, and only requests show the effect of loss or delay.
+PBFT, HotStuff, Tendermint and authority replace a leader only when a request waits,
+and only requests show the effect of loss or delay.
 If such a fault meets no request, the value is a lower bound.
 A limit is then NOT TESTED only if counting all of that time would break it.
 A rotating protocol meets a crashed leader more often under load, so compare `downtime.max` across loads.
