@@ -91,7 +91,7 @@ def test_a_disabled_failover_fails_under_every_tolerated_fault_even_if_that_ends
         WITH_INVENTED_OFFICE + "consensus: {protocol: pbft, first_leader: QM}\nduration: 2 min\n"
         "load: {rate: 1/s, until: 30 s}\nfaults: [{at: 5 s, byzantine: {office: QM, behaviour: equivocate}}]",
         "offices: [EM, GB, JP, US, KR]\nduration: 60 s\nload: {rate: 2/s}\n"
-        "faults: [{at: 10 s, for: 15 s, crash: leader}]",
+        + "faults: [{at: 10 s, for: 15 s, crash: leader}]",
         FOUR_OFFICES + "duration: 10 s\nload: {rate: 1/s}\nfaults: [{at: 2 s, loss: 5%}]",
         FOUR_OFFICES
         + "duration: 20 s\nload: {rate: 1/s}\nfaults: [{at: 2 s, partition: {isolate: JP, every: 1500 ms}}]",

@@ -252,7 +252,7 @@ def test_the_sentences_that_an_earlier_release_stored_are_shown_with_names(tmp_p
     ("expectation", "observed"),
     [
         ("violates: agreement", "the invariant was never violated"),
-        ("limit: {metric: commit_latency, stat: p99, below: 5 s}", "too few for p99, which needs 1000"),
+        ("limit: {metric: commit_latency, stat: p99, below: 1 s}", "too few for p99, which needs 1000"),
     ],
 )
 def test_an_unmet_expectation_says_what_was_missing(expectation, observed):
