@@ -14,6 +14,7 @@ from ipchain.scenario.loader import parse
 
 LIVENESS = "registers-agree-after-faults"
 FOUR_OFFICES = "offices: [EM, GB, JP, US]\n"
+FIVE_OFFICES = "offices: [EM, GB, JP, US, KR]\n"
 WITH_INVENTED_OFFICE = "offices: {EM: {}, GB: {}, JP: {}, QM: {name: Examplia, near: US}}\n"
 
 
@@ -87,11 +88,10 @@ def test_a_disabled_failover_fails_under_every_tolerated_fault_even_if_that_ends
     [
         FOUR_OFFICES + "consensus: pbft\nduration: 200 s\nload: {rate: 0.2/s, at_offices: [GB, JP]}\n"
         "faults: [{at: 10 s, crash: EM}]",
-        "offices: [EM, GB, JP, US, KR]\nload: {rate: 0.5/s, until: 30 s}\nfaults: [{at: 10 s, crash: leader}]",
+        FIVE_OFFICES + "load: {rate: 0.5/s, until: 30 s}\nfaults: [{at: 10 s, crash: leader}]",
         WITH_INVENTED_OFFICE + "consensus: {protocol: pbft, first_leader: QM}\nduration: 2 min\n"
         "load: {rate: 1/s, until: 30 s}\nfaults: [{at: 5 s, byzantine: {office: QM, behaviour: equivocate}}]",
-        "offices: [EM, GB, JP, US, KR]\nduration: 60 s\nload: {rate: 2/s}\n"
-        + "faults: [{at: 10 s, for: 15 s, crash: leader}]",
+        FIVE_OFFICES + "duration: 60 s\nload: {rate: 2/s}\nfaults: [{at: 10 s, for: 15 s, crash: leader}]",
         FOUR_OFFICES + "duration: 10 s\nload: {rate: 1/s}\nfaults: [{at: 2 s, loss: 5%}]",
         FOUR_OFFICES
         + "duration: 20 s\nload: {rate: 1/s}\nfaults: [{at: 2 s, partition: {isolate: JP, every: 1500 ms}}]",

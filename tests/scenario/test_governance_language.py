@@ -412,7 +412,7 @@ def test_motions_and_ballots_written_out_are_the_same():
 def test_setting_another_model_drops_what_only_the_written_one_has():
     text = whole("governance: {model: weighted, weights: {EM: 2, RU: 1}, veto: [EM]}")
     read, problems = parse(text, "x", overrides=("governance.model=one-office-one-vote",))
-    assert problems == ()
+    assert [problem.code for problem in problems] == ["W662"]
     assert (read.governance.model, read.governance.constitution.default.veto) == ("one-office-one-vote", ("EM",))
 
 
