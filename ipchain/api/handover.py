@@ -12,7 +12,7 @@ from itertools import count
 from typing import Any, Final, NamedTuple
 
 from ipchain.api.source_text import SourceUnavailableError, build_standalone_source
-from ipchain.api.sweep import build_sweep_overrides
+from ipchain.api.sweep import expand_sweep
 from ipchain.errors import UsageError
 from ipchain.plugins.plugin import Kind, provide_definition
 from ipchain.scenario import model
@@ -145,7 +145,7 @@ def _compare_plugins(scenario: model.Scenario, kind: Kind, names: list[str]) -> 
         "delay": scenario.network.shape,
     }
     values = [current_models.get(kind, RANDOM_VOTER_MODEL), *names]
-    return list(build_sweep_overrides(scenario, {f"{key}.{field}": values}, allow_large=True))
+    return list(expand_sweep(scenario, {f"{key}.{field}": values}, allow_large=True).overrides)
 
 
 def _replace_model(scenario: model.Scenario, kind: Kind, name: str) -> list[str]:

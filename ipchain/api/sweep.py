@@ -3,15 +3,25 @@
 The variants are those that the key `sweep` of a file gives (`ipchain.scenario.reading.sweeps`).
 """
 
-import logging
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from math import prod
+from typing import NamedTuple
 
 from ipchain.api.scenario_data import to_yaml_data
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.swept import read_stated_settings
-from ipchain.problems import SPELLING_CODE, ScenarioError, has_errors, in_order
+from ipchain.problems import (
+    PYTHON_SWEEP_SOURCE,
+    SPELLING_CODE,
+    Position,
+    Problem,
+    ScenarioError,
+    Source,
+    has_errors,
+    in_order,
+)
 from ipchain.scenario import model
 from ipchain.scenario.reading.sweeps import SWEEP_CONFLICT_CODE
 from ipchain.scenario.reading.translation import VARIANTS, translate_setting
@@ -19,10 +29,17 @@ from ipchain.scenario.sections.comparison import MAX_CELLS, MAX_COMBINATIONS
 from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 
 
-def build_sweep_overrides(
+class ExpandedSweep(NamedTuple):
+    """The overrides that add a sweep's finished variants, and the warnings that merging them gave."""
+
+    overrides: tuple[str, ...] = ()
+    warnings: tuple[Problem, ...] = ()
+
+
+def expand_sweep(
     scenario: model.Scenario, values: Mapping[str, Iterable[object]], *, allow_large: bool
-) -> Iterator[str]:
-    """Yield the overrides that vary each path over its values. Raises UsageError and ScenarioError."""
+) -> ExpandedSweep:
+    """Build the overrides that vary each path over its values. Raises UsageError and ScenarioError."""
     if not isinstance(values, Mapping):
         raise UsageError("sweep takes paths with their values: sweep({'network.loss': ['0 %', '1 %']})")
     values_by_path = {translate_setting(str(path)): _parse_values(path, choices) for path, choices in values.items()}
@@ -41,7 +58,7 @@ def build_sweep_overrides(
         if VARIANTS.find_key(key) is None:
             raise UsageError(f"a scenario has no key '{key}'; 'ipchain explain {key}' may know which is meant")
     if not swept_keys:
-        return
+        return ExpandedSweep()
 
     # The sweep replaces any unused variants of its keys.
     removals = {key: f"variants.{key}={{}}" for key in swept_keys}
@@ -53,19 +70,23 @@ def build_sweep_overrides(
     if has_errors(report.problems):
         raise ScenarioError(in_order(report.problems))
 
-    # The finished variants no longer show how they were merged, so loading them cannot give these warnings.
+    warnings = []
     for problem in in_order(report.problems):
-        if problem.code != SPELLING_CODE and problem.spot.source.lines == (sweep,):
-            logging.getLogger("ipchain").warning("%s", problem.text())
+        spot = problem.spot
+        if problem.code != SPELLING_CODE and spot.source.lines == (sweep,):
+            position = Position(Source(PYTHON_SWEEP_SOURCE, (sweep,)), spot.line, spot.column, spot.length)
+            warnings.append(replace(problem, spot=position))
 
     unused_variants = read_stated_settings(scenario)[0].get("variants", {})
     variants_by_key = settings["variants"]
     assert isinstance(variants_by_key, dict), variants_by_key
+    overrides = []
     for key in swept_keys:
         if key in unused_variants:
-            yield removals[key]
-        yield f"variants.{key}={format_inline_yaml(variants_by_key[key])}"
-        yield f"compare.axes.{key}={format_inline_yaml([*variants_by_key[key]])}"
+            overrides.append(removals[key])
+        overrides.append(f"variants.{key}={format_inline_yaml(variants_by_key[key])}")
+        overrides.append(f"compare.axes.{key}={format_inline_yaml([*variants_by_key[key]])}")
+    return ExpandedSweep(tuple(overrides), tuple(warnings))
 
 
 def _parse_values(path: object, choices: object) -> list[YamlData]:

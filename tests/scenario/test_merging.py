@@ -132,10 +132,52 @@ def test_a_list_of_offices_takes_the_details_of_one(tmp_path):
         assert (resolve(scenario), warnings) == (expected, [])
 
 
-def test_offices_that_are_listed_again_warn_of_those_that_stay(tmp_path):
-    scenario, (warning,) = extend(tmp_path, "", "offices: {EM: {}, GB: {}, JP: {weight: 2}}")
+def list_offices(scenario):
+    return [office.code for office in scenario.offices]
+
+
+def test_offices_that_are_listed_again_replace_the_list(tmp_path):
+    offices = "{EM: {}, GB: {}, JP: {}, QM: {name: Meridia, near: EM}}"
+    for scenario, (warning,) in (
+        extend(tmp_path, "", f"offices: {offices}"),
+        read("", f"offices={offices}"),
+        read("offices: {EM: {}, GB: {}, JP: {}, US: {}}", f"offices={offices}"),
+        read(f"sweep: {{offices: [{offices}]}}"),
+    ):
+        assert list_offices(scenario) == ["EM", "GB", "JP", "QM"]
+        assert (warning.code, warning.message) == ("W661", "this value of 'offices' drops 'offices.US'")
+
+
+def test_the_details_of_several_offices_warn_of_those_that_stay(tmp_path):
+    scenario, (warning,) = extend(tmp_path, "", "offices: {EM: {weight: 1}, GB: {weight: 1}, JP: {weight: 2}}")
     assert len(scenario.offices) == 4
     assert (warning.code, "'US'" in warning.message) == ("W664", True)
+
+
+def test_the_details_of_an_office_say_that_they_replace_a_number_of_offices(tmp_path):
+    scenario, warnings = extend(tmp_path, "offices: 4", "offices: {EM: {weight: 2}}")
+    assert (list_offices(scenario), list_codes(warnings)) == (["EM"], ["W661"])
+
+
+TWO_LEDGERS = "ledgers: {west: {offices: [EM, GB, JP, US]}, east: {offices: [EM, GB, JP, US]}}\n"
+
+
+def test_a_ledger_that_gets_its_own_section_names_what_it_no_longer_inherits(tmp_path):
+    base = f"{TWO_LEDGERS}consensus: pbft\n"
+    for _, (warning,) in (
+        extend(tmp_path, base, "ledgers: {west: {consensus: {block_size: 9}}}"),
+        read(base, "ledgers.west.consensus.block_size=9"),
+        read(f"{base}sweep: {{ledgers.west.consensus.block_size: [9]}}"),
+    ):
+        assert (warning.code, "'consensus.protocol'" in warning.message) == ("W661", True)
+    assert read(base, "ledgers.west.consensus.block_size=9", "ledgers.west.consensus=pbft")[1] == []
+
+
+def test_an_extending_file_names_the_ledgers_that_its_section_does_not_reach(tmp_path):
+    base = LEDGERS.replace("CONSENSUS", "pbft")
+    _, (warning,) = extend(tmp_path, base, "consensus: hub")
+    assert (warning.code, "'west'" in warning.message) == ("W621", True)
+    assert extend(tmp_path, base, "consensus: hub\nledgers: {west: {consensus: hub}}")[1] == []
 
 
 def test_a_complete_entry_is_added_by_extends_and_is_the_whole_list_at_a_path(tmp_path):
@@ -219,6 +261,34 @@ def test_the_order_of_swept_paths_changes_only_the_names():
     assert size_first["100-pbft"] == protocol_first["pbft-100"] == read_protocol("protocol: pbft, block_size: 100")
 
 
+SWEPT_PROTOCOLS = "sweep: {consensus: [raft, pbft]}"
+
+
+@pytest.mark.sampled(2)
+@pytest.mark.parametrize(
+    ("base", "derived", "codes"),
+    [
+        (SWEPT_PROTOCOLS, "consensus: hub", ["W621"]),
+        (SWEPT_PROTOCOLS, "consensus: {block_size: 7}", []),
+        ("consensus: hub", SWEPT_PROTOCOLS, []),
+        ("variants: {consensus: {a: raft, b: pbft}}\ncompare: {axes: {consensus: [a, b]}}", "consensus: hub", ["W621"]),
+        (f"{OUTAGE}sweep: {{faults.outage.for: [1 s, 2 s]}}", "faults: [{id: outage, for: 3 s}]", ["W621"]),
+        (f"{OUTAGE}sweep: {{faults.outage.for: [1 s, 2 s]}}", "faults: [{id: outage, at: 3 s}]", []),
+        ("sweep: {offices: [4, 7]}", "offices: [EM, GB, JP]", ["W621"]),
+        (SWEPT_PROTOCOLS, "sweep: {consensus: {block_size: [1, 2]}}", ["W661"]),
+        ("", "sweep: {consensus.block_size: [1, 2], consensus: {block_size: [3, 4]}}", ["W665"]),
+    ],
+)
+def test_no_value_vanishes_silently_where_a_comparison_is_extended(tmp_path, base, derived, codes):
+    assert list_codes(extend(tmp_path, base, derived)[1]) == codes
+
+
+def test_the_swept_part_of_an_override_is_reported():
+    scenario, (warning,) = read(SWEPT_PROTOCOLS, "consensus={protocol: hub, block_size: 7}")
+    assert scenario.consensus == read_protocol("block_size: 7")
+    assert (warning.code, "'consensus.protocol'" in warning.message) == ("W621", True)
+
+
 def test_a_list_of_protocols_is_merged_like_one(tmp_path):
     expected = {name: read_protocol(f"protocol: {name}, block_size: 7") for name in ("raft", "pbft")}
     lines = ("consensus: [raft, pbft]", "consensus: {block_size: 7}")
@@ -253,7 +323,16 @@ def test_a_sweep_in_python_keeps_the_settings_and_replaces_unused_variants(caplo
     with caplog.at_level(logging.WARNING, "ipchain"):
         swept = scenario.sweep({"consensus": ["hub"], "governance.weights": [{"EM": 2}]})
     assert list(list_protocols(swept.value).values()) == [read_protocol("protocol: hub, first_leader: JP")]
-    assert "W664" in caplog.text
+    assert caplog.text.count("W664") == 1
+
+
+@pytest.mark.slow
+def test_the_warnings_of_a_sweep_in_python_stay_with_the_scenario():
+    scenario = ipchain.load_text(complete(WEIGHTED), "merged.ipchain.yaml")
+    swept = scenario.sweep({"governance.weights": [{"EM": 2}]}, seeds=[1])
+    changed = swept.set("duration", "1 s").sweep({"consensus": ["hub"]}).with_seeds([2])
+    for holder in (swept, changed, ipchain.compare(changed, jobs=1)):
+        assert list_codes(holder.warnings).count("W664") == 1
 
 
 # ---- runs ---------------------------------------------------------------------------------------

@@ -3,12 +3,13 @@
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from ipchain.problems import FOREIGN_SETTING_CODE, truncate
+from ipchain.problems import FOREIGN_SETTING_CODE, IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Source, truncate
 from ipchain.scenario.reading.abbreviations import find_child_shape
 from ipchain.scenario.reading.binding import TRIAL_AXIS, KeyGroup
 from ipchain.scenario.reading.dropped_values import (
     DroppedValue,
     find_dropped_values,
+    find_overwritten_values,
     format_dropped_values,
     format_path,
 )
@@ -41,6 +42,8 @@ def warn_of_replaced_settings(tree: MapNode, report: ProblemReport) -> None:
             is_swept = axis.key.text != TRIAL_AXIS and all(isinstance(name, SweptVariantName) for name, _ in variants)
             if variants and not is_swept:
                 _check_section(tree, axis.key.text, section, variants, report)
+            if variants and axis.key.text != TRIAL_AXIS:
+                _check_changed_values(tree, section, variants, report)
 
 
 def _find_variants(tree: MapNode, axis: str, key: str) -> Iterator[_Variant]:
@@ -83,6 +86,29 @@ def _check_section(
             report.add(
                 DROPPED_BY_VARIANT_CODE, variant.name.spot, message, "", "Repeat in the variant what should stay."
             )
+
+
+def _check_changed_values(tree: MapNode, section: Entry, variants: Sequence[_Variant], report: ProblemReport) -> None:
+    """Warn of the values that an extending file or an override gives, and that all the earlier variants replace."""
+    key = section.key.text
+    shape = find_child_shape(TOP_LEVEL_KEYS, key)
+    losses = [list(find_overwritten_values(section.value, variant.value, shape, (key,))) for variant in variants]
+    variants_layer = max(_find_layer(variant.name.spot.source, tree) for variant in variants)
+    refused_overrides = {problem.spot.source for problem in report.problems if problem.code == "E209"}
+    for value in losses[0]:
+        source = value.position.source
+        if _find_layer(source, tree) <= variants_layer or source in refused_overrides:
+            continue
+        if all(value in lost for lost in losses):
+            message = f"'{format_path(value.path)}' has no effect: it varies from cell to cell"
+            report.add(IGNORED_OPTION_CODE, value.position, message)
+
+
+def _find_layer(source: Source, tree: MapNode) -> int:
+    """Number the sources in the order in which they are merged: the base file, the file itself, the overrides."""
+    if source.name == OVERRIDE_SOURCE:
+        return 2
+    return 1 if source.name == tree.spot.source.name else 0
 
 
 def _report_unused_setting(setting: DroppedValue, report: ProblemReport, *, is_foreign: bool) -> None:

@@ -85,6 +85,31 @@ def _find_dropped_items(
             yield from find_dropped_values(item, successor, item_shape, item_path, pairs_by_index=pairs_by_index)
 
 
+def find_overwritten_values(old: Node, new: Node, shape: Shape | None, path: KeyPath) -> Iterator[DroppedValue]:
+    """Yield the values of `old` in whose place `new` has another."""
+    if isinstance(old, ListNode) and isinstance(new, ListNode) and lists_groups(shape):
+        new_items = _name_items(new)
+        for name, item in _name_items(old).items():
+            if name in new_items:
+                yield from find_overwritten_values(item, new_items[name], get_item_shape(shape), (*path, name))
+        return
+
+    old_group = old if is_roster(shape) else to_long_form(old, shape)
+    new_group = to_long_form(new, shape)
+    if isinstance(old_group, MapNode) and isinstance(new_group, MapNode):
+        for entry in old_group.entries:
+            key = entry.key.text
+            if new_entry := find_entry(new_group, key):
+                child_shape = find_child_shape(get_group_shape(shape), key)
+                yield from find_overwritten_values(entry.value, new_entry.value, child_shape, (*path, key))
+    elif strip_positions(old) != strip_positions(new):
+        yield DroppedValue(path, old.spot)
+
+
+def _name_items(node: ListNode) -> dict[str, Node]:
+    return {get_text(item, "id") or str(index): item for index, item in enumerate(node.items)}
+
+
 def _name_kind(type_key: str, shape: Shape | None) -> str:
     return to_name(shape.name, type_key) if isinstance(shape, TaggedGroup) else ""
 

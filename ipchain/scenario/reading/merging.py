@@ -4,7 +4,8 @@
 2. Groups merge by key. A key replaces those that it excludes.
 3. Lists of groups merge by id: a complete entry replaces that of its id, and an incomplete one is merged into it.
 4. Any other value replaces the old one, and so does a list whose entries lack ids. At the end of a path, so do `{}`
-   and a list of complete entries: that is the only way to remove something.
+   and a list of complete entries: that is the only way to remove something. Offices of which one has no details, as
+   in `{EM: {}, QM: {near: EM}}`, are such a list.
 5. Last, a section whose model has changed loses the settings that the new model lacks.
 
 Whatever is lost is reported, unless the change is an empty list or group, which can only mean that.
@@ -36,6 +37,7 @@ from ipchain.scenario.reading.party_lists import expand_parties
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.reading.translation import translate_keys
 from ipchain.scenario.sections.assume import ASSUME
+from ipchain.scenario.sections.comparison import SWEEP
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.questions import ASK
 from ipchain.scenario.sections.top_level import PARTIES, TOP_LEVEL_KEYS
@@ -56,6 +58,8 @@ _REPEAT: Final = "Repeat what should stay."
 
 _ASSUMED_FACTS: Final = find_child_shape(ASSUME.shape, "")
 """The shape of the assumptions about one office."""
+
+_OFFICES: Final = find_child_shape(TOP_LEVEL_KEYS, "offices")
 
 
 class _ModelChange(NamedTuple):
@@ -166,6 +170,8 @@ class Merger:
             advice = f"Repeat what should stay, or change one entry by its path, as in '{format_path(path)}.ID.KEY'."
             self._report_replaced(find_dropped_values(old, value, shape, path), path, position, advice)
             return value
+        if shape is _OFFICES and _lists_all_offices(value):
+            return self._replace_offices(old, value, path, position)
         self._report_kept_entries(old, value, shape, path, position)
         return self._merge(old, value, shape, path, position)
 
@@ -188,6 +194,14 @@ class Merger:
             new = expand_parties(new, self._report, declared=old)
         if isinstance(old, ListNode) and isinstance(new, ListNode) and lists_groups(shape):
             return self._merge_lists(old, new, shape, path, position)
+        if shape is _OFFICES and isinstance(new, MapNode) and not isinstance(old, MapNode):
+            if isinstance(old, ScalarNode) or _lists_all_offices(new):
+                return self._replace_offices(old, new, path, position)
+            if len(new.entries) > 1:
+                self._report_kept_entries(old, new, shape, path, position)
+        if path[:1] == (SWEEP.name,) and isinstance(old, ListNode) and isinstance(new, MapNode):
+            message = f"this value of '{format_path(path)}' drops the values that were swept there"
+            self._report.add(REPLACED_VALUES_CODE, position, message, "", "To sweep both, join the keys with a dot.")
 
         old_group = to_long_form(old, shape)
         new_group = new if is_roster(shape) else to_long_form(new, shape)
@@ -195,12 +209,6 @@ class Merger:
             self._report_replaced(find_dropped_values(old, new, shape, path), path, position)
             return new
 
-        if (
-            isinstance(old, ListNode)
-            and is_roster(shape)
-            and any(_is_empty(entry.value) for entry in new_group.entries)
-        ):
-            self._report_kept_entries(old, new, shape, path, position)
         merged = self._merge_groups(old_group, new_group, get_group_shape(shape), path)
         keeps_short_form = new_group is not new and len(merged.entries) == 1
         return new if keeps_short_form else merged
@@ -276,6 +284,18 @@ class Merger:
         self._report_replaced(find_dropped_values(old, new, shape, path), path, position, advice)
         return new
 
+    def _replace_offices(self, old: Node, new: Node, path: KeyPath, position: Position) -> Node:
+        """Replace the offices by a group, and name those that it lacks, since a group is usually merged."""
+        dropped = list(find_dropped_values(old, new, _OFFICES, path))
+        old_group = to_long_form(old, _OFFICES)
+        if isinstance(old_group, MapNode) and isinstance(new, MapNode):
+            dropped += [DroppedValue((*path, key.text), key.spot) for key in _list_missing_keys(old_group, new)]
+        elif not _lists_all_offices(new):
+            message = f"this value of '{format_path(path)}' replaces their number, so no other office takes part"
+            self._report.add(REPLACED_VALUES_CODE, position, message, "", _REPEAT)
+        self._report_replaced(dropped, path, position)
+        return new
+
     def _replace_question(self, old: Node, new: Node, path: KeyPath, position: Position) -> Node:
         """Replace `ask` as one value: merging two questions by key would give one question of two kinds."""
         if isinstance(old, ListNode) and len(old.items) > 1 and not _is_empty(new):
@@ -336,8 +356,7 @@ class Merger:
         if not is_table or not isinstance(old_group, MapNode) or not isinstance(new, MapNode):
             return
 
-        old_keys = (entry.key.text for entry in old_group.entries if not entry.key.text.startswith(NOTE_PREFIX))
-        if kept_names := [f"'{truncate(key)}'" for key in old_keys if find_entry(new, key) is None]:
+        if kept_names := [f"'{truncate(key.text)}'" for key in _list_missing_keys(old_group, new)]:
             name = format_path(path)
             message = f"'{name}' is merged, so it also keeps {format_short_list(kept_names)}"
             advice = f"To replace it, set '{name}={{}}' first, or write a named variant."
@@ -363,6 +382,19 @@ def _is_whole_list(value: Node, shape: Shape | None) -> bool:
         return False
     item_shape = get_item_shape(shape)
     return shape is PARTIES or (lists_groups(shape) and all(_is_complete(item, item_shape) for item in value.items))
+
+
+def _lists_all_offices(offices: Node) -> bool:
+    """Return whether a group of offices is the whole list: only there is it of use to name one without details."""
+    if not isinstance(offices, MapNode) or len(offices.entries) < 2:
+        return False
+    return any(_is_empty(entry.value) for entry in offices.entries)
+
+
+def _list_missing_keys(old: MapNode, new: MapNode) -> list[ScalarNode]:
+    """List the keys of `old` that `new` lacks, without notes."""
+    keys = (entry.key for entry in old.entries if not entry.key.text.startswith(NOTE_PREFIX))
+    return [key for key in keys if find_entry(new, key.text) is None]
 
 
 def _is_complete(node: Node, shape: Shape | None) -> bool:
