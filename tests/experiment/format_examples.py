@@ -279,6 +279,7 @@ expect:
 ask:
   - status: {{right: nova}}
   - owner: {{right: nova}}
+  - licensees: {{right: nova}}
   - legal_effect: {{of: sale}}
   - owed: {{by: ann}}
   - outcome: {{deal: swap}}
