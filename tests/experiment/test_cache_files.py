@@ -6,6 +6,8 @@ from format_examples import FILES
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.experiment.runner import run
+from ipchain.report.comparison.questions import build_short_reply
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load
 
@@ -112,14 +114,35 @@ def test_a_new_or_changed_protocol_plugin_runs_only_its_own_cell(folder):
     assert cached.runs == run_study(folder, variants % ", patient.py:Patient", None).runs
 
 
-def test_a_second_protocol_changes_how_the_first_is_measured(folder):
+@pytest.mark.parametrize(("keys", "new_run_count"), [("", 1), ("trace: short", 2)])
+def test_a_first_protocol_plugin_reruns_a_built_in_protocol_only_if_it_loses_its_short_trace(
+    folder, keys, new_run_count
+):
     cache = RunCache(None)
-    alone = run_study(folder, OFFICES + PROTOCOLS.replace(", hub", ""), cache)
+    variants = OFFICES + "sweep: {consensus.protocol: [hub%s]}\n" + keys
+    run_study(folder, variants % "", cache)
 
-    cached = run_study(folder, OFFICES + PROTOCOLS, cache)
+    cached = run_study(folder, variants % ", own.py:Same", cache)
 
-    assert cached.runs == run_study(folder, OFFICES + PROTOCOLS, None).runs
-    assert cached.runs[0].figures != alone.runs[0].figures
+    assert cached.new_run_count == new_run_count
+    assert cached.runs == run_study(folder, variants % ", own.py:Same", None).runs
+    assert cached.runs[0].trace_sha256 == run(cached.cells["hub"], seed=1).digest
+
+
+def test_a_second_protocol_changes_how_the_first_is_measured_without_a_rerun(folder):
+    path = folder / "runs.jsonl"
+    both = OFFICES + PROTOCOLS + "ask: {metric: time_without_leader}"
+    only_raft = both.replace(", hub", "")
+    alone = run_study(folder, only_raft, RunCache(path), reader=build_short_reply)
+
+    cached = run_study(folder, both, RunCache(path), reader=build_short_reply)
+    alone_again = run_study(folder, only_raft, RunCache(path), reader=build_short_reply)
+
+    assert (cached.new_run_count, alone_again.new_run_count) == (1, 0)
+    assert cached.runs == run_study(folder, both, None, reader=build_short_reply).runs
+    assert alone_again.runs == alone.runs
+    assert cached.runs[0].figure("time_without_leader.total") == 0 < alone.runs[0].figure("time_without_leader.total")
+    assert cached.runs[0].replies[0].value != alone.runs[0].replies[0].value
 
 
 def test_fresh_replaces_the_runs_of_a_plugin_that_reads_a_file_of_its_own(folder):

@@ -31,6 +31,7 @@ from ipchain.experiment.comparisons.finished_runs import (
     Word,
     record_sha256,
 )
+from ipchain.experiment.comparisons.opening_election import select_readings
 from ipchain.experiment.comparisons.run_inputs import hash_run_inputs
 from ipchain.experiment.comparisons.tally import (
     Asked,
@@ -225,6 +226,7 @@ def compare(
         cache=cache,
         fresh=fresh,
         has_plugins=bool(scenario.plugins),
+        omits_opening_election=compares_models,
         progress=progress,
     )
 
@@ -249,7 +251,6 @@ def compare(
             transport=transport,
             speed=speed,
             question_reader=reader if list_cell_questions(selected_cells[name]) else None,
-            omits_opening_election=compares_models,
             inputs_digest=input_digests[name],
         )
         for name, seed in planned_runs
@@ -361,6 +362,7 @@ class _RunCollector:
         cache: RunCache,
         fresh: bool,
         has_plugins: bool,
+        omits_opening_election: bool,
         progress: Callable[[Standing], None] | None,
     ) -> None:
         self.runs: list[FinishedRun] = []
@@ -371,6 +373,7 @@ class _RunCollector:
         self._cache = cache
         self._fresh = fresh
         self._has_plugins = has_plugins
+        self._omits_opening_election = omits_opening_election
         self._progress = progress
         self._total = 0
 
@@ -424,6 +427,7 @@ class _RunCollector:
         self._cache.put(key, run)
 
     def _add_run(self, run: FinishedRun) -> None:
+        run = select_readings(run, omits_election=self._omits_opening_election)
         self.runs.append(run)
         if self._progress is not None:
             self._progress(Standing(len(self.runs), self._total, len(self.runs) - self.new_run_count, run))

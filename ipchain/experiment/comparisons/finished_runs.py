@@ -32,6 +32,7 @@ MAX_VERSIONS: Final = 8
 
 Word = Literal["holds", "does-not-hold", "not-tested"]
 EndedWord = Literal["completed", "interrupted", "budget", "halted", "late"]
+DETERMINISTIC_ENDS: Final = frozenset({"completed", "halted"})
 
 
 class Finding(Struct, frozen=True, kw_only=True):
@@ -73,6 +74,16 @@ class Replied(Struct, frozen=True, kw_only=True):
     narrowed_question: LocalizedText | None = None
 
 
+class RunReadings(Struct, frozen=True, kw_only=True):
+    """The fields of a `FinishedRun` that are read from the run's measurements."""
+
+    figures: dict[str, str]
+    lower_bounds: tuple[str, ...]
+    few_samples: dict[str, int]
+    undecided: dict[str, int]
+    replies: tuple[Replied, ...]
+
+
 class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The record that a comparison keeps of a run.
 
@@ -93,6 +104,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `undecided` counts, for each share, the stuck requests or open motions that it does not cover.
     - `refused_load` and `held_back_share` are the load that registers refused, and that closed-loop clients held back.
     - `curves` are the data of the figures. A record of a release before 0.5.0 has none.
+    - `after_opening_election` has the readings without that election, if they differ. Only a cached record has them.
     """
 
     cell: str
@@ -120,6 +132,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     refused_load: RefusedLoad | None = None
     held_back_share: float = 0.0
     curves: RunCurves | None = None
+    after_opening_election: RunReadings | None = None
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""
@@ -133,7 +146,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     @property
     def is_whole(self) -> bool:
         """True when the run reached its deterministic end."""
-        return self.ended in {"completed", "halted"}
+        return self.ended in DETERMINISTIC_ENDS
 
     # The released name.
     finding = find_check_result

@@ -7,6 +7,9 @@ leader once, but a short run would charge Raft for that election every time.
 from dataclasses import replace
 from functools import partial
 
+from msgspec import structs
+
+from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.runner import Result
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.metric import Measurement, SampleFilter, build_measurement
@@ -14,6 +17,13 @@ from ipchain.metrics.requests import RequestTracker
 from ipchain.metrics.table import build_metric
 from ipchain.names import Micros
 from ipchain.scenario.sections.metric_words import METRICS
+
+
+def select_readings(run: FinishedRun, *, omits_election: bool) -> FinishedRun:
+    """Keep one of a cached run's two sets of readings. It has both, so that adding a second model needs no rerun."""
+    if omits_election and run.after_opening_election is not None:
+        run = structs.replace(run, **structs.asdict(run.after_opening_election))
+    return structs.replace(run, omits_opening_election=omits_election, after_opening_election=None)
 
 
 def omit_opening_election(result: Result) -> Result:

@@ -16,6 +16,7 @@ from typing import Any, Final
 from msgspec import Struct
 
 from ipchain.plugins.plugin import Description
+from ipchain.scenario.completing.guarantees import has_short_trace
 from ipchain.scenario.data.parsed_registers import ParsedRegister
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation
@@ -45,15 +46,18 @@ _SCALAR_TYPES: Final = (str, int, float, Fraction, date, Enum, type(None))
 
 def hash_run_inputs(cell: Scenario) -> str:
     """Compute the digest of what decides a cell's runs. Comments, prose and other cells do not change it."""
-    # A cell lists the protocol plugins of all cells, but its own is also in `consensus`. Some checks and metrics
-    # depend on whether there is any plugin.
-    has_plugins = bool(cell.plugins)
-    return hash_value((_drop_protocol_plugins(cell), has_plugins))
+    return hash_value(drop_unused_protocols(cell))
 
 
-def _drop_protocol_plugins(cell: Scenario) -> Scenario:
-    plugins = tuple(plugin for plugin in cell.plugins if plugin.kind != "protocol")
-    return replace(cell, plugins=plugins, written=cell.written and _drop_protocol_plugins(cell.written))
+def drop_unused_protocols(cell: Scenario) -> Scenario:
+    """Return the cell as it is hashed and run: without the protocol plugins of the other cells."""
+    used_names = {cell.consensus.name, *(ledger.consensus.name for ledger in cell.ledgers)}
+    return replace(
+        cell,
+        plugins=tuple(plugin for plugin in cell.plugins if plugin.kind != "protocol" or plugin.name in used_names),
+        trace="short" if has_short_trace(cell) else "full",  # as in a single run of the cell, which has all plugins
+        written=cell.written and drop_unused_protocols(cell.written),
+    )
 
 
 def hash_value(value: object) -> str:
