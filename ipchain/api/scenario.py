@@ -25,6 +25,7 @@ from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.problems import Problem, ScenarioError
 from ipchain.scenario import model
+from ipchain.scenario.checking.single_seed import drop_single_seed_warning
 from ipchain.scenario.checking.warning_codes import is_shown_with_run
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -129,6 +130,9 @@ class Scenario:
     @property
     def warnings(self) -> tuple[Problem, ...]:
         """The warnings of `ipchain check`, each with `code`, `message` and `line`; see also the logger `ipchain`."""
+        plan = self._value.compare
+        if plan is not None and self.seeds != plan.seeds:
+            return drop_single_seed_warning(self._value.warnings)
         return self._value.warnings
 
     @property
@@ -474,7 +478,7 @@ def _reload(text: ScenarioText, original: Scenario) -> model.Scenario:
         source = make_source_from_code(text.source) if text.path == GENERATED_SCENARIO_PATH else text.path
         changed = load_value(source, overrides=text.overrides, allow_large=text.allow_large, code=text.code)
 
-    known_headings = {warning.heading for warning in original.warnings}
+    known_headings = {warning.heading for warning in original.value.warnings}
     log_warnings([warning for warning in changed.warnings if warning.heading not in known_headings])
     return changed
 

@@ -19,6 +19,7 @@ from ipchain.answers.asking import (
 )
 from ipchain.answers.compose import list_warnings
 from ipchain.answers.model import Asked, Rerun
+from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import OutputOptions
@@ -96,6 +97,7 @@ def ask_stored_run(
     with gc_paused():
         stored = StoredRunLoader(folder, lambda note: output.quiet or print(note, file=sys.stderr))
         language = requested_language or language_or_english(stored.scenario.language)
+    print_warnings(stored.warnings)
 
     response: Asked | Offers
     if question_kind is None or is_list:

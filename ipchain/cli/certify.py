@@ -7,6 +7,7 @@ from typing import Annotated, Final
 from cyclopts import Parameter
 from msgspec import to_builtins
 
+from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Force, Json, RequireCurrent, RunsFolder, flag
@@ -39,7 +40,14 @@ def certify(
     language = parse_language(lang)
     source = resolve_run_name(source, runs)
     certificates = write_certificates(
-        source, out, right=right, office=office, goods=goods, force=force, require_current=require_current
+        source,
+        out,
+        right=right,
+        office=office,
+        goods=goods,
+        force=force,
+        require_current=require_current,
+        on_advice=print_warnings,
     )
 
     if json:

@@ -7,6 +7,7 @@ from typing import Annotated
 
 from cyclopts import Parameter
 
+from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import AllowLarge, flag
 from ipchain.names import OfficeId
@@ -33,7 +34,7 @@ def explain(
     if not _is_scenario(topic):
         return _print_text(explain_topic(topic))
 
-    scenario = expand_random_faults(load(topic, allow_large=allow_large))
+    scenario = expand_random_faults(load(topic, allow_large=allow_large, on_advice=print_warnings))
     if resolved:
         if isinstance(sys.stdout, TextIOWrapper) and not sys.stdout.isatty():
             sys.stdout.reconfigure(encoding="utf-8")  # it becomes a scenario file, whatever the locale

@@ -20,6 +20,7 @@ from time import monotonic_ns
 from typing import Final
 
 from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_as_interrupt
+from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.fuzz_options import FuzzOptions
 from ipchain.cli.options import OutputOptions, check_jobs
@@ -260,9 +261,12 @@ def _describe_gaps(campaign: Campaign, planned_count: int | None) -> list[str]:
 
 
 def _select_cells(target: str, where: tuple[str, ...]) -> tuple[CellCoordinates, ...]:
-    """Return the cells of a comparison that `--where` selects. Empty if the target is no comparison."""
+    """Return the cells of a comparison that `--where` selects. Empty if the target is no comparison.
+
+    This is the first time that a scenario is loaded, so its warnings are printed.
+    """
     try:
-        comparison = None if is_model(target) else load(target).compare
+        comparison = None if is_model(target) else load(target, on_advice=print_warnings).compare
     except UsageError as error:
         raise UsageError(f"{error}; protocols: {', '.join(MODELS)}; or {LEDGERS_TARGET}, or {LAW_TARGET}") from None
     if comparison is not None:

@@ -12,6 +12,7 @@ from typing import Annotated, Final
 import msgspec
 from cyclopts import App, Parameter
 
+from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.gateway import require_gateway_extra
 from ipchain.cli.json_output import print_json
@@ -296,7 +297,7 @@ def _load_consortium(folder: Path, scenario: str | None, name: str | None, file:
     if scenario is None:
         return None
 
-    loaded_scenario = load_in_continuous_time(load(scenario))
+    loaded_scenario = load_in_continuous_time(load(scenario, on_advice=print_warnings))
     refuse_for_real_offices(loaded_scenario)
     network_name = name or loaded_scenario.name
     if NETWORK_NAME.fullmatch(network_name) is None:

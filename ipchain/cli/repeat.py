@@ -28,6 +28,7 @@ from ipchain.report.result_folder import DamagedRun, ResultFolder, is_comparison
 from ipchain.report.run_folder import EVENTS, load_scenario_to_repeat, read_summary
 from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.report.summary import Summary
+from ipchain.scenario.checking.single_seed import SINGLE_SEED_CODE, drop_single_seed_warning
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
 
@@ -55,7 +56,10 @@ class StoredRun:
             print(f"warning: {OLD_READING_NOTE}", file=sys.stderr)
 
         origin = summary.made_from
-        print_warnings((*scenario.warnings, *find_transport_warnings(scenario, origin.transport)))
+        warnings = (*scenario.warnings, *find_transport_warnings(scenario, origin.transport))
+        if all(warning.code != SINGLE_SEED_CODE for warning in summary.warnings):
+            warnings = drop_single_seed_warning(warnings)
+        print_warnings(warnings)
         settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
         stored_files = self._provenance.files_sha256
         for page_data_file in {FILE, COMPARISON_PAGE_DATA_FILE, ledgers.FILE} & stored_files.keys():

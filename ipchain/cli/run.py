@@ -124,7 +124,7 @@ def _build_comparison_row(
         "baseline": comparison.plan.baseline.name,
         "metrics": [metric.name for metric in comparison.plan.figures],
         "estimate": cost._asdict(),
-        "warnings": collect_warnings(comparison.scenario, transport),
+        "warnings": collect_warnings(comparison.scenario, transport, comparison.seeds),
     }
 
 

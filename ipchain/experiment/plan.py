@@ -14,7 +14,7 @@ from ipchain.errors import NothingToRun, UsageError
 from ipchain.folder_search import find_files, is_foreign_folder, is_skipped_folder, is_stored_run
 from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, has_errors
 from ipchain.scenario.checking.ignored import build_ignored_override_warning, split_override_path
-from ipchain.scenario.checking.single_seed import SINGLE_SEED_CODE, warn_of_single_seed
+from ipchain.scenario.checking.single_seed import drop_single_seed_warning, warn_of_single_seed
 from ipchain.scenario.checking.warning_codes import fails_strict, is_shown_with_run
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX, names_a_folder, strip_scenario_suffix
 from ipchain.scenario.loader import examine
@@ -136,8 +136,7 @@ def _add_seeds_warning(warnings: list[Problem], selection: RunSelection) -> list
         return warnings
     text = selection.seeds_option
     position = Position(Source("--seeds", (text,)), 1, 1, max(1, len(text)))
-    other_warnings = [warning for warning in warnings if warning.code != SINGLE_SEED_CODE]
-    return other_warnings + warn_of_single_seed("--seeds", text, position)
+    return [*drop_single_seed_warning(warnings), *warn_of_single_seed("--seeds", text, position)]
 
 
 def _find_overruled(selection: RunSelection) -> Iterator[Problem]:

@@ -28,7 +28,7 @@ from ipchain.node.freshness import Freshness
 from ipchain.report.result_folder import is_comparison
 from ipchain.report.run_folder import read_scenario, read_summary
 from ipchain.report.verification import ASSUMED_LAW_WARNING, Verification, read_limited_bytes, verify_certificate
-from ipchain.scenario.loader import load
+from ipchain.scenario.loader import AdviceHandler, load
 from ipchain.scenario.model import Scenario
 from ipchain.user_files import Output, write_files
 
@@ -62,6 +62,7 @@ def write_certificates(
     goods: str = "",
     force: bool = False,
     require_current: bool = False,
+    on_advice: AdviceHandler | None = None,
 ) -> list[WrittenCertificate]:
     """Write certificates and their keys into the folder `out`. Raises UsageError, ScenarioError and ComputerError."""
     if not right and (office or goods):
@@ -78,7 +79,7 @@ def write_certificates(
     if require_current:
         raise UsageError("only a running office can be required to be current; name its folder")
 
-    scenario = source if isinstance(source, Scenario) else _load_scenario(source)
+    scenario = source if isinstance(source, Scenario) else _load_scenario(source, on_advice)
     certificates = []
     for issued in export_certificates(scenario, right, office, goods):
         path = out / _build_file_name(scenario.name, issued.ledger, issued.name, goods, suffix=certificate_file.SUFFIX)
@@ -95,7 +96,7 @@ def _find_running_office(folder: Path) -> Path | None:
     return next((data.absolute() for data in (folder, folder / "data") if (data / "window").is_socket()), None)
 
 
-def _load_scenario(source: str | Path) -> Scenario:
+def _load_scenario(source: str | Path, on_advice: AdviceHandler | None) -> Scenario:
     folder = Path(source)
     if is_comparison(folder):
         raise UsageError(f"{folder} holds a comparison; a certificate comes from one run")
@@ -103,7 +104,7 @@ def _load_scenario(source: str | Path) -> Scenario:
         return read_scenario(folder, read_summary(folder).made_from.scenario)
     if (folder / "data").is_dir() and not list_files(folder, ".yaml"):
         raise ComputerError(f"no office runs in {folder}; start it first")
-    return load(source)
+    return load(source, on_advice=on_advice)
 
 
 def _request_certificate(

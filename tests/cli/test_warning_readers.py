@@ -200,3 +200,51 @@ def test_a_stored_warning_quotes_no_confidential_text(tmp_path):
     folder = ipchain.run(changed).save(tmp_path)
     assert list_stored_codes(folder) == ["W621"]
     assert not [path for path in folder.rglob("*") if path.is_file() and b"SECRET" in path.read_bytes()]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "words",
+    [
+        ("fuzz", "warned.ipchain.yaml", "--seeds", "1", "--jobs", "1"),
+        ("network", "up", "warned.ipchain.yaml", "--no-start", "--name", "No Name"),
+        ("certify", "warned.ipchain.yaml"),
+        ("explain", "warned.ipchain.yaml", "--resolved"),
+    ],
+    ids=lambda words: words[0],
+)
+def test_other_commands_print_the_warnings_of_their_scenario_once(words, tmp_path):
+    write(tmp_path, warned=REFUSED_LOAD)
+    output = command(*words, cwd=tmp_path)
+    assert (output.err.count("W632"), output.out.count("W632")) == (1, 0)
+
+
+@pytest.mark.slow
+def test_a_question_to_a_stored_run_repeats_its_warnings(tmp_path):
+    write(tmp_path, warned=REFUSED_LOAD)
+    command("run", "warned.ipchain.yaml", cwd=tmp_path)
+    output = command("ask", "runs/latest", "always", "agreement", "--json", cwd=tmp_path)
+
+    assert output.err.count("W632") == 1
+    assert json.loads(output.out)["value"] == "yes"
+
+
+def test_a_cell_has_the_warning_that_its_variant_drops_a_value():
+    variants = {"variants": {"consensus": {"small": {"block_size": 5}}}, "compare": {"axes": {"consensus": ["small"]}}}
+    scenario = ipchain.load({"offices": 3, "duration": "1 s", "consensus": "authority", **variants})
+    assert list_codes(scenario.cells["small"].warnings) == list_codes(scenario.warnings) == ["W663"]
+
+
+@pytest.mark.slow
+def test_the_warning_on_a_single_seed_goes_when_other_seeds_run(tmp_path):
+    write(tmp_path, few="ipchain: 1\noffices: 3\nduration: 1 s\nsweep: {consensus: [hub]}\ncompare: {seeds: 3}\n")
+    scenario = ipchain.load(tmp_path / "few.ipchain.yaml")
+    assert "W668" in list_codes(scenario.warnings)
+    assert "W668" not in list_codes(scenario.with_seeds([1, 2]).warnings)
+    assert "W668" in command("run", ".", "--dry-run", "--json", cwd=tmp_path).out
+
+    options = ("--seeds", "1-2", "--jobs", "1", "--trace", "all", "--json")
+    outputs = [command("run", "few.ipchain.yaml", *options, *more, cwd=tmp_path) for more in ((), ("--dry-run",))]
+    outputs.append(command("run", "runs/latest", "--dry-run", cwd=tmp_path))
+    assert not any("W668" in output.out + output.err for output in outputs)
+    assert [*map(list_stored_codes, (tmp_path / "runs/few").rglob("seed-*"))] == [[], []]

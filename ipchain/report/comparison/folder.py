@@ -59,6 +59,7 @@ from ipchain.report.result_folder import RUN_RECORDS_FILE, ResultFolder, read_ch
 from ipchain.report.run_files import list_scenario_files
 from ipchain.report.run_folder import find_reader_release, list_legacy_overrides
 from ipchain.report.tables import encode_csv
+from ipchain.scenario.checking.single_seed import drop_single_seed_warning
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored
@@ -173,8 +174,9 @@ def read_comparison(folder: Path) -> Comparison:
         text, stored_registers=result_folder.read_stored_registers(), reader_release=find_reader_release(result_folder)
     )
     scenario = _keep_stored_metrics(_load_as_run(text, resolved_yaml, result_folder), summary)
-    if summary.warnings:  # a stored scenario is loaded with fewer checks
-        scenario = replace(scenario, warnings=tuple(warning.to_problem(scenario.path) for warning in summary.warnings))
+    # A stored scenario is loaded with fewer checks, and may have run with other seeds than its own.
+    stored_warnings = tuple(warning.to_problem(scenario.path) for warning in summary.warnings)
+    scenario = replace(scenario, warnings=stored_warnings or drop_single_seed_warning(scenario.warnings))
     return rebuild_comparison(
         scenario,
         tuple(runs),

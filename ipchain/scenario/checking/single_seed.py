@@ -1,5 +1,6 @@
 """Explains that `seeds: 3` is one seed. It is easily meant as a count, and a study would then rest on one run."""
 
+from collections.abc import Iterable
 from typing import Final
 
 from ipchain.problems import Position, Problem
@@ -23,6 +24,11 @@ def explain_single_seed(option: str, text: str) -> str:
 def list_seed_arguments(text: str) -> tuple[str, str]:
     """List the arguments of `ipchain run` for these seeds, so that a printed command gets no such warning."""
     return ("--seed" if explain_single_seed("--seeds", text) else "--seeds", text)
+
+
+def drop_single_seed_warning(warnings: Iterable[Problem]) -> tuple[Problem, ...]:
+    """Drop the warning on the file's seeds, for when other seeds run."""
+    return tuple(warning for warning in warnings if warning.code != SINGLE_SEED_CODE)
 
 
 def warn_of_single_seed(option: str, text: str, position: Position) -> list[Problem]:
