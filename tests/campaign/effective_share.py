@@ -191,6 +191,8 @@ def ask_for_result_before_end(history, step, office):
     new_filing = find_new_filing(history, step, office)
     if final_effect and not new_filing and not has_ended(history.final, step, office):
         return None
+    if final_effect is None and is_struck_out(history.final, step):
+        return "ineffective"
     last_effect = None
     for facts in history.iter_facts_after(step, before=new_filing, backwards=True):
         effect = find_effect(facts, step, office)
@@ -202,6 +204,12 @@ def ask_for_result_before_end(history, step, office):
         )
         return "ineffective" if has_time_run_out else classify(effect)
     return last_effect and classify(last_effect)
+
+
+def is_struck_out(facts, step):
+    """Return whether a later correction replaced the assignor as owner. The answers omit that once the part ended."""
+    corrections = list_later_steps(facts, step, {"correct"}) if step.verb == "assign" else ()
+    return any(correction.act.in_place_of == step.act.assignor for correction in corrections)
 
 
 def list_later_steps(facts, step, verbs):

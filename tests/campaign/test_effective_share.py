@@ -20,6 +20,7 @@ def test_the_shares_agree_with_the_answers_under_every_recordal():
 @pytest.mark.parametrize(
     "seed",
     [
+        pytest.param(4, id="a sale that is struck out after its part ended had no effect", marks=pytest.mark.broad),
         pytest.param(43, id="an unsent repetition of a licence gives no title"),
         pytest.param(131, id="an office that was split off counts only if the right was live there at the contract"),
         pytest.param(259, id="a priority filing that is challenged beyond its term is unknown"),
