@@ -520,6 +520,8 @@ def _describe_effective_targets(run: RunFacts, check: Limit) -> tuple[Sentence, 
     outcomes = get_outcomes(run.result)
     if targets := outcomes.list_targets(check.of, check.at_office):
         return (question_clause("effective-targets", targets=describe_effective_targets(targets)),)
+    if outcomes.is_all_refused(check.of):
+        return (question_clause("rightly-refused"),)
     has_transaction = any(check.of in {None, transaction.verb} for transaction in outcomes.transactions)
     return () if has_transaction else (question_clause("no-such-transaction"),)
 

@@ -38,6 +38,8 @@ def _list_request_counts(outcomes: Outcomes, verb: str | None, _office: OfficeId
     return [transaction.request_count for transaction in outcomes.transactions if verb in {None, transaction.verb}]
 
 
+_SHARES: Final = frozenset({"effective_share", "unknown_effect_share"})
+
 SAMPLE_LISTERS: Final[Mapping[str, _SampleLister]] = {
     "effective_share": _list_effective_flags,
     "unknown_effect_share": _list_unknown_flags,
@@ -49,7 +51,12 @@ SAMPLE_LISTERS: Final[Mapping[str, _SampleLister]] = {
 def measure_outcome(
     outcomes: Outcomes, name: str, stat: str, verb: str | None = None, office: OfficeId | None = None
 ) -> ValueAndCount:
-    """Take a statistic of the metric with this name, for one verb and one jurisdiction or for all."""
+    """Take a statistic of the metric with this name, for one verb and one jurisdiction or for all.
+
+    If every transaction of a run was rightly refused, its shares are 0 without a sample: programs rely on a number.
+    """
+    if name in _SHARES and verb is None and office is None and outcomes.is_all_refused(None):
+        return Fraction(0), 0
     return compute_sample_statistic(stat, SAMPLE_LISTERS[name](outcomes, verb, office))
 
 

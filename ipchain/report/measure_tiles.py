@@ -142,7 +142,7 @@ def _find_outcome_measures(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
         yield "effective_share", _values("no-transaction")
         return
 
-    transaction_count = Count(len(outcomes.transactions))
+    transaction_count = Count(sum(bool(transaction.targets) for transaction in outcomes.transactions))
     yield "effective_share", _values("effective-targets", count=transaction_count, **_count_effective(outcomes, None))
     longest_days, _ = measure_outcome(outcomes, "days_to_effect", "max")
     if longest_days is not None:

@@ -16,6 +16,8 @@ def describe_outcomes(outcomes: Outcomes) -> Sentence:
     request_count, _ = measure_outcome(outcomes, "holder_requests", "total")
     if request_count is None:
         return say("no-transaction")
+    if outcomes.is_all_refused(None):
+        return join_clauses([say("rightly-refused"), say("requests", count=Count(int(request_count)))])
 
     targets_by_verb = {verb: outcomes.list_targets(verb, None) for verb in OUTCOME_VERBS}
     shares = tuple(

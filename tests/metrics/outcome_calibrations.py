@@ -556,15 +556,20 @@ def freeze(at="2026-08-03"):
     return f"at: {at}, freeze: {{right: nova, at_office: EM, grounds: a dispute}}"
 
 
+REFUSED_SALE = expect("assign")
 REFUSALS = {
-    "the sale of a frozen right is not measured": Case(write(*IN_TWO, freeze(), sell()), [ONE_FILING]),
-    "a slow sale of a frozen right is not measured": Case(write_with_slow_office(freeze(), SLOW_SALE), [TWO_MORE]),
+    "the sale of a frozen right has no targets": Case(write(*IN_TWO, freeze(), sell()), [ONE_FILING, REFUSED_SALE]),
+    "a slow sale of a frozen right has no targets": Case(
+        write_with_slow_office(freeze(), SLOW_SALE), [TWO_MORE, REFUSED_SALE]
+    ),
     "a sale that a freeze has overtaken keeps its targets": Case(
         write_with_slow_office(SLOW_SALE, freeze("2026-09-02")), [TWO_MORE, LOST_SALE]
     ),
-    "a sale at an office without the right is not measured": Case(write(*IN_TWO, sell(office="KR")), [ONE_FILING]),
+    "a sale at an office without the right has no targets": Case(
+        write(*IN_TWO, sell(office="KR")), [ONE_FILING, REFUSED_SALE]
+    ),
     "the sale of an expired right is not measured": Case(write(*IN_TWO, sell("2040-01-10")), [ONE_FILING]),
-    "a repeated extension is not measured": Case(write(*IN_TWO, NEW_FILING), [ONE_FILING]),
+    "a repeated extension has no targets": Case(write(*IN_TWO, NEW_FILING), [ONE_FILING, expect("extend")]),
     "one request designates several offices": Case(
         write(file(), extend("JP, CN", "madrid")), [expect("extend", JP=0, CN=0)]
     ),

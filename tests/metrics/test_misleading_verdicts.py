@@ -63,6 +63,13 @@ def test_a_sparse_baseline_counts_with_its_least_favourable_sample():
     assert list_findings(text, *limits, timing=", during: outage") == [HOLDS, NOT_TESTED]
 
 
+def test_unobserved_downtime_is_no_sample_within_the_limit():
+    text = "offices: [EM, GB, JP, US]\nconsensus: pbft\nduration: 8 s\nfaults: [{at: 2 s, for: 4 s, crash: leader}]"
+    limits = (f"metric: downtime.p99, below: {bound}" for bound in ("3 s", "5 s"))
+
+    assert list_findings(text, *limits) == [NOT_TESTED, HOLDS]
+
+
 # ---- bursts --------------------------------------------------------------------------------------
 
 BURST = """\
@@ -130,6 +137,33 @@ def test_a_recordal_still_counts_after_its_territory_is_sold_on():
 
 def test_the_refused_transfers_of_the_court_order_are_no_failures():
     assert ipchain.run("court-order").metrics["effective_share"].samples == 2 + 3
+
+
+ONLY_A_REFUSAL = """\
+offices: [US, JP, EM]
+consensus: hub
+parties: [Ann]
+steps:
+  - register: {right: r1, kind: trade-mark, at_office: US, owner: Ann}
+  - surrender: {right: r1, at_office: US}
+  - extend: {right: r1, at_office: US, to: [JP, EM], route: direct}
+"""
+
+
+def test_a_run_whose_only_act_is_rightly_refused_keeps_its_numbers():
+    metrics = ipchain.run(ipchain.load_text(f"ipchain: 1\n{ONLY_A_REFUSAL}")).metrics
+
+    assert (metrics["effective_share"].mean, metrics["effective_share"].samples) == (0, 0)
+    assert metrics["unknown_effect_share"].mean == 0
+    assert metrics["holder_requests"].total == 2
+
+
+def test_a_rightly_refused_act_fails_no_limit_on_a_share():
+    limits = ("effective_share, at_least: 100 %", "effective_share, exactly: 0 %", "holder_requests, at_most: 2")
+    verdicts = judge(ONLY_A_REFUSAL, *(f"metric: {limit}" for limit in limits))
+
+    assert [verdict.finding for verdict in verdicts] == [NOT_TESTED, HOLDS, HOLDS]
+    assert pattern("observed.limit.rightly-refused").fullmatch(verdicts[0].observed)
 
 
 # ---- labels --------------------------------------------------------------------------------------

@@ -135,7 +135,8 @@ class LimitChecker:
             )
             remedy = self._suggest_remedy(end)
             return build_untested_result(observation_sentence("limit.undecided", observed=observed, remedy=remedy))
-        if any(self._judge(smallest.value, largest.value, factor) is not Finding.HOLDS for factor in factors):
+        _, highest = largest.possible_range or (largest.value, largest.value)  # unobserved time may add to it
+        if any(self._judge(smallest.value, highest, factor) is not Finding.HOLDS for factor in factors):
             return build_untested_result(too_few)
 
         low, _ = self._scale_bounds(max(factors))
@@ -298,6 +299,12 @@ class OutcomeLimitChecker(LimitChecker):
         super().__init__(expectation, gauge)
         self._source = source
 
+    def _evaluate(self, end: Micros) -> CheckResult:
+        result = super()._evaluate(end)
+        if result.finding is Finding.DOES_NOT_HOLD and not self.read(end).samples:
+            return build_untested_result(observation_sentence("limit.rightly-refused"))
+        return result
+
     def _list_targets(self) -> list[Target]:
         assert self._source.measures is not None, self._check
         return self._source.measures.outcomes.list_targets(self._check.of, self._check.at_office)
@@ -307,6 +314,8 @@ class OutcomeLimitChecker(LimitChecker):
             return super()._explain_missing_value(reading, end)
         if targets := self._list_targets():
             return observation_sentence("limit.no-effective-target", targets=describe_effective_targets(targets))
+        if self._source.measures.outcomes.is_all_refused(self._check.of):
+            return observation_sentence("limit.rightly-refused")
         return observation_sentence("limit.no-transaction")
 
     def _describe_reading(self, reading: Reading, bound: str) -> str:
