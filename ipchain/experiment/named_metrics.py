@@ -40,6 +40,8 @@ def measure_interoperability(result: Result) -> Interoperability:
 
 def read_named_metric(result: Result, name: Compared, ledger: str = "") -> MetricReading:
     """Read one statistic with its filters. A metric of single ledgers is that of `ledger`, or else of the worst one."""
+    if not _has_office(result, name.at_office) and not ALL_METRICS[name.metric].is_outcome:
+        return _NO_SAMPLE
     if not result.parts or name.metric in LINK_METRICS:
         return _read_measured(result, name) or _compute_from_trace(result, name)
 
@@ -50,13 +52,13 @@ def read_named_metric(result: Result, name: Compared, ledger: str = "") -> Metri
     if name.metric in OFFICE_COST_METRICS:
         _share_costs(result)
 
-    readings = [read_named_metric(part, name) for part in ledgers if _has_office(part, name.at_office)]
+    readings = [read_named_metric(part, name) for part in ledgers]
     measured_readings = [reading for reading in readings if reading.value is not None]
     return choose_worst_reading(metric, measured_readings) if measured_readings else _NO_SAMPLE
 
 
-def _has_office(ledger: Result, code: str) -> bool:
-    return not code or any(office.code == code for office in ledger.scenario.offices)
+def _has_office(result: Result, code: str) -> bool:
+    return not code or any(office.code == code for office in result.scenario.offices)
 
 
 def _share_costs(result: Result) -> None:

@@ -7,6 +7,7 @@ from itertools import combinations
 from math import ceil, floor
 
 import pytest
+from wording import wording
 
 import ipchain
 from ipchain.api.errors import NoSuchName
@@ -225,6 +226,21 @@ def test_a_comparison_gives_the_latency_of_one_office(load):
     assert comparison.summary(name)["estimate"][1] == latencies[(len(latencies) - 1) // 2]
     assert comparison.summary("commit_latency.p50 at_office Japan")["estimate"] == comparison.summary()["estimate"]
     assert "Median commit latency (JP)" in [heading.en for heading in comparison.answer.table.headings]
+
+
+@pytest.mark.slow
+def test_an_option_without_the_office_has_no_value_for_it(load):
+    lines = "sweep: {offices: [[EM, GB, JP], [EM, GB, US]]}\ncompare: {seeds: 1, metrics: [downtime at_office JP]}\n"
+    comparison = ipchain.compare(load(SMALL + "consensus: hub\n" + lines), jobs=1)
+    assert [row["estimate"] for row in comparison.summary() if row["estimate"] is not None] == [0]
+
+
+@pytest.mark.slow
+def test_a_comparison_puts_a_lower_bound_beside_its_own_value(load):
+    faults = "faults: [{at: 2 s, crash: JP}]\nsweep: {faults.0.crash: [GB, JP]}\n"
+    lines = "consensus: {model: hub, first_leader: EM}\ncompare: {seeds: 1-2, metrics: [downtime at_office JP]}\n"
+    comparison = ipchain.compare(load(SMALL + faults + lines), jobs=1)
+    assert wording("compared.or-more", what="4\xa0s") in str(comparison.answer)
 
 
 @pytest.mark.slow

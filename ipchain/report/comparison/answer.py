@@ -624,8 +624,6 @@ class _AnswerWriter:
         needs_estimators = any(shift.figure.leading == "median" for shift in shifts)
         for shift in shifts:
             clause = self._describe_shift_size(shift)
-            if shift.is_lower_bound:
-                clause = self._say("compared.or-more", what=clause)
             if needs_estimators:
                 clause = self._add_estimator(clause, shift)
             if not needs_scopes:
@@ -651,8 +649,16 @@ class _AnswerWriter:
         if not ratios or shift.figure.metric in OUTCOME_METRICS:
             after = self._describe_values(shift.figure, shift.after, shift.cells)
             before = self._describe_values(shift.figure, shift.before, shift.baselines)
+            if shift.is_lower_bound and shift.after > shift.before:
+                after = self._say("compared.or-more", what=after)
+            elif shift.is_lower_bound:
+                before = self._say("compared.or-more", what=before)
             return self._say("compared.instead", figure=metric_name, after=after, before=before)
 
+        clause = self._describe_ratios(metric_name, ratios)
+        return self._say("compared.or-more", what=clause) if shift.is_lower_bound else clause
+
+    def _describe_ratios(self, metric_name: str, ratios: Sequence[float]) -> str:
         has_risen = ratios[0] > 1
         factors = sorted(max(ratio, 1 / ratio) for ratio in ratios)
         if factors[0] < MIN_FACTOR and factors[-1] < _MAX_FACTOR_IN_PER_CENT:
