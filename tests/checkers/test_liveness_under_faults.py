@@ -90,8 +90,10 @@ def test_a_disabled_failover_fails_under_every_tolerated_fault_even_if_that_ends
         "offices: [EM, GB, JP, US, KR]\nload: {rate: 0.5/s, until: 30 s}\nfaults: [{at: 10 s, crash: leader}]",
         WITH_INVENTED_OFFICE + "consensus: {protocol: pbft, first_leader: QM}\nduration: 2 min\n"
         "load: {rate: 1/s, until: 30 s}\nfaults: [{at: 5 s, byzantine: {office: QM, behaviour: equivocate}}]",
-        "offices: [EM, GB, JP, US, KR]\nduration: 60 s\nload: {rate: 2/s}\n"
-        "faults: [{at: 10 s, for: 15 s, crash: leader}]",
+        (
+            "offices: [EM, GB, JP, US, KR]\nduration: 60 s\nload: {rate: 2/s}\n"
+            "faults: [{at: 10 s, for: 15 s, crash: leader}]"
+        ),
         FOUR_OFFICES + "duration: 10 s\nload: {rate: 1/s}\nfaults: [{at: 2 s, loss: 5%}]",
         FOUR_OFFICES
         + "duration: 20 s\nload: {rate: 1/s}\nfaults: [{at: 2 s, partition: {isolate: JP, every: 1500 ms}}]",
@@ -163,4 +165,59 @@ def test_a_wait_for_a_faulty_endorser_is_neither_a_violation_nor_downtime():
 def test_a_backlog_that_drains_under_a_permanent_fault_is_progress():
     text = FOUR_OFFICES + "consensus: {protocol: pbft, block_size: 1}\nduration: 200 s\n"
     text += "load: {rate: 8/s, at_offices: [GB, JP], until: 10 s}\nfaults: [{at: 2 s, crash: US}]"
+    assert judge(text) == ("HOLDS", "HOLDS")
+
+
+SEVEN_OFFICES = "offices: [EM, GB, JP, US, CN, KR, DE]\n"
+RESTARTS = ", ".join(f"{{at: {at_s} s, for: 5 s, crash: DE}}" for at_s in range(20, 200, 25))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("faults", "duration", "finding"),
+    [
+        (RESTARTS, "210 s", "DOES_NOT_HOLD"),
+        ("{at: 5 s, partition: {isolate: DE, every: 10 s}}", "210 s", "DOES_NOT_HOLD"),
+        ("{at: 5 s, duplicate: 5%}", "140 s", "DOES_NOT_HOLD"),
+        ("{at: 50 s, crash: DE}", "60 s", "NOT_TESTED"),
+    ],
+    ids=["restarts", "flapping", "duplicates", "late-crash"],
+)
+def test_other_tolerated_faults_hide_no_disabled_failover(faults, duration, finding, monkeypatch):
+    text = SEVEN_OFFICES + f"consensus: {{protocol: pbft, first_leader: EM}}\nduration: {duration}\n"
+    text += "load: {rate: 6/min, arrivals: evenly-spaced, at_offices: [GB], until: 30 s}\n"
+    text += f"faults: [{{at: 1 s, crash: EM}}, {faults}]"
+    disable_failover("pbft", monkeypatch)
+    assert judge(text) == (finding, finding)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "text",
+    [
+        "duration: 50 s\nnetwork: {loss: 95%}",
+        "duration: 50 s\nfaults: [{at: 100 ms, partition: {groups: [[EM, GB], [JP, US]], every: 40 ms}}]",
+        "faults: [{at: 0 s, crash: US}, {at: 0 s, for: 20 s, key: {office: JP, event: lost, role: consensus}}]",
+    ],
+    ids=["lossy-network", "flapping-quorum", "key-that-no-quorum-can-replace"],
+)
+def test_a_stall_fails_no_run_if_the_quorum_only_seems_to_work(text):
+    result = run(FOUR_OFFICES + f"consensus: pbft\nload: {{rate: 12/min, until: 15 s}}\n{text}")
+    assert (result.finding.name, find_liveness(result).finding.name) == ("HOLDS", "NOT_TESTED")
+    assert has_stalled(RunFacts(result))
+
+
+@pytest.mark.slow
+def test_a_replaced_consensus_key_excuses_nothing(monkeypatch):
+    disable_failover("pbft", monkeypatch)
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 180 s\nload: {rate: 6/min, at_offices: [GB], until: 60 s}\n"
+    text += "faults: [{at: 1 s, for: 5 s, key: {office: JP, event: lost, role: consensus}}, {at: 30 s, crash: leader}]"
+    assert judge(text) == ("DOES_NOT_HOLD", "DOES_NOT_HOLD")
+
+
+@pytest.mark.slow
+def test_a_backlog_that_commits_as_soon_as_the_quorum_is_back_is_progress_under_a_permanent_fault():
+    text = FOUR_OFFICES + "consensus: {protocol: hub, first_leader: EM}\nduration: 30 s\n"
+    text += "load: {rate: 1/s, at_offices: [GB], until: 10 s}\n"
+    text += "faults: [{at: 1 s, crash: US}, {at: 5 s, for: 10 s, pause: EM}]\nexpect: [{id: live, always: liveness}]"
     assert judge(text) == ("HOLDS", "HOLDS")

@@ -4,7 +4,7 @@ Not here: the bounds and the verdict (`liveness`).
 """
 
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from operator import attrgetter
 from typing import Final, NamedTuple
 
@@ -131,16 +131,18 @@ class ProgressLog:
     def iter_standstills(self, phases: Iterable[Phase], min_us: Micros) -> Iterator[tuple[Phase, list[Debt]]]:
         """Yield for each phase when the oldest request saw no progress, and when an office stayed behind for `min_us`.
 
-        Progress is a full block, or the commit of a request of the same age.
+        The phases are in order of start. Progress is a full block, or the commit of a request of the same age.
         """
         requests = self.list_requests()
-        waiting: list[TrackedRequest] = []
+        backlog: list[TrackedRequest] = []
         submitted_count = 0
         for phase in phases:
-            next_count = bisect_left(requests, phase.until, key=attrgetter("submitted_at"))
-            candidates = (*waiting, *requests[submitted_count:next_count])
-            waiting = [request for request in candidates if request.committed_at > phase.since]
-            submitted_count = next_count
+            start_count = bisect_left(requests, phase.since, key=attrgetter("submitted_at"))
+            end_count = bisect_left(requests, phase.until, key=attrgetter("submitted_at"))
+            candidates = (*backlog, *requests[submitted_count:start_count])
+            backlog = [request for request in candidates if request.committed_at > phase.since]
+            submitted_count = start_count
+            waiting = [*backlog, *requests[start_count:end_count]]
 
             queue = [(request, request.committed_at) for request in self.select_servable(phase, waiting)]
             first, last = (bisect_left(self._full_block_times, edge) for edge in (phase.since, phase.until))
@@ -194,8 +196,9 @@ class ProgressLog:
                 progress_at = max(progress_at, committed_at)
             yield Debt(request.event.office, max(start, progress_at), until, request)
 
-    def measure_standstill(self, open_debts: Sequence[Debt], end: Micros) -> Micros:
-        """Measure for how long, at the end, these debts have seen neither a commit nor a block that they lack."""
+    def measure_standstill(self, debts: Iterable[Debt], end: Micros) -> Micros:
+        """Measure for how long, at the end, the open debts have seen neither a commit nor a block that they lack."""
+        open_debts = [debt for debt in debts if debt.until == NOT_YET]
         if not open_debts:
             return 0
         progress_times = [min(debt.since for debt in open_debts), self._last_commit_at, *self._full_block_times[-1:]]
