@@ -38,10 +38,12 @@ class GuaranteeChecker:
     """Wraps one guarantee as a checker. Without an `expectation` it is built in and has the given severity.
 
     `is_asked` means that the verdict answers one of the scenario's questions. If the run exceeds the `fault_bound`,
-    the severity is `should`.
+    the severity is `should`. With `closes_with_window`, the guarantee's final checks are made at the end of its window,
+    and it sees no later event.
     """
 
     __slots__ = (
+        "_closes_with_window",
         "_expectation",
         "_fault_bound",
         "_guarantee",
@@ -63,7 +65,9 @@ class GuaranteeChecker:
         *,
         is_asked: bool = False,
         fault_bound: FaultBoundTracker | None = None,
+        closes_with_window: bool = False,
     ) -> None:
+        self._closes_with_window = closes_with_window
         self._severity = severity
         self._fault_bound = fault_bound
         self.id = guarantee.name if expectation is None else expectation.id
@@ -120,13 +124,20 @@ class GuaranteeChecker:
         """Pass the event to the guarantee, but undo any check or violation that it records outside the window."""
         guarantee = self._guarantee
         self._timeline.observe(now, event)
-        if type(event) not in guarantee.watches:
+        if type(event) not in guarantee.watches or self._find_early_close(now) is not None:
             return
         tally = guarantee.tally
         checks, breach = tally.evaluation_count, tally.first_violation
         guarantee.observe(now, event)
         if not self._timeline.is_check_active(self._window, now):
             tally.evaluation_count, tally.first_violation = checks, breach
+
+    def _find_early_close(self, now: Micros) -> Micros | None:
+        """Find when the window closed for good, if it has and the guarantee closes with it."""
+        if not self._closes_with_window or self._window.outside_faults:
+            return None
+        periods = self._timeline.list_check_periods(self._window, now)
+        return periods[-1][1] if periods and periods[-1][1] <= now else None
 
     def mark_out_of_time(self, end: Micros) -> None:
         """Skip the final checks, as the time budget is spent. Unless already violated, the guarantee is untested."""
@@ -135,8 +146,9 @@ class GuaranteeChecker:
 
     def evaluate(self, end: Micros) -> Verdict:
         """Report whether the guarantee was violated, held or was not tested."""
-        if self._is_within_budget and (self._window.is_always or self._timeline.is_check_active(self._window, end)):
-            self._guarantee.close(end)
+        close_at = end if self._timeline.is_check_active(self._window, end) else self._find_early_close(end)
+        if self._is_within_budget and close_at is not None:
+            self._guarantee.close(close_at)
 
         tally = self._guarantee.tally
         breach = tally.first_violation

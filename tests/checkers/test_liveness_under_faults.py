@@ -221,3 +221,22 @@ def test_a_backlog_that_commits_as_soon_as_the_quorum_is_back_is_progress_under_
     text += "load: {rate: 1/s, at_offices: [GB], until: 10 s}\n"
     text += "faults: [{at: 1 s, crash: US}, {at: 5 s, for: 10 s, pause: EM}]\nexpect: [{id: live, always: liveness}]"
     assert judge(text) == ("HOLDS", "HOLDS")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("window", "has_failover", "finding"),
+    [
+        ("during: outage", True, "HOLDS"),
+        ("during: outage", False, "DOES_NOT_HOLD"),
+        ("after: outage ends, within: 10 s", True, "HOLDS"),
+        ("after: outage ends, within: 10 ms", True, "DOES_NOT_HOLD"),
+    ],
+)
+def test_a_window_that_closes_before_the_end_is_judged_when_it_closes(window, has_failover, finding, monkeypatch):
+    if not has_failover:
+        disable_failover("pbft", monkeypatch)
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 180 s\nbuilt_in: off\n"
+    text += "load: {rate: 6/min, arrivals: evenly-spaced, at_offices: [GB], until: 30 s}\n"
+    text += "faults: [{id: outage, at: 5 s, for: 150 s, crash: leader}]\n"
+    assert judge(text + f"expect: [{{id: live, always: liveness, {window}}}]") == (finding, finding)
