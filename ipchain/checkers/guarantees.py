@@ -159,6 +159,9 @@ class GuaranteeChecker:
         elif not self._timeline.is_run_completed:
             finding = Finding.NOT_TESTED
             observed = observation_sentence("run.cut-short", why=self._timeline.end_reason or "interrupted", end=end)
+        elif close_at is not None and close_at < end and (tally.coverage_gap or not tally.evaluation_count):
+            finding = Finding.NOT_TESTED  # the guarantee's own reason would ask for a longer run
+            observed = observation_sentence("window-closed", end=close_at)
         elif tally.evaluation_count == 0 and not tally.is_gap_excused:
             finding = Finding.NOT_TESTED
             missing_window = self._timeline.explain_missing_window(self._window)

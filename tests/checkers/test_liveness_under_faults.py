@@ -240,3 +240,10 @@ def test_a_window_that_closes_before_the_end_is_judged_when_it_closes(window, ha
     text += "load: {rate: 6/min, arrivals: evenly-spaced, at_offices: [GB], until: 30 s}\n"
     text += "faults: [{id: outage, at: 5 s, for: 150 s, crash: leader}]\n"
     assert judge(text + f"expect: [{{id: live, always: liveness, {window}}}]") == (finding, finding)
+
+
+def test_a_window_that_closes_during_the_failover_is_not_tested():
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 8 s\nload: {rate: 2/s, at_offices: [GB], until: 4 s}\n"
+    text += "faults: [{id: outage, at: 2 s, for: 2 s, crash: leader}]\n"
+    liveness = find_liveness(run(text + "expect: [{id: live, always: liveness, during: outage}]"))
+    assert (liveness.finding.name, liveness.observed.key) == ("NOT_TESTED", "window-closed")
