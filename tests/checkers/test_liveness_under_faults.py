@@ -164,3 +164,84 @@ def test_a_backlog_that_drains_under_a_permanent_fault_is_progress():
     text = FOUR_OFFICES + "consensus: {protocol: pbft, block_size: 1}\nduration: 200 s\n"
     text += "load: {rate: 8/s, at_offices: [GB, JP], until: 10 s}\nfaults: [{at: 2 s, crash: US}]"
     assert judge(text) == ("HOLDS", "HOLDS")
+
+
+SEVEN_OFFICES = "offices: [EM, GB, JP, US, CN, KR, DE]\n"
+RESTARTS = ", ".join(f"{{at: {at_s} s, for: 5 s, crash: DE}}" for at_s in range(20, 200, 25))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("faults", "duration", "finding"),
+    [
+        (RESTARTS, "210 s", "DOES_NOT_HOLD"),
+        ("{at: 5 s, partition: {isolate: DE, every: 10 s}}", "210 s", "DOES_NOT_HOLD"),
+        ("{at: 5 s, duplicate: 5%}", "140 s", "DOES_NOT_HOLD"),
+        ("{at: 50 s, crash: DE}", "60 s", "NOT_TESTED"),
+    ],
+    ids=["restarts", "flapping", "duplicates", "late-crash"],
+)
+def test_other_tolerated_faults_hide_no_disabled_failover(faults, duration, finding, monkeypatch):
+    text = SEVEN_OFFICES + f"consensus: {{protocol: pbft, first_leader: EM}}\nduration: {duration}\n"
+    text += "load: {rate: 6/min, arrivals: evenly-spaced, at_offices: [GB], until: 30 s}\n"
+    text += f"faults: [{{at: 1 s, crash: EM}}, {faults}]"
+    disable_failover("pbft", monkeypatch)
+    assert judge(text) == (finding, finding)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "text",
+    [
+        "duration: 50 s\nnetwork: {loss: 95%}",
+        "duration: 50 s\nfaults: [{at: 100 ms, partition: {groups: [[EM, GB], [JP, US]], every: 40 ms}}]",
+        "faults: [{at: 0 s, crash: US}, {at: 0 s, for: 20 s, key: {office: JP, event: lost, role: consensus}}]",
+    ],
+    ids=["lossy-network", "flapping-quorum", "key-that-no-quorum-can-replace"],
+)
+def test_a_stall_fails_no_run_if_the_quorum_only_seems_to_work(text):
+    result = run(FOUR_OFFICES + f"consensus: pbft\nload: {{rate: 12/min, until: 15 s}}\n{text}")
+    assert (result.finding.name, find_liveness(result).finding.name) == ("HOLDS", "NOT_TESTED")
+    assert has_stalled(RunFacts(result))
+
+
+@pytest.mark.slow
+def test_a_replaced_consensus_key_excuses_nothing(monkeypatch):
+    disable_failover("pbft", monkeypatch)
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 180 s\nload: {rate: 6/min, at_offices: [GB], until: 60 s}\n"
+    text += "faults: [{at: 1 s, for: 5 s, key: {office: JP, event: lost, role: consensus}}, {at: 30 s, crash: leader}]"
+    assert judge(text) == ("DOES_NOT_HOLD", "DOES_NOT_HOLD")
+
+
+@pytest.mark.slow
+def test_a_backlog_that_commits_as_soon_as_the_quorum_is_back_is_progress_under_a_permanent_fault():
+    text = FOUR_OFFICES + "consensus: {protocol: hub, first_leader: EM}\nduration: 30 s\n"
+    text += "load: {rate: 1/s, at_offices: [GB], until: 10 s}\n"
+    text += "faults: [{at: 1 s, crash: US}, {at: 5 s, for: 10 s, pause: EM}]\nexpect: [{id: live, always: liveness}]"
+    assert judge(text) == ("HOLDS", "HOLDS")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("window", "has_failover", "finding"),
+    [
+        ("during: outage", True, "HOLDS"),
+        ("during: outage", False, "DOES_NOT_HOLD"),
+        ("after: outage ends, within: 10 s", True, "HOLDS"),
+        ("after: outage ends, within: 10 ms", True, "DOES_NOT_HOLD"),
+    ],
+)
+def test_a_window_that_closes_before_the_end_is_judged_when_it_closes(window, has_failover, finding, monkeypatch):
+    if not has_failover:
+        disable_failover("pbft", monkeypatch)
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 180 s\nbuilt_in: off\n"
+    text += "load: {rate: 6/min, arrivals: evenly-spaced, at_offices: [GB], until: 30 s}\n"
+    text += "faults: [{id: outage, at: 5 s, for: 150 s, crash: leader}]\n"
+    assert judge(text + f"expect: [{{id: live, always: liveness, {window}}}]") == (finding, finding)
+
+
+def test_a_window_that_closes_during_the_failover_is_not_tested():
+    text = FOUR_OFFICES + "consensus: pbft\nduration: 8 s\nload: {rate: 2/s, at_offices: [GB], until: 4 s}\n"
+    text += "faults: [{id: outage, at: 2 s, for: 2 s, crash: leader}]\n"
+    liveness = find_liveness(run(text + "expect: [{id: live, always: liveness, during: outage}]"))
+    assert (liveness.finding.name, liveness.observed.key) == ("NOT_TESTED", "window-closed")
