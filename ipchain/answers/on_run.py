@@ -626,6 +626,10 @@ def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
     if run.ledgers:
         return
 
+    if check.metric == "downtime" and not check.at_office and not run.ledger_downtime.periods:
+        offices = [office for office in run.profiles if run.service.find_downtime(office).periods]
+        yield question_clause("only-offices-down", offices=run.names.offices(offices)) if offices else None
+        return
     if definition.prerequisite == "holdings":
         yield from describe_imports(run)
     if check.metric == "lapsed_by_delay":

@@ -1,4 +1,4 @@
-"""How long a protocol's own timers let a failover take."""
+"""The timers of a scenario's protocol, which decide how long a failover may take."""
 
 from collections.abc import Iterator
 from dataclasses import fields, is_dataclass
@@ -8,6 +8,7 @@ from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import Micros
+from ipchain.scenario.message_delays import compute_route_delays
 from ipchain.scenario.model import Scenario
 
 
@@ -34,3 +35,8 @@ def find_first_timeout(scenario: Scenario) -> Micros:
 def find_timeout_cap(scenario: Scenario) -> Micros:
     """Find the longest timeout that backoff can reach; 0 if the protocol has no such setting."""
     return max(iter_durations(scenario.consensus.settings, "_cap_us"), default=0)
+
+
+def is_round_trip_within_timeout(scenario: Scenario) -> bool:
+    """Return whether the slowest route leaves time to elect a leader. Otherwise a protocol promises no progress."""
+    return 2 * max(compute_route_delays(scenario).values(), default=0) < find_first_timeout(scenario)

@@ -245,3 +245,9 @@ def test_a_window_that_closes_during_the_failover_is_not_tested():
     text += "faults: [{id: outage, at: 2 s, for: 2 s, crash: leader}]\n"
     liveness = find_liveness(run(text + "expect: [{id: live, always: liveness, during: outage}]"))
     assert (liveness.finding.name, liveness.observed.key) == ("NOT_TESTED", "window-closed")
+
+
+@pytest.mark.slow
+def test_a_permanent_crash_is_not_tolerated_on_a_network_that_is_slower_than_the_timeouts():
+    text = FOUR_OFFICES + "network: {delay: 3 s}\nduration: 8 min\nload: {rate: 2/min, until: 40 s}\n"
+    assert judge(text + "faults: [{at: 10 s, crash: US}]") == ("HOLDS", "NOT_TESTED")

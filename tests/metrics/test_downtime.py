@@ -1,7 +1,7 @@
 """Downtime and throughput on runs whose faults and load give their values."""
 
 import pytest
-from wording import wording
+from wording import pattern, wording
 
 import ipchain
 from ipchain.names import DAY, SECOND
@@ -249,3 +249,12 @@ def test_a_ledger_that_a_fault_only_slows_down_has_no_downtime():
     assert result.metrics["time_to_final"].max > SECOND
     assert result.metrics["leader_changes"].total == 0
     assert result.metrics["downtime"].total == 0
+
+
+@pytest.mark.slow
+def test_an_answer_of_no_downtime_names_the_offices_that_were_down():
+    faults = [{"at": "1 s", "for": "3 s", "partition": {"isolate": "QP"}}]
+    result = run(duration="8 s", consensus="hub", load=[LOAD], faults=faults, ask={"metric": "downtime"})
+    (ground,) = result.answer.questions[0].because
+    assert pattern("ask.only-offices-down").search(ground.en.lower())
+    assert "QP" in ground.en

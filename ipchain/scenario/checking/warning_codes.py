@@ -42,7 +42,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W663": True,
     "W664": True,
     "W665": True,
-    "W666": False,  # the limit is judged as it always was
+    "W666": True,
     "W668": True,
     "W669": True,
 }
