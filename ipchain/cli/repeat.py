@@ -1,6 +1,5 @@
 """`ipchain run FOLDER`: plan a stored run or comparison again, and compare the result with the stored one."""
 
-import sys
 from collections.abc import Iterator
 from fractions import Fraction
 from functools import cached_property
@@ -16,7 +15,6 @@ from ipchain.cli.play import RunBatch, RunSettings
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.replays import is_replay
 from ipchain.experiment.plan import PlannedComparison, PlannedRun, RunSelection
-from ipchain.register_files.records import OLD_READING_NOTE
 from ipchain.report.advice.sheet import ADVICE_JSON, render_advice_page
 from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.comparison.summary import ComparisonSummary
@@ -52,9 +50,6 @@ class StoredRun:
         """Plan the repetition. `settings` supplies what the folder does not determine."""
         summary = self._summary
         scenario = self._scenario()
-        if any(holding.old_reading for holding in scenario.whole.holdings):
-            print(f"warning: {OLD_READING_NOTE}", file=sys.stderr)
-
         origin = summary.made_from
         warnings = (*scenario.warnings, *find_transport_warnings(scenario, origin.transport))
         if all(warning.code != SINGLE_SEED_CODE for warning in summary.warnings):

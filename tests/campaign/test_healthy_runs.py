@@ -3,7 +3,7 @@
 import healthy_runs
 import pytest
 
-from ipchain.metrics import downtime
+from ipchain.metrics.service import Service
 from ipchain.metrics.waits import WaitClassifier
 
 pytestmark = pytest.mark.slow
@@ -19,7 +19,7 @@ def test_a_healthy_run_has_no_downtime_and_nothing_stuck(seed):
 def test_the_campaign_notices_if_no_wait_counts_as_ordinary(monkeypatch):
     monkeypatch.setattr(WaitClassifier, "find_ordinary_latency", lambda _self, _finished: 0)
     monkeypatch.setattr(WaitClassifier, "estimated_latency_us", 0)
-    monkeypatch.setattr(downtime, "_OBSERVED_MARGIN", 0)
+    monkeypatch.setattr(Service, "_iter_failovers", lambda _self, gaps, _broken: gaps)
     failures = " ".join(failure for seed in range(6) for failure in healthy_runs.judge(seed)[0])
     assert "downtime" in failures
     assert "unfinished" in failures

@@ -108,7 +108,8 @@ def test_what_a_description_says_of_a_central_database_is_what_a_run_gives(name)
     scenario, (changes, said) = load(name), DESCRIBED[name]
     answer = answer_to(as_central_database(name, **changes))
 
-    assert examine(name, overrides=("consensus.model=hub",))[0] is None or scenario.ledgers
+    under_hub, problems = examine(name, overrides=("consensus.model=hub",))
+    assert under_hub is None or scenario.ledgers or "W662" in {problem.code for problem in problems}
     assert "central" in scenario.description
     assert re.search(said.pattern, all_of(answer), re.IGNORECASE)
     assert name != "governance/who-may-join" or answer.steps[1].became.en.split(";")[0] == "adopted"

@@ -176,7 +176,7 @@ def test_a_run_in_which_nothing_happened_is_no_test():
     checker = LivenessGuarantee(SCENARIO)
     checker.close(600 * SECOND)
     assert checker.tally.evaluation_count == 0
-    assert checker.tally.untested_reason == wording("observed.agree.nothing-asked")
+    assert checker.tally.untested_reason == wording("observed.agree.idle")
 
 
 def test_who_writes_it_down_may_ask_for_more_speed():

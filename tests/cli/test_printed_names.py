@@ -194,6 +194,7 @@ def test_a_summary_stores_ids_and_ends_with_terms_and_one_without_terms_is_shown
     assert (terms["same-ledger"], terms["one-owner"], terms["check-1"]) == ("agreement", "one-owner", "")
 
     for row in (*summary["metrics"], *summary["checks"]):
+        row.pop("outcome", None)
         assert row.popitem()[0] == "term"
         row.pop("failure", None)
     markdown = format_run_markdown(msgspec.convert(summary, Summary), "story.ipchain.yaml")

@@ -186,7 +186,8 @@ def test_notes_mark_the_columns_that_they_affect():
     columns = read_columns(grid)
 
     assert list(columns) == [
-        "Downtime ¹", "Median commit latency", "Commit latency (p95) ²", "Committed", "Leader timeout ¹", "Tolerates",
+        "Downtime ¹", "Median commit latency", "Commit latency (p95) ²", "Downtime of the worst office", "Committed",
+        "Leader timeout ¹", "Tolerates",
     ]  # fmt: skip
     assert columns["Leader timeout ¹"] == ["1 to 2 s", "4 s"]
     assert columns["Tolerates"] == ["1 crashed", "1 crashed or Byzantine"]
@@ -220,7 +221,7 @@ def test_the_shading_says_so_if_the_faults_differ_between_options_or_runs():
     assert read_note(gather_comparison(varied, gather(CRASH).summary, "")) == wording("comparison.faults-vary")
 
 
-def test_an_option_without_requests_has_no_downtime_of_zero_and_the_figures_count_their_options():
+def test_an_option_without_requests_has_the_downtime_of_its_hub_and_the_figures_count_their_options():
     sheet = build_sheet(
         "ipchain: 1\ntitle: Idle\nduration: 6 s\noffices: 3\nnetwork: {delay: 5 ms}\n"
         "consensus: {protocol: hub, block_interval: 10 ms, first_leader: QM}\n"
@@ -229,7 +230,7 @@ def test_an_option_without_requests_has_no_downtime_of_zero_and_the_figures_coun
         "compare: {axes: {load: [busy, idle]}, seeds: 1, metrics: [commit_latency.p95]}\n"
     )
 
-    assert read_columns(sheet.tables[0])["Mean downtime"][1] == wording("charts.no_samples")
+    assert read_columns(sheet.tables[0])["Mean downtime"][1] == "2 s"
     assert all("1 of 2 options" in figure.subtitle for figure in sheet.tables[1:3])
 
 

@@ -154,8 +154,8 @@ def test_the_count_of_checks_in_every_cell_agrees_with_the_detailed_list():
         wording("terminal.checks-often-enough", checks="2 checks"),
     )
     assert f"HOLDS {'; '.join(counts)}" in lines
-    untested = "certificates-verify, liveness"
-    assert f"NOT TESTED {wording('terminal.checks-idle', count=2, checks=untested)}" in lines
+    untested = "certificates-verify"
+    assert f"NOT TESTED {wording('terminal.checks-idle', count=1, checks=untested)}" in lines
 
 
 @pytest.mark.slow

@@ -41,7 +41,7 @@ def test_a_program_written_for_0_3_0_reads_the_interval_of_five_seeds(five_seeds
 def test_a_difference_of_five_seeds_has_an_interval(five_seeds):
     (row,) = five_seeds.difference("time_to_final.median")
     assert row["low"] < row["estimate"] < row["high"]
-    assert list(row.items())[-2:] == [("interval_method", "student-t"), ("has_lower_bounds", False)]
+    assert list(row.items())[-3:-1] == [("interval_method", "student-t"), ("has_lower_bounds", False)]
 
 
 def test_a_plot_names_the_assumption(five_seeds):

@@ -228,12 +228,7 @@ def test_an_experiment_loads_after_one_round(name):
         ("crash-restart", HOLDS, "2 of 2", pattern("timeline.restart", offices="UKIPO", count=1)),
         ("double-sale", HOLDS, "2 of 2", "refused"),
         ("election-timeout", NOT_TESTED, "1 of 2", pattern("observed.limit.no-fault-end")),
-        (
-            "equivocating-leader",
-            NOT_TESTED,
-            "1 of 2",
-            pattern("observed.agree.run-longer", observed="", needed="1 min 25 s"),
-        ),
+        ("equivocating-leader", HOLDS, "2 of 2", pattern("measures.requests-committed", count=1, offered=1)),
         ("exclusive-licence", FAILED, "0 of 2", pattern("law.line-outranked")),
         ("licence", NOT_TESTED, "1 of 2", pattern("observed.limit.too-few-for-p99")),
         ("packet-loss", HOLDS, "1 of 1", pattern("settings.network-loss", value="10 %")),
@@ -257,7 +252,6 @@ def test_a_corrected_experiment_has_its_result_and_explains_it(name, verdict, ho
         ("election-timeout", "crash: leader", "for: 5 s, crash: leader"),
         ("election-timeout", "recovery_time", "time_without_leader"),
         ("election-timeout", "recovery_time", "downtime"),
-        ("equivocating-leader", "duration: 40 s", "duration: 1 min 25 s"),
     ],
 )
 def test_the_advice_of_an_untested_check_gets_it_tested(name, written, advised, tmp_path):
@@ -265,15 +259,9 @@ def test_the_advice_of_an_untested_check_gets_it_tested(name, written, advised, 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("name", "advice"),
-    [
-        ("election-timeout", pattern("observed.limit.no-fault-end", "zh")),
-        ("equivocating-leader", pattern("observed.agree.run-longer", "zh", observed="")),
-    ],
-)
-def test_the_advice_is_translated(name, advice, tmp_path, capsys):
-    run_command(correct(name), tmp_path, capsys, "--lang", "zh")
+def test_the_advice_is_translated(tmp_path, capsys):
+    run_command(correct("election-timeout"), tmp_path, capsys, "--lang", "zh")
+    advice = pattern("observed.limit.no-fault-end", "zh")
     assert advice.search(unescape((tmp_path / "runs" / "experiment-1" / "report.html").read_text(encoding="utf-8")))
 
 

@@ -231,7 +231,7 @@ def test_a_live_run_in_python_logs_what_it_ignores_and_goes_on(caplog):
     with caplog.at_level(logging.WARNING, "ipchain"):
         result = ipchain.run(format_scenario(ignored_keys), transport="memory", speed="max", strict=True)
 
-    names = [re.search(r"W621  '([\w.]+)'", message)[1] for message in caplog.messages]
+    names = re.findall(r"W621  '([\w.]+)'", caplog.text)
     assert names == ["skip_quiet", "network.handling", "costs", "but_for"]
     assert result.ended == "completed"
     assert result.answer.questions[0].value["nova"]["record"] == {"Ann": "1/1"}

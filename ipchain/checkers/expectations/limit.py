@@ -38,6 +38,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.amounts import Amount
+from ipchain.sentences.sentence import Sentence
 from ipchain.trace import Event
 
 
@@ -210,10 +211,13 @@ class LimitChecker:
 
     def _add_what_counts(self, observed: str) -> str:
         """Qualify the two metrics whose names promise something else than they count."""
+        facts = (
+            {**observed.arguments, "observed": observed} if isinstance(observed, Sentence) else {"observed": observed}
+        )
         if self._check.metric == "deadlines_met" and not ALL_METRICS["deadlines_met"].is_plugin:
-            return observation_sentence("limit.only-timely", observed=observed)
+            return observation_sentence("limit.only-timely", **facts)
         if self._check.metric == "time_without_leader" and self._window.is_always:
-            return observation_sentence("limit.with-first-election", observed=observed)
+            return observation_sentence("limit.with-first-election", **facts)
         return observed
 
     def _suggest_remedy(self, end: Micros) -> str:

@@ -72,13 +72,13 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str, language: Language
     yield Heading(translate_text(summary.title, language), level=1)
     answer = build_comparison_answer(summary)
     yield from _build_answer_blocks(summary, answer, language)
-    yield from build_warning_blocks((warning.text() for warning in summary.warnings), language)
     if summary.figures:
         methods = find_interval_methods(summary.figures, summary.only)
         title = "Estimates" if _has_medians(summary) else "Means"
         yield Heading(f"{title} with {100 * summary.confidence:g} % intervals" if methods else title, level=2)
         yield _build_interval_table(summary)
         yield Paragraph(describe_student_t(methods, summary.confidence, Localizer(ENGLISH)))
+    yield from build_warning_blocks((warning.text() for warning in summary.warnings), language)
     yield from _build_titled_list(say("differences"), answer.list_firm_differences(), language)
     yield from _build_titled_list(say("tentative-differences"), answer.tentative, language)
     yield Paragraph(describe_holm_families(summary, Localizer(ENGLISH)))
