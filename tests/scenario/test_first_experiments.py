@@ -233,7 +233,7 @@ def test_an_experiment_loads_after_one_round(name):
         ("licence", NOT_TESTED, "1 of 2", pattern("observed.limit.too-few-for-p99")),
         ("packet-loss", HOLDS, "1 of 1", pattern("settings.network-loss", value="10 %")),
         ("patent-sale", FAILED, "0 of 1", pattern("law-refusals.no-part-here")),
-        ("quorum-loss", HOLDS, "2 of 2", pattern("measures.requests-committed", count=0, offered=1)),
+        ("quorum-loss", HOLDS, "3 of 3", pattern("measures.requests-committed", count=0, offered=1)),
         ("renewal", HOLDS, "2 of 2", pattern("ask.full-in-force", where="", day="1 January 2046")),
         ("vote-fails", HOLDS, "1 of 1", pattern("answer.votes-by-head", needed=4)),
     ],

@@ -905,10 +905,10 @@ def test_a_folder_of_a_release_repeats_with_its_misreading_and_warns(tmp_path, m
     assert main(["run", "s.yaml"]) == 2
     pickled = pickle.loads(Path("holdings.pickle").read_bytes())
     assert (pickled.office, pickled.files, pickled.records) == ("DE", ("g.xml",), "")
-    for name, times in (("runs/s-1", 1), ("all.zip", 2)):
+    for name, folder_count, register_count in (("runs/s-1", 1, 1), ("all.zip", 2, 3)):
         assert main(["run", name, "--runs", "again", "--jobs", "1"]) == 0
         out, err = capsys.readouterr()
-        assert (out.count(" are the same."), err.count("as ipchain 0.2")) == (times, times)
+        assert (out.count(" are the same."), err.count("as ipchain 0.2")) == (folder_count, register_count)
     assert main(["export", "runs/v", "--out", "tables"]) == 0
 
 
