@@ -186,8 +186,8 @@ def test_notes_mark_the_columns_that_they_affect():
     columns = read_columns(grid)
 
     assert list(columns) == [
-        "Downtime ¹", "Median commit latency", "Commit latency (p95) ²", "Downtime of the worst office", "Committed",
-        "Leader timeout ¹", "Tolerates",
+        "Downtime ¹", "Median commit latency", "Commit latency (p95) ²", wording("comparison.head-worst-office"),
+        "Committed", "Leader timeout ¹", "Tolerates",
     ]  # fmt: skip
     assert columns["Leader timeout ¹"] == ["1 to 2 s", "4 s"]
     assert columns["Tolerates"] == ["1 crashed", "1 crashed or Byzantine"]
