@@ -63,11 +63,15 @@ def test_every_guarantee_has_its_sentence():
         assert describe_guarantee(name).endswith(".")
 
 
+STORED_ONLY = {"agree.nothing-asked", "agree.go-on", "agree.without-fault", "agree.held", "limit.no-request"}
+"""Results of the releases have these sentences, and can be shown in another language."""
+
+
 def test_every_sentence_is_used_and_every_used_one_exists():
     """A key is written out in the code, or begins with a part that is."""
     code = "".join(path.read_text() for path in Path(ipchain.checkers.__file__).parent.rglob("*.py"))
     quoted = set(re.findall(r'f?"([a-z_-]+(?:[.:][a-z_-]+)*[.:]?)(?:"|\{)', code))
-    for key in load_section("en", "observed"):
+    for key in load_section("en", "observed").keys() - STORED_ONLY:
         assert key in quoted or any(key.startswith(part) for part in quoted if part.endswith((".", ":"))), key
     for part in quoted:
         if "." in part and not part.endswith(".") and part.split(".")[0] in {"limit", "agree", "signed", "quorum"}:
