@@ -61,8 +61,7 @@ class LoadCommits(NamedTuple):
         first, last = period
         moments = self.office_moments
         late_moments = moments[bisect_left(moments, last) : bisect_right(moments, cleared_at)]
-        counts = (
-            CommitCount(bisect_left(moments, until) - bisect_left(moments, first), until - first, until)
-            for until in sorted({last, *(moment + 1 for moment in late_moments)})
-        )
+        ends = sorted({last, *(moment + 1 for moment in late_moments)})
+        earlier_count = bisect_left(moments, first)
+        counts = (CommitCount(bisect_left(moments, until) - earlier_count, until - first, until) for until in ends)
         return max(counts, key=lambda count: Fraction(count.commits, count.duration_us))

@@ -71,8 +71,9 @@ def _check_section(
     if axis == key and isinstance(section.value, MapNode):
         # A short form's key has the position of its value, and is not written.
         written_keys = {entry.key.spot for entry in section.value.entries if entry.key.spot != entry.value.spot}
-        candidates = (value for value in losses[0] if value.position in written_keys)
-        unused_settings = [value for value in candidates if all(value in dropped for dropped in losses)]
+        unused_settings = [value for value in losses[0] if value.position in written_keys]
+        for dropped in losses[1:]:
+            unused_settings = [value for value in unused_settings if value in dropped]
     for setting in unused_settings:
         _report_unused_setting(setting, report, is_foreign=all(setting.path in paths for paths in foreign_paths))
 
