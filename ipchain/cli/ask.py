@@ -29,7 +29,7 @@ from ipchain.report.data.stored import StoredRunLoader
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.run_lookup import find_run_folder
-from ipchain.report.terminal_answer import format_explained_question
+from ipchain.report.terminal.answer import format_explained_question
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.scenario_driver.gc_pause import gc_paused

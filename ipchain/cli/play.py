@@ -23,7 +23,7 @@ from ipchain.report.progress import RunDisplay
 from ipchain.report.provenance import Stopwatch, format_command_for_summary
 from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import Summary
-from ipchain.report.terminal import PrintableRun
+from ipchain.report.terminal.printable import PrintableRun
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.scenario.model import Scenario
@@ -170,7 +170,15 @@ def run_and_save(
         rerun_command += " --why"
     elapsed_us = stopwatch.build_invocation().wall_time_us
     display_data = PrintableRun(
-        saved.summary, saved.folder, saved.outcome, rerun_command, elapsed_us, saved.language, saved.diagram
+        saved.summary,
+        saved.folder,
+        saved.outcome,
+        rerun_command,
+        elapsed_us,
+        saved.language,
+        saved.diagram,
+        saved.data,
+        saved.ledger_data,
     )
     exit_code = Exit.INTERRUPTED if is_interrupted else find_run_exit_code(saved.summary)
     return FinishedRun(planned, display_data, exit_code)

@@ -22,14 +22,9 @@ from ipchain.report.document.terminal import TerminalRenderer, find_terminal_wid
 from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
 from ipchain.report.summary import combine_summaries
-from ipchain.report.terminal import (
-    PrintableRun,
-    format_conclusion,
-    format_quiet_run,
-    format_run_header,
-    format_run_in_batch,
-    format_single_run,
-)
+from ipchain.report.terminal.batch import format_quiet_run, format_run_in_batch
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.run import format_conclusion, format_run_header, format_single_run
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import escape_controls

@@ -25,7 +25,7 @@ from ipchain.office.messages import BlockRecord
 from ipchain.plugins.mistakes import make_nondeterminism_error
 from ipchain.plugins.plugin import register_plugins
 from ipchain.report.data import ledgers
-from ipchain.report.data.run import FILE, collect_run_data
+from ipchain.report.data.run import FILE, RunData, collect_run_data
 from ipchain.report.folder import (
     INPUTS,
     PAGE,
@@ -123,6 +123,16 @@ class WrittenRun(Struct, frozen=True):
     summary: Summary
     language: Language = ENGLISH
     diagram: Diagram | None = None
+    data: RunData | ledgers.LedgersData | None = None
+    ledger_data: Mapping[str, RunData] = {}
+
+
+class _Pages(Struct, frozen=True):
+    """The pages of a run by file name, and the data that they show. `ledger_data` is empty for a single ledger."""
+
+    files: dict[str, bytes]
+    data: RunData | ledgers.LedgersData | None = None
+    ledger_data: Mapping[str, RunData] = {}
 
 
 @gc_paused()
@@ -156,7 +166,7 @@ def write_run_folder(
         summary = summarise(result, origin, differs, run, causes)
         pages, diagram, page_error = _try_render_pages(run, summary, language)
         needs_trace = keep_trace or page_error is not None
-        files = _list_run_files(result, summary, resolved_yaml, pages, language, keep_trace=needs_trace)
+        files = _list_run_files(result, summary, resolved_yaml, pages.files, language, keep_trace=needs_trace)
         try:
             outcome = write_folder(target, append_provenance(files, invocation, result.scenario, result.digest))
         except FolderNameTaken:
@@ -170,19 +180,19 @@ def write_run_folder(
         if contradicts_earlier_run:
             invariant = "run.same-seed-same-trace"
             raise InvariantViolation(invariant, seed=result.seed, folder=str(target.folder), differs=differs)
-        return WrittenRun(target.folder, outcome, summary, language, diagram)
+        return WrittenRun(target.folder, outcome, summary, language, diagram, pages.data, pages.ledger_data)
 
 
 def _try_render_pages(
     run: RunFacts, summary: Summary, language: Language
-) -> tuple[dict[str, bytes], Diagram | None, Exception | None]:
-    """Return the pages and their data by file name, the diagram of a violation, and the error if rendering failed."""
+) -> tuple[_Pages, Diagram | None, Exception | None]:
+    """Return the pages, the diagram of a violation, and the error if rendering failed."""
     try:
         diagram = _draw_violation(run.result)
         render = _render_several_ledgers if run.ledgers else _render_single_ledger
         return render(run, summary, language, diagram), diagram, None
     except Exception as error:  # noqa: BLE001 - the caller raises it once the other files are saved
-        return {}, None, error
+        return _Pages({}), None, error
 
 
 def _draw_violation(result: Result) -> Diagram | None:
@@ -193,28 +203,30 @@ def _draw_violation(result: Result) -> Diagram | None:
     return explain_violation(result)
 
 
-def _render_single_ledger(
-    run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None
-) -> dict[str, bytes]:
+def _render_single_ledger(run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None) -> _Pages:
     data = collect_run_data(run.result, summary, language, run, diagram)
+    return _Pages(_render_run_data(data, language), data)
+
+
+def _render_run_data(data: RunData, language: Language) -> dict[str, bytes]:
     return {PAGE: render_run_page(data, language), FILE: encode_json_file(data, indented=False)}
 
 
-def _render_several_ledgers(
-    run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None
-) -> dict[str, bytes]:
+def _render_several_ledgers(run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None) -> _Pages:
     """Render the overview page, and below `ledgers/` the page and the summary of each ledger."""
     from ipchain.report.page.ledgers import render_ledgers_page  # noqa: PLC0415 - one ledger does not need it
 
     data = ledgers.collect_ledgers_data(run, summary, language, diagram)
-    pages = {PAGE: render_ledgers_page(data, language), ledgers.FILE: ledgers.encode_ledgers_data(data)}
+    files = {PAGE: render_ledgers_page(data, language), ledgers.FILE: ledgers.encode_ledgers_data(data)}
+    ledger_data = {}
     for name, ledger_run in run.ledgers.items():
         ledger_summary = summarise(ledger_run.result, summary.made_from, None, ledger_run)
         ledger_diagram = diagram if diagram and diagram.ledger == name else None
-        files = _render_single_ledger(ledger_run, ledger_summary, language, ledger_diagram)
-        files[SUMMARY] = encode_json_file(ledger_summary)
-        pages |= {f"{ledgers.FOLDER}/{name}/{file}": content for file, content in files.items()}
-    return pages
+        ledger_data[name] = collect_run_data(ledger_run.result, ledger_summary, language, ledger_run, ledger_diagram)
+        ledger_files = _render_run_data(ledger_data[name], language)
+        ledger_files[SUMMARY] = encode_json_file(ledger_summary)
+        files |= {f"{ledgers.FOLDER}/{name}/{file}": content for file, content in ledger_files.items()}
+    return _Pages(files, data, ledger_data)
 
 
 def _list_run_files(

@@ -12,7 +12,7 @@ from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.layout import lay_out_answer
 from ipchain.answers.model import QuestionReply
 from ipchain.report.document.terminal import extract_plain_text
-from ipchain.report.terminal_answer import format_answers
+from ipchain.report.terminal.answer import format_answers
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import question_clause
 

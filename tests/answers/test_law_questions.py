@@ -10,7 +10,7 @@ import ipchain
 from ipchain.answers.law_questions import list_replies
 from ipchain.problems import InvalidValue
 from ipchain.report.document.terminal import extract_plain_text
-from ipchain.report.terminal_answer import format_explained_question
+from ipchain.report.terminal.answer import format_explained_question
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.law_points import find_law_point, restrict_to_kind
 from ipchain.scenario.data.office_law import ALL_FACT_PATHS

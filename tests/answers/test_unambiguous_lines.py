@@ -15,7 +15,8 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.report.terminal import PrintableRun, format_single_run
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.run import format_single_run
 from ipchain.scenario.loader import build_question
 
 CASES = Path(__file__).parents[2] / "cases"

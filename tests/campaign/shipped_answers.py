@@ -20,7 +20,7 @@ from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.terminal import format_comparison_answer
 from ipchain.report.document.terminal import extract_plain_text
-from ipchain.report.terminal_answer import format_answers
+from ipchain.report.terminal.answer import format_answers
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES

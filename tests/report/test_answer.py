@@ -33,7 +33,9 @@ from ipchain.report.markdown import format_run_markdown, format_runs_markdown, l
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.report.terminal import PrintableRun, format_conclusion, format_run_in_batch, format_single_run
+from ipchain.report.terminal.batch import format_run_in_batch
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.run import format_conclusion, format_single_run
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load, parse
 from ipchain.search.fuzz.schedule import draw_schedule

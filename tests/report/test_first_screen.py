@@ -15,7 +15,8 @@ from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.document.terminal import TerminalRenderer
-from ipchain.report.terminal import PrintableRun, format_single_run
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.run import format_single_run
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.questions import Question

@@ -8,14 +8,9 @@ from wording import wording
 from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.markdown import DIFFERENCES, EARLY_END_MESSAGES
 from ipchain.report.summary import Differs
-from ipchain.report.terminal import (
-    PrintableRun,
-    format_conclusion,
-    format_quiet_run,
-    format_run_header,
-    format_run_in_batch,
-    format_single_run,
-)
+from ipchain.report.terminal.batch import format_quiet_run, format_run_in_batch
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.run import format_conclusion, format_run_header, format_single_run
 from ipchain.sentences.models import describe_model_caution
 
 

@@ -17,7 +17,9 @@ from ipchain.report.document.blocks import HangingLine
 from ipchain.report.document.terminal import TerminalRenderer, count_columns, find_terminal_width
 from ipchain.report.markdown import format_run_markdown
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.report.terminal import PrintableRun, format_run_in_batch, format_single_run
+from ipchain.report.terminal.batch import format_run_in_batch
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.run import format_single_run
 from ipchain.report.timeline import condense, conditions, ledger_state, recorder
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, CrashBoundary

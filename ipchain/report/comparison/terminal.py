@@ -38,7 +38,7 @@ from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import RunVerdictName
-from ipchain.report.terminal import VERDICT_TONES
+from ipchain.report.terminal.checks import VERDICT_TONES
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.amounts import format_count, format_measured_rate
 from ipchain.sentences.catalogue import ENGLISH, Language

@@ -105,6 +105,40 @@ class HangingLine(Struct, frozen=True):
     text: "Content"
 
 
+class SpreadLine(Struct, frozen=True):
+    """A terminal line with a location at the right edge. If both do not fit, the location gets a line of its own."""
+
+    line: HangingLine
+    location: "Content"
+
+
+class StackedLines(Struct, frozen=True):
+    """A cell of a terminal table in which each item begins a new line."""
+
+    items: Sequence["Content"]
+
+
+class TerminalColumn(Struct, frozen=True):
+    """A column of a terminal table. Unless it `wraps`, it is as wide as its widest cell."""
+
+    heading: "Content" = ""
+    justify: Literal["left", "right"] = "left"
+    wraps: bool = True
+
+
+class TerminalTable(Struct, frozen=True):
+    """A table that fits the terminal's width: cells wrap, and a table that is still too wide is split by columns.
+
+    Each part repeats the first `key_columns`. In a row with fewer cells than columns, the last cell spans the rest.
+    """
+
+    columns: Sequence[TerminalColumn]
+    rows: Sequence[Sequence["Content"]]
+    indent: int = 2
+    gap: int = 2
+    key_columns: int = 1
+
+
 class SentenceLines(Struct, frozen=True):
     """A paragraph that Markdown writes with one sentence on each line. Empty sentences are left out."""
 
@@ -239,7 +273,7 @@ class BlockGroup(Struct, frozen=True):
 Block = (
     SectionFinding | Heading | Paragraph | HangingLine | SentenceLines | BulletList | DescriptionList | Table
     | ComparisonGrid | ChartBlock | ShellCommand | Details
-    | BlockGroup | Markup
+    | BlockGroup | SpreadLine | TerminalTable | Markup
 )  # fmt: skip
 """`Markup` is HTML that only the page's script uses, such as buttons."""
 
@@ -255,6 +289,7 @@ Inline = (
     | MachineReadableCode
     | Link
     | SectionLink
+    | StackedLines
 )
 Content = Inline | Block | tuple["Content", ...] | None
 """Anything that can be rendered. The items of a tuple are joined without a space."""

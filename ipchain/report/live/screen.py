@@ -10,7 +10,8 @@ from rich.live import Live
 from rich.text import Text
 
 from ipchain.report.document.blocks import Block, HangingLine, StyledText
-from ipchain.report.document.terminal import STYLES, TerminalRenderer, split_lines
+from ipchain.report.document.terminal import TerminalRenderer
+from ipchain.report.document.terminal_layout import lay_out_block
 from ipchain.report.live.table import OfficeRow, build_table
 from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
@@ -93,7 +94,8 @@ def _format_newest_rows(view: LiveView, width: int, height: int) -> list[Text]:
 
 
 def _wrap(block: Block, width: int) -> list[Text]:
-    return [
-        Text.assemble(*((text, STYLES[tone]) for text, tone in line), no_wrap=True, overflow="ellipsis")
-        for line in split_lines(block, width)
-    ]
+    lines = lay_out_block(block, width)
+    for line in lines:
+        line.no_wrap = True
+        line.overflow = "ellipsis"
+    return lines

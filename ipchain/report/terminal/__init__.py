@@ -1,0 +1,1 @@
+"""The terminal output of runs. The functions return blocks and print nothing."""

@@ -1,0 +1,33 @@
+"""The data of a run that the terminal prints."""
+
+from collections.abc import Mapping
+from pathlib import Path
+
+from msgspec import Struct
+
+from ipchain.diagram.model import Diagram
+from ipchain.names import Micros
+from ipchain.report.data.ledgers import LedgersData
+from ipchain.report.data.run import RunData
+from ipchain.report.folder import WriteOutcome
+from ipchain.report.summary import Summary
+from ipchain.sentences.catalogue import ENGLISH, Language
+
+
+class PrintableRun(Struct, frozen=True):
+    """A finished run, with all that the terminal prints about it.
+
+    `outcome` tells how its folder was written, and `reproduce` is the command that repeats it. `language` is that of
+    the HTML report, and the answer is printed in it too. `diagram` has the messages that led to a violation.
+    `data` is what the HTML report shows, and `ledger_data` what the pages of several ledgers show, by name.
+    """
+
+    summary: Summary
+    folder: Path
+    outcome: WriteOutcome
+    reproduce: str
+    took_us: Micros
+    language: Language = ENGLISH
+    diagram: Diagram | None = None
+    data: RunData | LedgersData | None = None
+    ledger_data: Mapping[str, RunData] = {}
