@@ -90,7 +90,7 @@ class Said(NamedTuple):
 
 def environment(**changes):
     ours = default_environment()
-    for name in ("CI", "COLUMNS", "NO_COLOR", "FORCE_COLOR"):
+    for name in ("CI", "NO_COLOR", "FORCE_COLOR"):
         ours.pop(name, None)
     return ours | {"PYTHONUTF8": "1"} | changes
 

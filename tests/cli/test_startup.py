@@ -221,7 +221,7 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
             "check cable-cut",
             "ipchain.office.office ipchain.rights.register ipchain.interop ipchain.consensus.raft.core",
         ),
-        ("run healthy --set consensus.model=pbft", "ipchain.consensus.raft.core ipchain.consensus.hotstuff.core rich"),
+        ("run healthy --set consensus.model=pbft", "ipchain.consensus.raft.core ipchain.consensus.hotstuff.core"),
         ("run healthy", "ipchain.report.comparison networkx ipchain.node multiprocessing asyncio"),
         (
             "run healthy --seed 2",

@@ -18,7 +18,7 @@ from ipchain.version import VERSION
 
 SCENARIOS = Path(__file__).with_name("scenarios")
 
-# Without COLUMNS, output to a pipe is not wrapped, so a masked value cannot move a line break.
+# Without COLUMNS, the output has the 80 columns of a pipe.
 _TERMINAL_VARIABLES = {"CI", "COLUMNS", "LINES", "NO_COLOR", "FORCE_COLOR"}
 
 _MASKS = (

@@ -93,6 +93,7 @@ def format_quiet_run(run: PrintableRun) -> Iterator[Block]:
 
 
 def conclude_batch(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:
+    """Format the overall verdict of several runs."""
     summaries = [run.summary for run in runs]
     passed_count = sum(summary.verdict == "holds" for summary in summaries)
     register_failures = describe_failed_registers(summaries, runs[0].language)

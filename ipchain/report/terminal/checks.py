@@ -73,5 +73,6 @@ def format_diagram(diagram: Diagram, language: Language = ENGLISH) -> Iterator[P
 
 
 def format_notices(summary: Summary) -> Iterator[Block]:
+    """Format the notices about a run, such as a fault that missed."""
     for notice in summary.notices:
         yield HangingLine("  ", StyledText(notice, "doubt"))
