@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 from documents import anchors, broken_links, commands, links, missing_code, missing_pages
 from house import PACKAGE, ROOT, repository_files
-from picture import PICTURE, excerpt, in_document, run_demo, words_of
+from picture import PICTURE, TERMINAL_PICTURE, digest_output, excerpt, in_document, run_demo, words_of
 from site_sources import list_children
 
 from ipchain.experiment.runner import run
@@ -237,8 +237,11 @@ def test_every_make_target_says_what_it_does():
 
 @pytest.mark.slow
 def test_the_documents_show_what_the_demo_prints_and_draws(tmp_path):
-    """Out of date? `make docs` renews both."""
-    assert in_document() == excerpt(run_demo(tmp_path))
+    """Out of date? `make docs` renews them."""
+    output = run_demo(tmp_path)
+
+    assert in_document() == excerpt(output)
+    assert digest_output(output) in TERMINAL_PICTURE.read_bytes()
     assert words_of(tmp_path) in PICTURE.read_bytes()
     assert any(f"images/{PICTURE.name}" in read(path) for path in DOCUMENTS)
 
