@@ -1,13 +1,13 @@
 """Decides which metrics and outcomes differ between two variants of one axis, with the other axes held fixed.
 
-A metric differs if its paired test is significant after Holm's adjustment over all contrasts. With few seeds no test
-can be. The metric then still differs, with a warning, if the runs of the two cells do not overlap and the means are 5 %
-apart (for shares: one percentage point). Any other difference is inconclusive ("open"), and is never called absent.
+There is one standard of evidence: the paired test, after Holm's adjustment. `judge_differences` applies it for every
+output. A difference that is not significant is still listed, as such, if the runs of the two cells do not overlap and
+the means are 5 % apart (for shares: one percentage point). Any other is inconclusive ("open"), and never called absent.
 Metrics of cross-office transactions are counts of whole days, targets and requests, so they need no such margin.
 
 The test concerns the mean. Where the median over runs leads, it gives the size of a difference, unless it hides it.
-Outliers can mask a difference from the test, so medians also differ, with the warning, if they are 5 % apart and their
-intervals do not overlap. If the lower of two values is only a lower bound, their order is inconclusive.
+Outliers can mask a difference from the test, so medians are listed too, as not significant, if they are 5 % apart and
+their intervals do not overlap. If the lower of two values is only a lower bound, their order is inconclusive.
 Between cells with different offered loads, a throughput differs only if it fell while the load rose.
 
 `ipchain.metrics` has the statistical tests, and `answer` writes the sentences.
@@ -130,20 +130,32 @@ _TestedDifference = tuple[DifferenceTold, bool]
 _Direction = Literal["up", "down", "same", "open", "load-dependent"]
 
 
+def judge_differences(summary: ComparisonSummary) -> dict[tuple[str, str, str], bool]:
+    """Map each test, as (metric, cell, baseline), to whether it is significant after Holm's adjustment.
+
+    A difference from the baseline has its stored `adjusted_p`. Any other is adjusted over all contrasts.
+    """
+    contrast_tests = [
+        (metric_name, difference.cell, difference.baseline, difference.p)
+        for _, metric_name, difference in _list_differences(summary)
+    ]
+    p_values = {str(index): Fraction(test[3]) for index, test in enumerate(contrast_tests) if test[3] is not None}
+    adjusted_p_values = {contrast_tests[int(index)][:3]: float(p) for index, p in adjust_by_holm(p_values).items()}
+    for metric in summary.figures:
+        for difference in metric.differences:
+            if difference.adjusted_p is not None:
+                adjusted_p_values[metric.name, difference.cell, difference.baseline] = difference.adjusted_p
+
+    significance_level = float(_compute_significance_level(summary))
+    return {test: p <= significance_level for test, p in adjusted_p_values.items()}
+
+
 def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
     """Contrast each variant with the baseline's variant of the same axis, in the order of the scenario file."""
-    differences = list(_list_differences(summary))
-    p_values = {
-        str(index): Fraction(difference.p)
-        for index, (_, _, difference) in enumerate(differences)
-        if difference.p is not None
-    }
-    adjusted_p_values = adjust_by_holm(p_values)
-    significance_level = _compute_significance_level(summary)
-
+    significance = judge_differences(summary)
     groups: dict[_ContrastKey, dict[str, list[_TestedDifference]]] = {}
-    for index, (key, metric_name, difference) in enumerate(differences):
-        is_significant = adjusted_p_values.get(str(index), 1) <= significance_level
+    for key, metric_name, difference in _list_differences(summary):
+        is_significant = significance.get((metric_name, difference.cell, difference.baseline), False)
         groups.setdefault(key, {}).setdefault(metric_name, []).append((difference, is_significant))
 
     metrics = select_reported_metrics(summary)

@@ -3,21 +3,16 @@
 A cell is one combination of variants. Axes that hardly affect the metric are not named. If few groups of cells remain,
 the sentence gives each. Otherwise it gives the range over all of them, and leaves the rest to the table.
 A cell's estimate is the median or the mean over its runs, whichever leads.
+The sentence runs no test of its own: it reports those of the compared metric, which `contrasts` judges.
 """
 
-from collections.abc import Mapping, Sequence
-from fractions import Fraction
-from itertools import combinations, pairwise
-from math import comb
+from collections.abc import Sequence
 from statistics import fmean
 from typing import Final
 
 from ipchain.experiment.comparisons.finished_runs import Replied
-from ipchain.metrics.bootstrap import Interval
-from ipchain.metrics.order_statistics import compute_sample_median, estimate_median
-from ipchain.metrics.paired_difference import pair_by_seed, run_sign_flip_test
-from ipchain.random_streams import RandomStream
-from ipchain.report.comparison.contrasts import BOUNDED_UNITS
+from ipchain.metrics.order_statistics import compute_sample_median
+from ipchain.report.comparison.contrasts import BOUNDED_UNITS, judge_differences
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
 from ipchain.report.comparison.outcome_shares import append_outcome_shares
 from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold
@@ -116,13 +111,6 @@ def write_metric_clause(question: QuestionTold, summary: ComparisonSummary, word
     return _MetricAnswerWriter(question, summary, words).write()
 
 
-def describe_unranked_options(question: QuestionTold, summary: ComparisonSummary, words: Localizer) -> str:
-    """Name neighbours in a short ranking whose runs overlap. Empty if there are none, or the answer says so itself."""
-    if not has_numeric_answer(question):
-        return ""
-    return _MetricAnswerWriter(question, summary, words).describe_unranked_cells()
-
-
 class _MetricAnswerWriter:
     def __init__(self, question: QuestionTold, summary: ComparisonSummary, words: Localizer) -> None:
         self._question = question
@@ -153,47 +141,30 @@ class _MetricAnswerWriter:
             clause = self._describe_range(groups)
         return self._add_missing_values(clause)
 
-    def describe_unranked_cells(self) -> str:
-        cells = sorted(self._estimates, key=self._estimates.__getitem__)
-        if self._depends_on_load(cells):
-            return ""
-        if not 2 < len(cells) <= _MAX_LISTED_GROUPS or not self._are_distinct(cells[:1], cells[-1:], len(cells)):
-            return ""
-        pairs = tuple(
-            self._name_pair(lower, higher)
-            for lower, higher in pairwise(cells)
-            if self._do_runs_vary([lower, higher]) and not self._are_distinct([lower], [higher], len(cells))
-        )
-        if not pairs:
-            return ""
-        return self._say("comparison.unranked", pairs=self._variants.join_with_or(pairs, "compared.or-else"))
-
     def _depends_on_load(self, cells: _Cells) -> bool:
         """Return whether the metric is a throughput, and these cells were offered different loads."""
         is_throughput = self._question.slots.get("name") in THROUGHPUT_METRICS
         return is_throughput and have_different_loads(cell for cell in self._summary.cells if cell.name in cells)
 
-    def _list_ranked_pairs(self) -> list[str]:
-        """Name the pairs of cells that differ clearly, if there are few cells."""
-        cells = sorted(self._estimates, key=self._estimates.__getitem__)
-        if len(cells) > _MAX_LISTED_GROUPS:
-            return []
-        return [
-            self._name_pair(lower, higher)
-            for lower, higher in combinations(cells, 2)
-            if not self._depends_on_load([lower, higher])
-            and lower not in self._lower_bound_cells
-            and self._are_distinct([lower], [higher], len(cells))
-        ]
+    def _find_tests(self) -> dict[tuple[str, str], bool]:
+        """Map each tested pair of cell and baseline to whether it differs significantly. One seed tests nothing."""
+        metric = build_asked_metric(self._question)
+        if metric is None or all(len(values) == 1 for values in self._values.values()):
+            return {}
+        return {
+            (cell, baseline): is_significant
+            for (name, cell, baseline), is_significant in judge_differences(self._summary).items()
+            if name == metric.name and cell in self._estimates and baseline in self._estimates
+        }
 
-    def _name_pair(self, lower: str, higher: str) -> str:
+    def _name_pair(self, cell: str, baseline: str) -> str:
         """Name two cells, without the variants that all cells share."""
         axes = [axis.key for axis in self._summary.axes if len(self._group_by_axes([axis.key])) > 1]
 
-        def label_cell(cell: str) -> str:
-            return " · ".join(self._variants.label_variant(axis, self._choices[cell][axis]) for axis in axes)
+        def label_cell(name: str) -> str:
+            return " · ".join(self._variants.label_variant(axis, self._choices[name][axis]) for axis in axes)
 
-        return self._say("comparison.unranked-pair", lower=label_cell(lower), higher=label_cell(higher))
+        return self._say("compared.against", after=label_cell(cell), before=label_cell(baseline))
 
     # ---- which cells are named ------------------------------------------------------------------
 
@@ -293,58 +264,31 @@ class _MetricAnswerWriter:
         return lowest, highest
 
     def _add_difference(self, clause: str, groups: Sequence[_Cells], *, has_factor: bool) -> str:
-        """Add that the extremes do not differ clearly, or else, if `has_factor`, their ratio."""
+        """Add which differences are not significant, or else, if `has_factor`, the ratio of the extremes."""
         clause = self._mark_as_median(clause)
         lowest, highest = self._find_extremes(groups)
         if self._depends_on_load([*lowest, *highest]):
             return clause
         if not self._lower_bound_cells.isdisjoint(lowest):
             return self._say("compared.order-unknown", what=clause)
-        if not self._are_distinct(lowest, highest, len(groups)):
-            if ranked_pairs := self._list_ranked_pairs():
-                return self._say("compared.overlap-except", what=clause, pairs=self._words.join_list(ranked_pairs))
-            return self._say("compared.overlap", what=clause)
 
+        tests = self._find_tests()
+        doubtful_pairs = [pair for pair, is_significant in tests.items() if not is_significant]
+        if tests and len(doubtful_pairs) == len(tests):
+            return self._say("compared.none-significant", what=clause)
+        if doubtful_pairs and len(self._estimates) == len(groups) <= _MAX_LISTED_GROUPS:
+            names = self._words.join_list(self._name_pair(*pair) for pair in doubtful_pairs)
+            return self._say("compared.some-not-significant", what=clause, pairs=names)
+
+        extreme_pairs = [pair for low in lowest for high in highest for pair in ((low, high), (high, low))]
+        if not any(map(tests.get, extreme_pairs)):
+            return clause
         low_estimate = self._pool_estimates(lowest)
         high_estimate = self._pool_estimates(highest)
         if has_factor and self._question.unit not in BOUNDED_UNITS and 0 < MIN_FACTOR * low_estimate <= high_estimate:
             key = "compared.factor" if self._lower_bound_cells.isdisjoint(highest) else "compared.least-factor"
             return self._say(key, what=clause, ratio=format_factor(high_estimate / low_estimate))
         return clause
-
-    def _are_distinct(self, lowest: _Cells, highest: _Cells, group_count: int) -> bool:
-        """Return whether two groups differ significantly in a paired test, or their runs or medians do not overlap.
-
-        The groups were picked as the extremes, so the test is adjusted for all pairs of groups (Bonferroni).
-        """
-        low_values = [value for cell in lowest for value in self._values[cell].values()]
-        high_values = [value for cell in highest for value in self._values[cell].values()]
-        if max(low_values) < min(high_values):
-            return True
-        is_median = self._question.leading == "median"
-        if is_median and max(self._list_median_bounds(lowest)) < min(self._list_median_bounds(highest)):
-            return True
-
-        pairs = pair_by_seed(self._compute_means_by_seed(highest), self._compute_means_by_seed(lowest))
-        test = run_sign_flip_test(pairs.differences, RandomStream(0, "signs:question"))
-        if test is None or sum(pairs.differences) <= 0:
-            return False
-        return test.p * comb(group_count, 2) <= 1 - self._summary.confidence
-
-    def _list_median_bounds(self, cells: _Cells) -> list[Fraction]:
-        """List both ends of the interval of each cell's median. Where the median leads, every cell has one."""
-        confidence = Fraction(str(self._summary.confidence))
-        intervals = (estimate_median(list(self._values[cell].values()), confidence).interval for cell in cells)
-        return [
-            end for interval in intervals if isinstance(interval, Interval) for end in (interval.low, interval.high)
-        ]
-
-    def _compute_means_by_seed(self, cells: _Cells) -> Mapping[int, float]:
-        values_by_seed: dict[int, list[float]] = {}
-        for cell in cells:
-            for seed, value in self._values[cell].items():
-                values_by_seed.setdefault(seed, []).append(value)
-        return {seed: fmean(values) for seed, values in values_by_seed.items()}
 
     def _is_averaged(self, cells: _Cells) -> bool:
         return self._question.leading == "mean" and self._do_runs_vary(cells)

@@ -11,7 +11,6 @@ from ipchain.report.comparison.focus import FocusNamer
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.metric_questions import (
     asks_for_whole_metric,
-    describe_unranked_options,
     has_numeric_answer,
     write_metric_clause,
 )
@@ -95,16 +94,9 @@ def _answer_in_focus(page_data: ComparisonPageData, index: int, words: Localizer
 
 
 def _qualify_first_answer(page_data: ComparisonPageData, words: Localizer) -> Iterator[str]:
-    """Say which options the runs cannot rank, and what the answer is at the other end of a sweep."""
-    summary = page_data.summary
-    if not summary.questions:
-        return
-    if page_data.focus and is_narrowed(page_data):
-        narrowed = FocusNamer(page_data.focus, summary, words).narrow_summary(page_data.focus.cells)
-        yield describe_unranked_options(narrowed.questions[0], narrowed, words)
+    """Say what the answer is at the other end of a sweep."""
+    if page_data.summary.questions and is_narrowed(page_data):
         yield _answer_in_focus(page_data, 0, words, is_far=True)
-    else:
-        yield describe_unranked_options(summary.questions[0], summary, words)
 
 
 def _build_verdict_bar(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> VerdictBar:
