@@ -19,18 +19,22 @@ from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.folder import read_comparison, write_analysis
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
 from ipchain.report.comparison.side_by_side import compare_stored_runs, format_cell_verdict_lines, with_printed_names
-from ipchain.report.comparison.terminal import (
-    format_comparison_answer,
-    format_comparison_results,
-    format_metric_tables,
+from ipchain.report.comparison.terminal.details import format_all_results, format_metric_tables, format_statistics
+from ipchain.report.comparison.terminal.output import (
+    format_comparison,
+    format_disclaimer,
+    format_early_end,
     format_register_warning,
+    format_verdict,
 )
+from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.data.stored import restore_facts
-from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import BLANK, TerminalRenderer
+from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
+from ipchain.report.document.terminal import BLANK, TerminalRenderer, find_terminal_width
 from ipchain.report.page.words import Localizer
 from ipchain.report.result_folder import DamagedRun, is_comparison
 from ipchain.report.run_folder import read_run, read_summary
@@ -75,22 +79,33 @@ def compare_stored(
 
     summaries = [read_summary(run) for run in runs]
     table = compare_stored_runs(summaries, baseline, lambda available: _parse_metrics(metrics, available))
-    terminal = TerminalRenderer(sys.stderr if output.json else sys.stdout, colour=False)
+    terminal = _open_terminal(output)
     if len(runs) == 2 and (output.json or not output.quiet):
         is_baseline_first = table.baseline == table.cells[0].name
         changes, lines = _find_changes(runs if is_baseline_first else runs[::-1], language, output)
         table = replace(table, what_changed=changes)
-        terminal.print_blocks(() if output.quiet else (*map(Paragraph, lines), BLANK))
+        terminal.print_blocks(() if output.quiet else (*map(_wrap_line, lines), BLANK))
 
     if not output.quiet:
         printed_table = with_printed_names(table, summaries)
         terminal.print_blocks(format_cell_verdict_lines(printed_table))
         terminal.print_blocks(format_metric_tables(printed_table.figures, printed_table.baseline, table.confidence))
         if assumption := describe_student_t(find_interval_methods(table.figures), table.confidence, Localizer(ENGLISH)):
-            terminal.print_blocks([Paragraph(f"  {assumption}", "faint")])
+            terminal.print_blocks([HangingLine("  ", StyledText(assumption, "faint"))])
     if output.json:
         print_json(encode_json_file(table))
     return Exit.SUCCESS
+
+
+def _open_terminal(output: OutputOptions) -> TerminalRenderer:
+    stream = sys.stderr if output.json else sys.stdout
+    return TerminalRenderer(stream, colour=False, width=find_terminal_width(stream))
+
+
+def _wrap_line(line: str) -> Block:
+    """Let a line wrap at its own indentation."""
+    text = line.lstrip(" ")
+    return HangingLine(line.removesuffix(text), text)
 
 
 def _find_changes(
@@ -148,14 +163,14 @@ def _reanalyse_comparison(
     selected_metrics = _parse_metrics(metrics, list_metric_names(comparison.runs)) or None
     summary = summarize_comparison(comparison, figures=selected_metrics, baseline=selected_baseline)
 
-    terminal = TerminalRenderer(sys.stderr if output.json else sys.stdout, colour=False)
+    terminal = _open_terminal(output)
     if not output.quiet:
-        terminal.print_blocks(format_comparison_answer(summary, language))
-        terminal.print_blocks(
-            format_comparison_results(
-                summary, made=0, took_us=0, verbose=output.verbose, tables=True, language=language
-            )
-        )
+        view = ComparisonView(gather_comparison(comparison, summary, ""), language, terminal.width)
+        terminal.print_blocks(format_comparison(view, str(folder / "scenario.yaml"), verbose=output.verbose))
+        if output.verbose:
+            terminal.print_blocks(format_all_results(view))
+        terminal.print_blocks(format_statistics(view))
+        terminal.print_blocks((*format_disclaimer(view), *format_early_end(view), format_verdict(view, None)))
     if out is not None:
         command = ["ipchain", "compare", str(folder)]
         if baseline:

@@ -11,13 +11,13 @@ import shlex
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings
-from ipchain.cli.printer import RunPrinter, describe_transport, print_kept_edits
+from ipchain.cli.printer import RunPrinter, print_kept_edits
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare
 from ipchain.experiment.comparisons.finished_runs import RunCache
@@ -34,15 +34,18 @@ from ipchain.report.comparison.kept_runs import plan_rerun_jobs, remove_staging_
 from ipchain.report.comparison.markdown import format_comparison_markdown
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.comparison.terminal import (
-    format_comparison_answer,
-    format_comparison_conclusion,
-    format_comparison_header,
-    format_comparison_results,
+from ipchain.report.comparison.terminal.checks import format_unmet_checks
+from ipchain.report.comparison.terminal.details import format_all_results, format_statistics
+from ipchain.report.comparison.terminal.output import (
+    format_commands,
+    format_comparison,
+    format_disclaimer,
+    format_early_end,
     format_register_warning,
-    format_unmet_checks,
+    format_verdict,
 )
-from ipchain.report.document.blocks import Paragraph
+from ipchain.report.comparison.terminal.view import ComparisonView
+from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
 from ipchain.report.github import is_github_actions
@@ -52,10 +55,12 @@ from ipchain.report.provenance import Stopwatch
 from ipchain.report.summary import ASSUMED_LAW_NOTE
 from ipchain.scenario.checking.single_seed import list_seed_arguments
 from ipchain.scenario.reading.translation import respell_override
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import Language, language_or_english
+from ipchain.sentences.moments import format_wall_time
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.version import VERSION, code_sha256
+from ipchain.version import code_sha256
 
 CACHE_FOLDER: Final = ".finished"
 """The cache of finished runs, below the runs folder."""
@@ -83,7 +88,6 @@ def run_comparison(
     """Run, save and print one comparison."""
     quiet = printer.output.quiet
     draw = printer.terminal.print_blocks
-    heading = format_comparison_header(planned, VERSION, describe_transport(settings))
     printer.announce_duration(settings, planned.scenario.duration_us * planned.run_count)
     rerun_command = planned.command or format_comparison_command(planned, settings)
     with open_progress_display(printer, "comparing") as on_progress:
@@ -99,40 +103,51 @@ def run_comparison(
         exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)
         return FinishedComparison(saved.folder, exit_code, encode_json_file(summary), junit, markdown)
 
-    if not quiet:
-        draw((*format_comparison_answer(summary, language), heading))
+    assert saved.page_data is not None
+    view = ComparisonView(saved.page_data, language, printer.terminal.width)
+    verbose = printer.output.verbose
     printer.print_lines(f"  damaged: {damaged}" for damaged in comparison.damaged_records)
-    if not quiet:
-        draw(
-            format_comparison_results(
-                summary,
-                made=comparison.new_run_count,
-                took_us=elapsed_us,
-                verbose=printer.output.verbose,
-                language=language,
-            )
-        )
-        if saved.outcome == "identical":
-            printer.print_lines([f"  Identical to the comparison that was in {saved.folder}."])
-        elif saved.outcome == "beside":
-            difference = describe_differences(saved.differences)
-            printer.print_lines(["  " + _say("beside-comparison", folder=summary.beside, what=difference)])
     if quiet:
-        draw(format_unmet_checks(summary))
+        draw(format_unmet_checks(view, planned.name_or_path, is_quiet=True))
+    else:
+        draw(format_comparison(view, planned.name_or_path, verbose=verbose))
+        if verbose:
+            draw((*format_all_results(view), *format_statistics(view)))
+        draw(_format_storage_notes(comparison, saved, elapsed_us, verbose=verbose))
+        draw(format_disclaimer(view))
     if not quiet or exit_code is not Exit.SUCCESS:
-        draw(format_comparison_conclusion(summary, saved.folder, rerun_command, exit_code.value))
+        draw((*format_early_end(view), format_verdict(view, saved.folder), *format_commands(view, exit_code.value)))
     if is_github_actions(os.environ):
         printer.print_lines(format_annotations(summary, planned.name_or_path))
 
     alerts = tuple(_describe_alerts(summary))
     if quiet:
-        printer.print_lines(f"  {alert}" for alert in alerts)
+        draw(HangingLine("  ", alert) for alert in alerts)
         if ASSUMED_LAW_NOTE in summary.note:
-            printer.print_lines([f"  {summary.note}"])
+            draw([HangingLine("  ", summary.note)])
     closing_lines = format_register_warning(summary, language)
     return FinishedComparison(
         saved.folder, exit_code, encode_json_file(summary), junit, markdown, closing_lines, alerts
     )
+
+
+def _format_storage_notes(
+    comparison: Comparison, saved: SavedComparison, elapsed_us: Micros, *, verbose: int
+) -> Iterator[Block]:
+    """Say how many runs came from the cache, and how the folder relates to an earlier one."""
+    notes = []
+    timing = f"Executed {format_count(comparison.new_run_count, 'run')} in {format_wall_time(elapsed_us)}"
+    if cached_count := len(comparison.runs) - comparison.new_run_count:
+        notes.append(f"{timing}, {cached_count} from the cache.")
+    elif verbose:
+        notes.append(f"{timing}.")
+
+    if saved.outcome == "identical":
+        notes.append(f"Identical to the comparison that was in {saved.folder}.")
+    elif saved.outcome == "beside":
+        difference = describe_differences(saved.differences)
+        notes.append(_say("beside-comparison", folder=saved.summary.beside, what=difference))
+    return (HangingLine("  ", StyledText(note, "faint")) for note in notes)
 
 
 def _describe_alerts(summary: ComparisonSummary) -> Iterator[str]:
@@ -154,9 +169,8 @@ def print_advice(advice: Advice, folder: Path, language: Language | None, printe
     """Print saved advice, and return its exit code: success if a configuration fits, even if other trials failed."""
     language = language or language_or_english(advice.language)
     if not printer.output.quiet or not advice.fits:
-        printer.terminal.print_blocks(
-            [Paragraph(describe_recommendation(advice).text(language), "strong" if advice.fits else "bad")]
-        )
+        recommendation = describe_recommendation(advice).text(language)
+        printer.terminal.print_blocks([HangingLine("", StyledText(recommendation, "strong" if advice.fits else "bad"))])
     if not printer.output.quiet:
         printer.terminal.print_blocks(render_advice_lines(advice, language))
         printer.print_lines([f"  {folder / PAGE}"])
@@ -199,7 +213,11 @@ def _run_and_save(
 
     staging_folder = settings.runs_folder / f".{slugify(planned.scenario.name, MAX_NAME_LENGTH)}.kept"
     try:
-        _save_full_runs(comparison, settings, options, staging_folder)
+        try:
+            _save_full_runs(comparison, settings, options, staging_folder)
+        except KeyboardInterrupt:
+            remove_staging_folder(staging_folder)
+            comparison = replace(comparison, ended="interrupted")
         invocation = stopwatch.build_invocation(*settings.command)
         full_runs_folder = staging_folder if staging_folder.is_dir() else None
         saved = save_comparison(
@@ -270,10 +288,7 @@ def _save_full_runs(
 
     pool = WorkerPool(options.jobs)
     tasks = plan_rerun_jobs(comparison, selected_runs, staging_folder, settings.command, settings.language)
-    try:
-        tuple(map_in_parallel(rerun_and_store, tasks, pool))
-    except KeyboardInterrupt:
-        remove_staging_folder(staging_folder)
+    tuple(map_in_parallel(rerun_and_store, tasks, pool))
 
 
 def _select_runs_to_save(comparison: Comparison, keep_trace: KeepTrace) -> Iterator[tuple[str, int]]:

@@ -16,6 +16,7 @@ from typing import Any, Final, Literal
 import msgspec
 from msgspec import Struct
 
+from ipchain.checkers.verdict import CheckValues
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.experiment.comparisons.run_curves import RunCurves
 from ipchain.experiment.facts.bottlenecks import Bottleneck
@@ -39,6 +40,7 @@ class Finding(Struct, frozen=True, kw_only=True):
     """The result of one check in one run, as in `checkers.verdict`.
 
     `word` is the verdict. `observed` is the observation as text, and `told` is the same as plain values.
+    `values` are those of a check that failed or was not tested; a record of a release before 0.6.0 has none.
     """
 
     id: str
@@ -50,11 +52,23 @@ class Finding(Struct, frozen=True, kw_only=True):
     built_in: bool
     severity: Literal["must", "should"] = "must"
     told: dict[str, Any] | None = None
+    values: CheckValues | None = None
 
     @property
     def is_idle(self) -> bool:
         """True for a built-in guarantee that found nothing to check in this run."""
         return self.built_in and self.word == "not-tested" and self.checks == 0
+
+
+class BriefReply(Struct, frozen=True, kw_only=True):
+    """An answer as a grid shows it: a short `value`, and `notes` with its ground and the assumptions that bear on it.
+
+    With `is_in_law`, the value names the owners in law, and a note those on the ledger if they differ.
+    """
+
+    value: LocalizedText
+    notes: tuple[LocalizedText, ...]
+    is_in_law: bool = False
 
 
 class Replied(Struct, frozen=True, kw_only=True):
@@ -72,6 +86,7 @@ class Replied(Struct, frozen=True, kw_only=True):
     is_lower_bound: bool = False
     few_samples: int = 0
     narrowed_question: LocalizedText | None = None
+    brief: BriefReply | None = None
 
 
 class RunReadings(Struct, frozen=True, kw_only=True):

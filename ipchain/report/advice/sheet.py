@@ -29,7 +29,7 @@ from ipchain.report.document.blocks import (
     Table,
 )
 from ipchain.report.document.markdown import render_markdown
-from ipchain.report.document.terminal import BLANK, build_labelled_line
+from ipchain.report.document.terminal import BLANK, count_columns
 from ipchain.report.folder import PAGE
 from ipchain.report.page.frame import PageHeader, PageSection
 from ipchain.report.page.sheet import SheetPage, export_sheet_figures, render_sheet_page
@@ -268,12 +268,12 @@ class _SheetBuilder:
 def render_advice_lines(advice: Advice, language: Language) -> Iterator[Block]:
     """Yield the terminal output that follows the headline."""
     for fact_label, fact in wording.list_key_facts(advice):
-        yield Paragraph(f"  {advice_sentence('labelled', label=fact_label, text=fact).text(language)}")
-    yield from (Paragraph(f"  {setting.text(language)}") for setting in wording.describe_chosen_settings(advice))
+        yield HangingLine("  ", advice_sentence("labelled", label=fact_label, text=fact).text(language))
+    yield from (HangingLine("  ", setting.text(language)) for setting in wording.describe_chosen_settings(advice))
 
     for title, question in (("title-register", advice.register), ("title-decisions", advice.decisions)):
         yield BLANK
-        yield Paragraph(f"  {advice_sentence(title).text(language)}", "strong")
+        yield HangingLine("  ", StyledText(advice_sentence(title).text(language), "strong"))
         for row in question.rows:
             if row.name == question.choice:
                 verdict = "chosen"
@@ -281,10 +281,10 @@ def render_advice_lines(advice: Advice, language: Language) -> Iterator[Block]:
                 verdict = "fits"
             else:
                 verdict = "out"
-            label = f"    {advice_sentence(verdict).text(language):<8}"
-            yield build_labelled_line(
-                label, "good" if row.fits else "bad", _describe_candidate(advice, row).text(language)
-            )
+            verdict_text = advice_sentence(verdict).text(language)
+            label = f"    {verdict_text}{' ' * max(1, 8 - count_columns(verdict_text))}"
+            candidate = _describe_candidate(advice, row).text(language)
+            yield HangingLine(StyledText(label, "good" if row.fits else "bad"), candidate)
 
     for title, lines in (
         ("title-timeouts", list(wording.describe_timeouts(advice))),
@@ -294,12 +294,12 @@ def render_advice_lines(advice: Advice, language: Language) -> Iterator[Block]:
         if not lines:
             continue
         yield BLANK
-        yield Paragraph(f"  {advice_sentence(title).text(language)}", "strong")
-        yield from (Paragraph(f"    {line.text(language)}") for line in lines)
+        yield HangingLine("  ", StyledText(advice_sentence(title).text(language), "strong"))
+        yield from (HangingLine("  - ", line.text(language)) for line in lines)
 
     yield BLANK
-    footer = f"  {wording.describe_run_count(advice).text(language)} {advice_sentence('simulated').text(language)}"
-    yield Paragraph(footer, "faint")
+    footer = f"{wording.describe_run_count(advice).text(language)} {advice_sentence('simulated').text(language)}"
+    yield HangingLine("  ", StyledText(footer, "faint"))
 
 
 def _describe_candidate(advice: Advice, row: Row) -> Sentence:

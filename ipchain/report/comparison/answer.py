@@ -114,6 +114,11 @@ def build_comparison_answer(summary: ComparisonSummary) -> ComparisonAnswer:
     )
 
 
+def describe_measuring_conditions(summary: ComparisonSummary, words: Localizer) -> tuple[str, ...]:
+    """Describe what limited or distorted the runs: bottlenecks, refused or held-back load, and the like."""
+    return _AnswerWriter(summary, tuple(_find_violations(summary)), (), words).write_conditions()
+
+
 def find_register_states(summary: ComparisonSummary) -> Mapping[str, RegisterState]:
     """Find the worst state that the register reached in any run, for each cell."""
     violations = tuple(_find_violations(summary))
@@ -293,13 +298,26 @@ class _AnswerWriter:
         """Write the sentences that open the report. They end with what limited the results."""
         if not self._summary.runs:
             return (self._say("compared.no-runs"),)
+        load_note = self._describe_different_loads() if self._reports_throughput() else ()
+        return (*self._write_findings(), *load_note, *self._describe_limits())
+
+    def write_conditions(self) -> tuple[str, ...]:
+        """Write those headlines and caveats that concern the conditions of the runs."""
+        return (
+            *self._describe_limits(),
+            *self._describe_suspended_expectations(),
+            *self._describe_unmeasured_metrics(),
+            *self._describe_opening_election(),
+            *self._limits.describe_held_back_load(),
+        )
+
+    def _describe_limits(self) -> Iterator[str]:
         failed_cells = [
             cell
             for cell in self._summary.cells
             if cell.overload or cell.verdict == "does-not-hold" or cell.name in self._broken_cells
         ]
-        load_note = self._describe_different_loads() if self._reports_throughput() else ()
-        return (*self._write_findings(), *load_note, *self._limits.write_headlines(failed_cells))
+        return self._limits.write_headlines(failed_cells)
 
     def _write_findings(self) -> tuple[str, ...]:
         register_failures = self._describe_register_failures()
@@ -603,6 +621,9 @@ class _AnswerWriter:
             clauses = tuple(self._describe_shifts(contrast, shifts))
             conjunction = "s" if _has_partial_shift(contrast, shifts) else "also"
             differences = format_argument(clauses, conjunction, self._words.language)
+            if any(shift.seeds > 1 and not shift.is_significant for shift in shifts):
+                key = "compared.partly-tentative" if any(shift.is_significant for shift in shifts) else "compared.tentative"
+                differences = self._say(key, what=differences)
             yield self._say("compared.contrast", pair=self._name_pair(contrast), differences=differences)
 
     def _describe_contrast(self, contrast: VariantContrast) -> str:

@@ -11,9 +11,11 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
+from ipchain.checkers.verdict import CheckValues
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.pooled_curves import CellCurves, pool_curves
 from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings, parse_setting_numbers
+from ipchain.report.comparison.facts import ComparisonFact, collect_facts
 from ipchain.report.comparison.focus import Focus, choose_focus
 from ipchain.report.comparison.overview import select_main_metric
 from ipchain.report.comparison.protocol_facts import ProtocolFacts, collect_protocol_facts
@@ -52,6 +54,7 @@ class ExampleObservation(Struct, frozen=True):
 
     seed: int
     observed: LocalizedText
+    values: CheckValues | None = None
 
 
 class FailedRun(Struct, frozen=True, kw_only=True):
@@ -112,6 +115,8 @@ class ComparisonPageData(Struct, frozen=True, kw_only=True):
     fault_captions: dict[str, LocalizedText] = {}
     protocols: Annotated[dict[str, ProtocolFacts], Meta(description="by cell, for those with a single ledger")] = {}
     sweep_plot: Annotated[PlotSpec | None, Meta(description="the main metric against a numeric setting")] = None
+    facts: Annotated[tuple[ComparisonFact, ...], Meta(description="empty before version 0.6.0")] = ()
+    office_count: Annotated[int, Meta(description="0 if it varies, and before version 0.6.0")] = 0
 
 
 def gather_comparison(
@@ -126,6 +131,7 @@ def gather_comparison(
     cells = tuple(comparison.cells.values())
     model_names = dict.fromkeys(ledger.consensus.name for cell in cells for ledger in split_by_ledger(cell))
     focus = choose_focus(comparison)
+    office_counts = {len(cell.offices) for cell in cells}
     return ComparisonPageData(
         schema=FORMAT,
         language=language or language_or_english(scenario.language),
@@ -152,6 +158,8 @@ def gather_comparison(
         fault_captions={fault.id: wrap_author_text(fault.say) for cell in cells for fault in cell.faults if fault.say},
         protocols={name: collect_protocol_facts(cell) for name, cell in comparison.cells.items() if not cell.ledgers},
         sweep_plot=_plan_sweep_plot(comparison, summary, focus),
+        facts=collect_facts(comparison.cells),
+        office_count=min(office_counts) if len(office_counts) == 1 else 0,
     )
 
 
@@ -247,7 +255,7 @@ def _collect_examples(comparison: Comparison) -> dict[str, dict[str, ExampleObse
             seed, finding = tally.example
             if finding.told is not None:
                 observed = localize_sentence(unpack_finding(finding.told))
-                examples.setdefault(check.id, {})[tally.cell] = ExampleObservation(seed, observed)
+                examples.setdefault(check.id, {})[tally.cell] = ExampleObservation(seed, observed, finding.values)
     return examples
 
 

@@ -80,6 +80,7 @@ class SavedComparison:
     summary: ComparisonSummary
     advice: Advice | None = None
     differences: tuple[str, ...] = ()
+    page_data: ComparisonPageData | None = None
 
 
 def save_comparison(
@@ -117,7 +118,7 @@ def save_comparison(
         files = _list_all_files(comparison, page_data, staging_folder, advice)
         contents = append_provenance(files, invocation, comparison.scenario, summary.runs_sha256)
         try:
-            return SavedComparison(target.folder, write_folder(target, contents), summary, advice, differences)
+            return SavedComparison(target.folder, write_folder(target, contents), summary, advice, differences, page_data)
         except FolderNameTaken:
             continue
 

@@ -68,7 +68,7 @@ def plan_rerun_jobs(
 def rerun_and_store(job: RerunJob) -> None:
     """Repeat the run and store it as `<staging_folder>/<cell>/seed-<seed>`.
 
-    Raises InvariantViolation if the trace differs, ComputerError if writing fails.
+    Raises InvariantViolation if the trace differs, ComputerError if writing fails, and KeyboardInterrupt.
     """
     cell_folder = job.staging_folder / job.cell
     with translate_os_errors(job.staging_folder, OTHER_RUNS_FOLDER):
@@ -78,6 +78,8 @@ def rerun_and_store(job: RerunJob) -> None:
     stopwatch = Stopwatch()
     scenario = replace(load_cell(job.text, job.cell_coordinates), seed=job.seed)
     result = run(scenario, signatures="ed25519" if job.signatures == "ed25519" else "ideal", strict=job.strict)
+    if result.is_interrupted:  # its trace is cut short, and says nothing about determinism
+        raise KeyboardInterrupt
     if result.digest != job.trace_sha256:
         invariant = "run.same-seed-same-trace"
         raise InvariantViolation(invariant, cell=job.cell, seed=job.seed, before=job.trace_sha256, now=result.digest)

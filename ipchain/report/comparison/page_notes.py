@@ -21,10 +21,11 @@ _SET_BY_TIMEOUTS: Final = frozenset({"downtime", "time_without_leader", "recover
 
 
 class ColumnNote(NamedTuple):
-    """A note, and the test of whether it concerns the column of a metric."""
+    """A note, and the test of whether it concerns the column of a metric. One `is_about_runs` matters even without."""
 
     text: str
     concerns: Callable[[Compared], bool]
+    is_about_runs: bool = False
 
 
 class NoteWriter:
@@ -72,12 +73,12 @@ class NoteWriter:
         metrics = [metric for metric in self._columns.values() if metric]
         rows = [cell.name for cell in self._summary.cells]
         if text := self._words.sentences(unserved, describe_lower_bounds(self._summary, metrics, rows, self._words)):
-            yield ColumnNote(text, lambda column: column == COMMITTED_SHARE or column.metric in LATENCY_METRICS)
+            yield ColumnNote(text, lambda column: column == COMMITTED_SHARE or column.metric in LATENCY_METRICS, is_about_runs=True)
 
     def _note_overload(self) -> Iterator[ColumnNote]:
         if cells := [cell.name for cell in self._summary.cells if cell.overload]:
             text = self._words.say("comparison.note-overload", where=self._describe_cells(cells))
-            yield ColumnNote(text, lambda column: column.metric in LATENCY_METRICS)
+            yield ColumnNote(text, lambda column: column.metric in LATENCY_METRICS, is_about_runs=True)
 
     def _note_missed_faults(self) -> Iterator[ColumnNote]:
         cells = [cell for cell in self._summary.cells if cell.missed_faults]
@@ -89,7 +90,7 @@ class NoteWriter:
                 count=len(faults),
                 where=self._describe_cells([cell.name for cell in cells]),
             )
-            yield ColumnNote(text, lambda column: column.metric in {"downtime", *LATENCY_METRICS})
+            yield ColumnNote(text, lambda column: column.metric in {"downtime", *LATENCY_METRICS}, is_about_runs=True)
 
     def _note_unequal_timeouts(self) -> Iterator[ColumnNote]:
         if LEADER_TIMEOUT not in self._columns:

@@ -16,6 +16,7 @@ from ipchain.answers.on_run import UNREFUSED_SUFFIX
 from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.experiment.comparisons.finished_runs import Replied
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.comparison.brief_replies import build_brief_reply
 from ipchain.report.comparison.metric_questions import (
     answer_metric_question,
     has_numeric_answer,
@@ -43,7 +44,7 @@ class _Tally(NamedTuple):
 
 
 def build_short_reply(run: RunFacts, question: Question) -> Replied:
-    """Answer a question for one run, without the legal grounds and waiting times. Workers call this function."""
+    """Answer a question for one run, with only brief grounds and no waiting times. Workers call this function."""
     reply = reply_to(run, question)
     needs_no_explanation = reply.value == "yes" or question.kind == "always"
     record = localize_reply(question, reply)
@@ -56,6 +57,7 @@ def build_short_reply(run: RunFacts, question: Question) -> Replied:
         answer=answer.localize(),
         is_lower_bound=reply.is_lower_bound,
         few_samples=reply.few_samples,
+        brief=build_brief_reply(reply, answer),
     )
     if reply.question.key.endswith(UNREFUSED_SUFFIX):  # runs with and without refusals answer the same question
         general = question_clause(reply.question.key.removesuffix(UNREFUSED_SUFFIX), **reply.question.arguments)
@@ -177,7 +179,7 @@ def _tally_answers(replies: Sequence[ReplyInCell], variants: VariantNamer, words
     answer_by_value = {}
     reasons_by_answer: dict[str, set[str]] = {}
     for value, texts in texts_by_value.items():
-        parts = [_split_off_reason(text, words) for text in texts]
+        parts = [split_off_reason(text, words) for text in texts]
         wordings = _merge_wordings([wording for wording, _ in parts], words)
         if len(wordings) > 1 and json.loads(value) == "no":
             wordings = [words.say("ask.no")]
@@ -202,7 +204,7 @@ def _merge_wordings(wordings: Sequence[str], words: Localizer) -> list[str]:
     return [wording for wording in dict.fromkeys(wordings) if wording not in marked_wordings]
 
 
-def _split_off_reason(text: str, words: Localizer) -> tuple[str, str]:
+def split_off_reason(text: str, words: Localizer) -> tuple[str, str]:
     """Split `no: it lapsed` into the word and its reason. Any other answer stays whole, and has an empty reason."""
     opening, _, reason = text.partition(words.say("compared.colon"))
     return (opening, reason) if _is_yes_or_no(opening, words) else (text, "")

@@ -23,7 +23,7 @@ from ipchain.names import Micros
 from ipchain.report.comparison.build_summary import average_rate, summarize_metrics
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS
 from ipchain.report.comparison.summary import DifferenceTold, FigureTold
-from ipchain.report.document.blocks import Block, Paragraph
+from ipchain.report.document.blocks import Block, HangingLine, StyledText, TerminalColumn, TerminalTable
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.request_counts import describe_request_counts
@@ -35,7 +35,6 @@ from ipchain.scenario.sections.metric_grammar import is_message_kind
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH
-from ipchain.sentences.visible_text import escape_controls
 
 _LOAD_TOLERANCE: Final = 0.05
 
@@ -140,17 +139,17 @@ def _find_printed_names(summaries: Sequence[Summary]) -> dict[str, str]:
 
 
 def format_cell_verdict_lines(comparison: StoredRunComparison) -> Iterator[Block]:
-    """Yield a terminal line for each cell with the verdicts of its runs, coloured if they all agree."""
-    width = max(len(escape_controls(cell.name)) for cell in comparison.cells)
+    """Yield a row for each cell with the verdicts of its runs, coloured if they all agree."""
+    rows = []
     for cell in comparison.cells:
         verdicts = ", ".join(f"{count} {VERDICT_LABELS[verdict].lower()}" for verdict, count in cell.verdicts.items())
         run_count = format_count(len(cell.seeds), "run")
         if cell.requests is not None:
             verdicts += f"; {describe_request_counts(cell.requests).text(ENGLISH)}"
-        common_verdict = next(iter(cell.verdicts)) if len(cell.verdicts) == 1 else None
-        text = f"  {escape_controls(cell.name):<{width}}  {run_count}: {verdicts}"
-        yield Paragraph(text, VERDICT_TONES[common_verdict] if common_verdict else "")
-    yield Paragraph(f"  {comparison.note}", "faint")
+        tone = VERDICT_TONES[next(iter(cell.verdicts))] if len(cell.verdicts) == 1 else ""
+        rows.append((StyledText(cell.name, tone), StyledText(f"{run_count}: {verdicts}", tone)))
+    yield TerminalTable([TerminalColumn(), TerminalColumn()], rows)
+    yield HangingLine("  ", StyledText(comparison.note, "faint"))
     yield BLANK
 
 

@@ -1,0 +1,79 @@
+"""Reduces one run's reply to what a grid shows: a short value, and notes with its ground and assumptions."""
+
+from collections.abc import Iterator, Sequence
+
+from ipchain.answers.assumed import find_unmarked_clause
+from ipchain.answers.model import AnswerTable, JurisdictionAnswer, QuestionReply
+from ipchain.experiment.comparisons.finished_runs import BriefReply
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.completing.assumption_names import assumed_clause
+from ipchain.sentences.catalogue import LANGUAGES
+from ipchain.sentences.localized import LocalizedText, in_every_language
+from ipchain.sentences.sentence import Section, Sentence
+
+
+def build_brief_reply(reply: QuestionReply, answer: Sentence) -> BriefReply | None:
+    """Build the brief form of a reply whose wording is `answer`. None if it would add nothing to that."""
+    is_assumed = find_unmarked_clause(reply.answer) is not None
+    assumptions = [ground.localize() for ground in reply.grounds if ground.section == assumed_clause.name]
+    if is_assumed and not assumptions:
+        assumptions = [assumed_clause("quiet").localize()]
+
+    table = reply.table
+    if table is None or not table.rows:
+        value = (find_unmarked_clause(answer) or answer).localize()
+        return BriefReply(value=value, notes=tuple(assumptions)) if assumptions else None
+
+    return BriefReply(
+        value=in_every_language(lambda language: _join_values(table.rows, Localizer(language))),
+        notes=(*_localize_notes(table), *assumptions),
+        is_in_law=table.subject == "owner",
+    )
+
+
+def _join_values(rows: Sequence[JurisdictionAnswer], words: Localizer) -> str:
+    """Give the value, or each of several with its places."""
+    places_by_value: dict[str, list[str]] = {}
+    for row in rows:
+        places_by_value.setdefault(words.said(row.value), []).append(_name_place(row, words))
+    has_one_place = len({_name_place(row, words) for row in rows}) == 1
+    if len(places_by_value) == 1 and has_one_place:
+        return next(iter(places_by_value))
+    values = (
+        words.say("compared.filtered", figure=value, filters=words.join_list(dict.fromkeys(places)))
+        for value, places in places_by_value.items()
+    )
+    return words.say("comparison-view.separator").join(values)
+
+
+def _name_place(row: JurisdictionAnswer, words: Localizer) -> str:
+    return f"{row.office} {words.said(row.scope)}" if row.scope else row.office
+
+
+def _localize_notes(table: AnswerTable) -> list[LocalizedText]:
+    notes_by_language = {language: list(_list_notes(table, Localizer(language))) for language in LANGUAGES}
+    note_count = min(map(len, notes_by_language.values()))
+    notes = [
+        in_every_language({language: texts[index] for language, texts in notes_by_language.items()}.__getitem__)
+        for index in range(note_count)
+    ]
+    return list(dict.fromkeys(notes))
+
+
+def _list_notes(table: AnswerTable, words: Localizer) -> Iterator[str]:
+    """Yield for each jurisdiction what the ledger shows if that differs, any details, and the ground."""
+    has_several_offices = len({row.office for row in table.rows}) > 1
+    for row in table.rows:
+        if table.subject == "owner" and row.record and row.record != row.value:
+            yield words.say("comparison-view.ledger-shows", owners=words.said(row.record))
+
+        prefix = row.office + words.say("compared.colon") if has_several_offices else ""
+        yield from (prefix + words.said(detail) for detail in row.details)
+        if row.ground is None:
+            continue
+        caveats = (Section("case-note")(caveat).text(words.language) for caveat in row.caveats)
+        sources = [*([words.said(row.citation)] if row.citation else []), *caveats]
+        ground = words.said(row.ground)
+        if sources:
+            ground = words.say("compared.filtered", figure=ground, filters=words.say("comparison-view.separator").join(sources))
+        yield words.say("comparison-view.ground", ground=prefix + ground)

@@ -1,0 +1,180 @@
+"""Collects what happens in the scenarios of a comparison: loads, steps and faults, each once for all cells."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from fractions import Fraction
+from functools import partial
+from typing import Annotated, NamedTuple
+
+from msgspec import Meta, Struct
+
+from ipchain.names import Micros
+from ipchain.report.data.localized import wrap_author_text
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
+from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.steps import Load
+from ipchain.sentences.catalogue import Language
+from ipchain.sentences.localized import LocalizedText, in_every_language
+from ipchain.sentences.moments import format_run_time
+
+
+class ComparisonFact(Struct, frozen=True, kw_only=True):
+    """A load, step or fault, or an assumed processing time."""
+
+    when: Annotated[LocalizedText, Meta(description="empty if it follows the fact before it")]
+    text: Annotated[LocalizedText, Meta(description="says so if only some cells have it, or if its time varies")]
+    kind: Annotated[str, Meta(description="load, step, fault or assumed")]
+
+
+_Moment = date | Micros
+"""A day in a scenario with dates, and otherwise a time of the run."""
+
+
+class _Event(NamedTuple):
+    """A fact in one cell. `position` orders it. A load has its `rate` instead of a caption, so that rates merge."""
+
+    kind: str
+    caption: LocalizedText
+    position: _Moment
+    start: _Moment | None
+    end: _Moment | None = None
+    rate: Fraction | None = None
+
+
+def collect_facts(cells: Mapping[str, Scenario]) -> tuple[ComparisonFact, ...]:
+    """Merge the events that have the same caption in several cells, and order them by time."""
+    events_by_key: dict[object, list[_Event]] = {}
+    for scenario in cells.values():
+        repetitions: dict[object, int] = {}
+        for event in _list_events(scenario):
+            identity = (event.kind, event.caption, type(event.position))
+            repetitions[identity] = repetitions.get(identity, 0) + 1
+            events_by_key.setdefault((identity, repetitions[identity]), []).append(event)
+
+    groups = sorted(events_by_key.values(), key=lambda events: min(map(_order_event, events)))
+    facts = [
+        ComparisonFact(
+            when=in_every_language(partial(_format_times, events)),
+            text=in_every_language(partial(_describe_events, events, len(cells))),
+            kind=events[0].kind,
+        )
+        for events in groups
+    ]
+    return (*facts, *_list_recordal_times(cells))
+
+
+def _order_event(event: _Event) -> tuple[bool, int]:
+    if isinstance(event.position, date):
+        return True, event.position.toordinal()
+    return False, event.position
+
+
+def _list_events(scenario: Scenario) -> Iterator[_Event]:
+    names = RunNames(scenario)
+
+    def locate(time_us: Micros) -> _Moment:
+        time_us = min(time_us, scenario.duration_us)
+        return scenario.clock.to_datetime(time_us).date() if scenario.clock.is_dated else time_us
+
+    for load in scenario.load:
+        start = locate(load.from_us)
+        rate = None if load.acts or load.changes else load.total_rate
+        yield _Event("load", _describe_load(load), start, start, locate(load.until_us), rate)
+
+    positions: dict[str | None, _Moment] = {}
+    for step in scenario.written_steps:
+        step_start = None if step.at_us is None else locate(step.at_us)
+        positions[step.id] = positions.get(step.after, locate(0)) if step_start is None else step_start
+        caption = _wrap_label(step.say) or names.build_localized_text(partial(format_caption_of_step, step))
+        yield _Event("step", caption, positions[step.id], step_start)
+
+    for fault in scenario.faults:
+        caption = _wrap_label(fault.say) or names.build_localized_text(partial(format_fault_caption, fault))
+        if fault.from_us is None:
+            yield _Event("fault", caption, positions.get(fault.after, locate(0)), None)
+        else:
+            start = locate(fault.from_us)
+            yield _Event("fault", caption, start, start, locate(fault.from_us + fault.for_us))
+
+    for chaos in scenario.chaos:
+        start = locate(chaos.from_us)
+        caption = _localize("comparison-view.random-faults", count=chaos.count)
+        yield _Event("fault", caption, start, start, locate(chaos.until_us))
+
+
+def _wrap_label(label: str) -> LocalizedText | None:
+    return wrap_author_text(" ".join(label.split())) if label else None
+
+
+def _localize(key: str, **values: str | int) -> LocalizedText:
+    return in_every_language(lambda language: Localizer(language).say(key, **values))
+
+
+def _describe_load(load: Load) -> LocalizedText:
+    if load.acts:
+        return _localize("comparison-view.replayed-load", count=len(load.acts))
+    return _localize("comparison-view.changing-load") if load.changes else LocalizedText("")
+
+
+def _describe_events(events: Sequence[_Event], cell_count: int, language: Language) -> str:
+    words = Localizer(language)
+    text = words.said(events[0].caption)
+    if rates := sorted({event.rate for event in events if event.rate is not None}):
+        span = words.say("compared.span", low=words.number(rates[0]), high=words.number(rates[-1]))
+        rate = span if len(rates) > 1 else words.number(rates[0])
+        text = words.say("comparison-view.load", rate=rate, count=1 if rates == [1] else 2)
+
+    remarks = []
+    if len(events) < cell_count:
+        remarks.append(words.say("comparison-view.in-options", count=len(events)))
+    if len(rates) > 1 or len({(event.start, event.end) for event in events}) > 1:
+        remarks.append(words.say("comparison-view.varies"))
+    return words.say("compared.filtered", figure=text, filters=words.join_list(remarks)) if remarks else text
+
+
+def _format_times(events: Sequence[_Event], language: Language) -> str:
+    """Format the period from the earliest start to the latest end. Empty if no event has a time of its own."""
+    moments = [moment for event in events for moment in (event.start, event.end) if moment is not None]
+    if days := [moment for moment in moments if isinstance(moment, date)]:
+        return _format_days(min(days), max(days), Localizer(language))
+    times_us = sorted(moment for moment in moments if isinstance(moment, int))
+    return "-".join(dict.fromkeys(map(format_run_time, (*times_us[:1], *times_us[-1:]))))
+
+
+def _format_days(first: date, last: date, words: Localizer) -> str:
+    def format_day(days: str, month: date) -> str:
+        return words.say("rows.day-of-year", day=days, month=month.month, year=str(month.year))
+
+    if first == last:
+        return format_day(str(first.day), first)
+    if (first.year, first.month) == (last.year, last.month):
+        return format_day(f"{first.day}-{last.day}", first)
+    return f"{format_day(str(first.day), first)} - {format_day(str(last.day), last)}"
+
+
+def _list_recordal_times(cells: Mapping[str, Scenario]) -> Iterator[ComparisonFact]:
+    """Yield the offices' assumed processing times. An office whose time varies between cells has each value."""
+    terms_by_office: dict[LocalizedText, dict[str, None]] = {}
+    for scenario in cells.values():
+        offices = [office for office in scenario.offices if office.recordal_time]
+        if not offices:
+            continue
+        names = RunNames(scenario)
+        for office in offices:
+            terms_by_office.setdefault(names.office(office.code).localize(), {})[str(office.recordal_time)] = None
+    if not terms_by_office:
+        return
+
+    def describe_times(language: Language) -> str:
+        words = Localizer(language)
+        times = (
+            f"{words.said(name)} {' / '.join(map(words.localize_units, terms))}"
+            for name, terms in terms_by_office.items()
+        )
+        return words.say("comparison-view.recordal-times", times=words.join_list(times))
+
+    yield ComparisonFact(
+        when=_localize("comparison-view.assumed"), text=in_every_language(describe_times), kind="assumed"
+    )

@@ -1,0 +1,95 @@
+"""Arranges the cells of a comparison as a list or a grid, and finds where the mark of a footnote belongs."""
+
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
+
+from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.comparison.variants import VariantNamer
+from ipchain.report.page.words import Localizer
+
+
+class MarkPlaces(NamedTuple):
+    """The indices of the rows and columns whose headings carry a mark, and the cells that carry it themselves."""
+
+    rows: Collection[int] = ()
+    columns: Collection[int] = ()
+    cells: Collection[str] = ()
+
+
+class OptionGrid:
+    """The cells of a comparison in rows and columns.
+
+    If several axes vary, the one with the fewest variants gives the columns, and the others the rows. A gap is None.
+    With one such axis, or if half of the grid would be gaps, it is a list: a single column without a heading.
+    """
+
+    def __init__(self, summary: ComparisonSummary, words: Localizer) -> None:
+        self._variants = VariantNamer(summary, words)
+        self._choices = {cell.name: cell.choice for cell in summary.cells}
+        varied_axes = [axis for axis in summary.axes if len(axis.variants) > 1] or list(summary.axes)
+        self._axes = [axis.key for axis in varied_axes]
+
+        self.headings: list[str] = []
+        self.row_labels = list(map(self.label_option, self._choices))
+        self.rows: list[list[str | None]] = [[cell] for cell in self._choices]
+        self.corner = self._name_bare_axes(self._axes)
+        if len(varied_axes) > 1:
+            column_axis = min(reversed(varied_axes), key=lambda axis: len(axis.variants))
+            self._add_columns(column_axis.key, column_axis.variants)
+
+    @property
+    def is_list(self) -> bool:
+        """Whether there is only one column of cells."""
+        return not self.headings
+
+    def label_option(self, cell: str, axes: Sequence[str] = ()) -> str:
+        """Name a cell by its variants on these axes, by default on all that vary."""
+        return " · ".join(self._variants.label_variant(axis, self._choices[cell][axis]) for axis in axes or self._axes)
+
+    def name_fixed_variants(self, without: str = "") -> list[str]:
+        """Name the variants that all cells have and no label repeats, except on the axis `without`."""
+        choice = next(iter(self._choices.values()))
+        fixed_axes = (axis for axis in choice if axis not in self._axes and axis != without)
+        return [self._name_variant(axis, choice[axis]) for axis in fixed_axes]
+
+    def place_mark(self, cells: Collection[str]) -> MarkPlaces:
+        """Place a mark for these cells: on whole rows or else whole columns if that covers them, else on each cell."""
+        if self.is_list:
+            return MarkPlaces(cells=cells)
+        if rows := _find_covering_lines(self.rows, cells):
+            return MarkPlaces(rows=rows)
+        if columns := _find_covering_lines(list(zip(*self.rows, strict=True)), cells):
+            return MarkPlaces(columns=columns)
+        return MarkPlaces(cells=cells)
+
+    def _name_variant(self, axis: str, variant: str) -> str:
+        return self._variants.name_variants(axis, [variant])
+
+    def _add_columns(self, column_axis: str, variants: Sequence[str]) -> None:
+        row_axes = [axis for axis in self._axes if axis != column_axis]
+        cells_by_row: dict[tuple[str, ...], dict[str, str]] = {}
+        for cell, choice in self._choices.items():
+            cells_by_row.setdefault(tuple(choice[axis] for axis in row_axes), {})[choice[column_axis]] = cell
+        if 2 * len(self._choices) <= len(cells_by_row) * len(variants):
+            return
+
+        self.headings = [self._name_variant(column_axis, variant) for variant in variants]
+        self.row_labels = [self.label_option(next(iter(row.values())), row_axes) for row in cells_by_row.values()]
+        self.rows = [[row.get(variant) for variant in variants] for row in cells_by_row.values()]
+        self.corner = self._name_bare_axes(row_axes)
+
+    def _name_bare_axes(self, axes: Sequence[str]) -> str:
+        """Name these axes if a label, such as `7`, would not be understood without them. Else return nothing."""
+        has_bare_variant = any(
+            self._variants.label_variant(axis, choice[axis]) != self._name_variant(axis, choice[axis])
+            for choice in self._choices.values()
+            for axis in axes
+        )
+        return " · ".join(axes) if has_bare_variant else ""
+
+
+def _find_covering_lines(lines: Sequence[Sequence[str | None]], cells: Collection[str]) -> list[int]:
+    """Find the rows or columns that consist of exactly these cells. Empty if there are none."""
+    indices = [index for index, line in enumerate(lines) if any(cell in cells for cell in line if cell)]
+    is_exact = all(cell in cells for index in indices for cell in lines[index] if cell)
+    return indices if is_exact else []

@@ -1,0 +1,1 @@
+"""Formats a comparison for the terminal."""

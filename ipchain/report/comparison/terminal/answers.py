@@ -1,0 +1,133 @@
+"""Formats what a comparison found: a table for each question, or else for what differs, and then the other metrics."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from ipchain.report.comparison.contrasts import find_differing_outcomes
+from ipchain.report.comparison.metric_questions import has_numeric_answer
+from ipchain.report.comparison.overview import (
+    select_listed_metrics,
+    select_measured_metrics,
+    select_page_metrics,
+    select_unasked_metrics,
+)
+from ipchain.report.comparison.short_answers import ShortAnswers, shorten_answers
+from ipchain.report.comparison.summary import FigureTold
+from ipchain.report.comparison.terminal.metrics import MetricTables
+from ipchain.report.comparison.terminal.series import read_metric, read_question
+from ipchain.report.comparison.terminal.view import ComparisonView, format_title
+from ipchain.report.document.blocks import Block, Content, HangingLine, StyledText
+from ipchain.report.document.terminal import BLANK
+from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.terminal.checks import VERDICT_TONES
+from ipchain.sentences.translation import translate_text
+
+_MAX_UNASKED_GRIDS: Final = 3
+
+
+def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
+    """Yield the tables with their footnotes, and the caveats that mark no value."""
+    summary = view.summary
+    words = view.words
+    if not summary.runs:
+        yield from (HangingLine("", words.say("compared.no-runs")), BLANK)
+        return
+
+    asked_series = {
+        index: read_question(question, summary, words)
+        for index, question in enumerate(summary.questions)
+        if has_numeric_answer(question)
+    }
+    main_metrics, other_metrics = _select_metrics(view, verbose=verbose)
+    main_series = [read_metric(metric, words) for metric in main_metrics]
+    other_series = [read_metric(metric, words) for metric in other_metrics]
+    tables = MetricTables(view, [*asked_series.values(), *main_series, *other_series])
+
+    for index, question in enumerate(summary.questions):
+        if index in asked_series:
+            yield from tables.format_main_metric(asked_series[index])
+        else:
+            yield from _format_worded_answers(view, words.said(question.question), shorten_answers(question, words))
+    if not summary.questions:
+        yield from _format_verdicts(view, is_needed=not main_series)
+        yield from _format_differing_outcomes(view)
+    for series in main_series:
+        yield from tables.format_main_metric(series)
+    if view.grid.is_list:
+        yield from tables.format_other_metrics(other_series)
+    yield from tables.caveats.format_remaining()
+
+
+def _select_metrics(view: ComparisonView, *, verbose: int) -> tuple[list[FigureTold], list[FigureTold]]:
+    """Select the unasked metrics that get a table of their own, and those that share one.
+
+    Metrics of a failed ledger mean little, so they need a question or `verbose`. So do most metrics of a grid.
+    """
+    summary = view.summary
+    if not verbose and any(register != "whole" for register in view.registers.values()):
+        return [], []
+    metrics = select_measured_metrics(select_unasked_metrics(summary)) if verbose else select_page_metrics(summary)
+    listed_metrics = select_listed_metrics(summary)
+    metrics.sort(key=lambda metric: metric not in listed_metrics)
+
+    if view.grid.is_list:
+        main_count = 0 if summary.questions else 1
+        return metrics[:main_count], metrics[main_count:]
+    if verbose:
+        return metrics, []
+    return ([] if summary.questions else metrics[:_MAX_UNASKED_GRIDS]), []
+
+
+def _format_worded_answers(view: ComparisonView, title: str, answers: ShortAnswers) -> Iterator[Block]:
+    """Yield a table of the answers, or one line if every run gave the same."""
+    yield format_title(title)
+    distinct_lines = {line for lines in answers.lines_by_cell.values() for line in lines}
+    is_unanimous = (
+        len(distinct_lines) == 1
+        and len(answers.lines_by_cell) == len(view.cells) > 1
+        and all(len(cells) == len(view.cells) for cells in answers.cells_by_note.values())
+        and not any(map(view.list_problems, view.cells))
+    )
+    if is_unanimous:
+        scope = view.words.say("comparison-view.in-every-run", runs=view.summary.runs)
+        heading = f"{answers.heading}  " if answers.heading else ""
+        yield HangingLine(
+            StyledText(f"  {heading}", "faint"), (StyledText(*distinct_lines, "strong"), StyledText(f"  {scope}", "faint"))
+        )
+        for note in answers.cells_by_note:
+            view.add_note(note)
+    else:
+        yield view.build_grid(answers.lines_by_cell, answers.cells_by_note, answers.heading)
+    yield BLANK
+    yield from view.take_notes()
+
+
+def _format_verdicts(view: ComparisonView, *, is_needed: bool) -> Iterator[Block]:
+    """Yield the verdict of each cell, if one has failed or no other table follows."""
+    has_failures = any(cell.verdict == "does-not-hold" for cell in view.summary.cells)
+    if not has_failures and not is_needed:
+        return
+
+    lines_by_cell: dict[str, list[Content]] = {}
+    for name, cell in view.cells.items():
+        if not cell.runs:
+            continue
+        verdict = StyledText(VERDICT_LABELS[cell.verdict], VERDICT_TONES[cell.verdict])
+        if view.registers[name] != "whole":
+            state = StyledText(view.registers[name].upper(), "bad")
+            lines_by_cell[name] = [state if cell.verdict == "holds" else (verdict, " ", state)]
+        else:
+            lines_by_cell[name] = [verdict]
+    yield format_title(view.words.say("comparison-view.verdicts"))
+    yield view.build_grid(lines_by_cell, {}, marks_problems=False)
+    yield BLANK
+    yield from view.take_notes()
+
+
+def _format_differing_outcomes(view: ComparisonView) -> Iterator[Block]:
+    for caption, cells_by_outcome in find_differing_outcomes(view.summary).items():
+        lines_by_cell = {
+            cell: [view.words.word("outcome", outcome)] for outcome, cells in cells_by_outcome.items() for cell in cells
+        }
+        title = translate_text(caption, view.words.language)
+        yield from _format_worded_answers(view, title, ShortAnswers(lines_by_cell, {}))

@@ -1,0 +1,104 @@
+"""Finds the caveats that the terminal always shows, and which metrics each of them marks."""
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from ipchain.report.comparison.answer import describe_measuring_conditions
+from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
+from ipchain.report.comparison.page_notes import LEADER_TIMEOUT, ColumnNote, NoteWriter
+from ipchain.report.comparison.qualifications import describe_few_samples, describe_lower_bounds
+from ipchain.report.comparison.terminal.series import Series, format_span
+from ipchain.report.comparison.terminal.view import ComparisonView
+from ipchain.report.comparison.variants import VariantNamer, group_cells
+from ipchain.report.document.blocks import Block, Content
+from ipchain.scenario.sections.comparison import Compared
+
+_WARNING: Final = "!"
+
+
+class Caveats:
+    """The caveats on an output that shows the metrics `all_series`."""
+
+    def __init__(self, view: ComparisonView, all_series: Sequence[Series]) -> None:
+        self._view = view
+        columns = {series.compared: series.figure for series in all_series}
+        if view.cells.keys() <= view.page_data.protocols.keys():
+            columns[LEADER_TIMEOUT] = None
+        notes = NoteWriter(view.page_data, view.summary, columns, view.words).list_notes()
+        self._timeout_note = next((note for note in notes if note.concerns(LEADER_TIMEOUT)), None)
+        self._notes = [note for note in notes if note is not self._timeout_note]
+        self._notes += self._note_offered_load()
+
+    def mark(self, series: Series) -> Content:
+        """Add the footnotes on a metric, except that on timeouts, and return their marks."""
+        view = self._view
+        texts = [note.text for note in self._notes if note.concerns(series.compared)]
+        if _has_few_samples(series, view):
+            texts.append(describe_few_samples(view.summary, view.words))
+        if cells := [cell for cell, value in series.values.items() if value.is_lower_bound]:
+            explanation = describe_lower_bounds(view.summary, view.summary.figures, cells, view.words)
+            if not any(explanation in text for text in texts):
+                view.add_note(view.words.say("comparison-view.lower-bound"), "\N{GREATER-THAN OR EQUAL TO}")
+        return tuple(map(view.add_footnote, texts))
+
+    def is_set_by_timeouts(self, metric: Compared) -> bool:
+        """Return whether the protocols have unequal leader timeouts, and these decide much of this metric."""
+        return self._timeout_note is not None and self._timeout_note.concerns(metric)
+
+    def have_timeouts_mattered(self) -> bool:
+        """Return whether the protocols have unequal leader timeouts, and a fault caused downtime."""
+        all_curves = self._view.page_data.curves.values()
+        has_downtime = any(curves.faults and any(run.periods for run in curves.downtime) for curves in all_curves)
+        return self._timeout_note is not None and has_downtime
+
+    def format_timeout(self, cell: str) -> str:
+        """Format the leader timeout of a cell."""
+        words = self._view.words
+        timeout_us = self._view.page_data.protocols[cell].leader_timeout_us
+        return format_span(*timeout_us, "us", words, has_zeros=False) if timeout_us else words.say("comparison-view.none")
+
+    def mark_timeouts(self) -> Content:
+        """Add the footnote on unequal timeouts, and return its mark. A grid has no column for them, so it lists them."""
+        view = self._view
+        if view.grid.is_list:
+            return view.add_footnote(view.words.say("comparison-view.timeouts-differ"))
+
+        describe_cells = VariantNamer(view.summary, view.words).describe_cells_briefly
+        cells = [cell for cell in view.cells if view.page_data.protocols[cell].leader_timeout_us]
+        timeouts = (
+            view.words.say("compared.amount-where", amount=self.format_timeout(group[0]), where=describe_cells(group))
+            for group in group_cells(cells, self.format_timeout)
+        )
+        return view.add_footnote(view.words.say("comparison-view.timeouts-are", timeouts=view.words.join_list(timeouts)))
+
+    def format_remaining(self) -> Iterator[Block]:
+        """Yield what went wrong or limited the runs, unless a footnote has said it."""
+        view = self._view
+        general_notes = (note.text for note in self._notes if note.is_about_runs)
+        for text in (*general_notes, *describe_measuring_conditions(view.summary, view.words)):
+            view.add_note(text, _WARNING)
+        return view.take_notes()
+
+    def _note_offered_load(self) -> Iterator[ColumnNote]:
+        """Mark every metric if the loads differ, but only a throughput if the load is what the comparison varies."""
+        summary = self._view.summary
+        if not have_different_loads(summary.cells):
+            return
+        rates = [cell.offered_load or 0 for cell in summary.cells if cell.runs]
+        span = format_span(min(rates), max(rates), "requests/s", self._view.words)
+        yield ColumnNote(
+            self._view.words.say("compared.loads-differ-throughput", rates=span),
+            lambda metric: metric.metric in THROUGHPUT_METRICS,
+        )
+        if all(axis.key != "load" for axis in summary.axes):
+            yield ColumnNote(
+                self._view.words.say("compared.loads-differ", rates=span),
+                lambda metric: metric.metric not in THROUGHPUT_METRICS,
+            )
+
+
+def _has_few_samples(series: Series, view: ComparisonView) -> bool:
+    if series.figure is not None:
+        return any(estimate.few_samples for estimate in series.figure.cells)
+    questions = view.summary.questions
+    return any(question.few_samples and view.words.said(question.question) == series.title for question in questions)

@@ -1,0 +1,159 @@
+"""Formats the checks of a comparison that failed, were not tested or saw a violation, each once for all its cells."""
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from ipchain.checkers.verdict import CheckValues
+from ipchain.report.check_values import label_values
+from ipchain.report.comparison.summary import CheckInCell, CheckTold
+from ipchain.report.comparison.terminal.view import ComparisonView
+from ipchain.report.document.blocks import Block, Content, HangingLine, SpreadLine, StyledText
+from ipchain.report.document.terminal import BLANK, Tone, count_columns
+from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.terminal.checks import VERDICT_TONES
+from ipchain.scenario.sections.steps.ids import find_generated_number
+from ipchain.sentences.localized import LocalizedText
+
+_VERDICT_WIDTH: Final = len("NOT TESTED ")
+_LABEL_WIDTH: Final = len("expected  ")
+_MAX_LISTED_OPTIONS: Final = 6
+
+
+def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = False) -> Iterator[Block]:
+    """Yield a block for each such check. With `is_quiet`, only for those on which the verdict depends.
+
+    Optional invariants share one line if another check already shows that the ledger failed in the same cells.
+    """
+    blocks: list[Block] = []
+    explained_cells: set[str] = set()
+    consequences = []
+    for check in sorted(view.summary.checks, key=lambda check: not check.needed):
+        failures = [result for result in check.cells if result.verdict == "does-not-hold"]
+        untested = [result for result in check.cells if _is_untested(check, result)]
+        violations = [result for result in check.cells if check.kind == "violates" and result.verdict == "holds"]
+        if is_quiet and not check.needed:
+            continue
+        if failures and check.built_in and not check.needed and _name_cells(failures) <= explained_cells:
+            consequences.append(check.printed_name)
+            continue
+
+        for results in filter(None, (failures, untested, () if is_quiet else violations)):
+            blocks += _format_check(view, check, results, path)
+        explained_cells |= {cell for cell in _name_cells([*failures, *violations]) if view.registers[cell] != "whole"}
+
+    if consequences:
+        line = HangingLine(_format_verdict(VERDICT_LABELS["does-not-hold"], "bad"), view.words.join_list(consequences))
+        blocks.append(SpreadLine(line, StyledText(view.words.say("comparison-view.built-in-optional"), "faint")))
+    yield from blocks
+    if blocks and not is_quiet:
+        yield BLANK
+
+
+def _name_cells(results: Sequence[CheckInCell]) -> set[str]:
+    return {result.cell for result in results}
+
+
+def _is_untested(check: CheckTold, result: CheckInCell) -> bool:
+    """Return whether runs left a check untested. Missing runs are reported once, and idle invariants not at all."""
+    if result.verdict != "not-tested":
+        return False
+    return bool(result.untested) or not (check.built_in or result.left_over)
+
+
+def _format_verdict(label: str, tone: Tone) -> StyledText:
+    return StyledText(f"  {label:<{_VERDICT_WIDTH}}", tone)
+
+
+def _format_check(view: ComparisonView, check: CheckTold, results: Sequence[CheckInCell], path: str) -> Iterator[Block]:
+    """Yield the subject, the cells, and the values of the first such run. All `results` have the same verdict."""
+    words = view.words
+    verdict = results[0].verdict
+    example = view.page_data.examples.get(check.id, {}).get(results[0].cell)
+    values = example.values if example and verdict != "holds" else None
+    label = _format_verdict(VERDICT_LABELS[verdict], VERDICT_TONES[verdict])
+    if verdict == "holds":
+        label = _format_verdict("VIOLATED", "bad")
+    subject = StyledText(_describe_subject(check, values, view), "strong")
+    yield SpreadLine(HangingLine(label, subject), _locate_check(check, path, view))
+
+    yield _format_value(words.say("comparison-view.label-options"), _list_options(view, results))
+    if check.runs != "all":
+        yield _format_value(words.say("comparison-view.label-required"), _describe_required_runs(check, view))
+    requirement = (view.page_data.promised if check.built_in else view.page_data.required).get(check.id)
+    if verdict == "holds":
+        expected = words.said(requirement) if requirement else check.required
+        yield _format_value(words.say("comparison-view.label-expected"), expected)
+        return
+
+    if values is None:  # the runs were stored by an earlier release
+        observed = example.observed if example else LocalizedText(results[0].example)
+        values = CheckValues(
+            subject=LocalizedText(""), expected=requirement or LocalizedText(check.required), observed=observed
+        )
+    for value in label_values(values, words.language):
+        origin = ""
+        if value.field == "observed" and example and (len(results) > 1 or view.cells[results[0].cell].runs > 1):
+            origin = _name_run(view, results, example.seed)
+        if value.text:
+            yield _format_value(value.label, (value.text, StyledText(origin, "faint")))
+
+
+def _describe_subject(check: CheckTold, values: CheckValues | None, view: ComparisonView) -> str:
+    """Say what was checked, after the id if the author chose one."""
+    if values is None or values.subject.en == check.id:
+        return check.printed_name
+    subject = view.words.said(values.subject)
+    if check.built_in or find_generated_number(check.id, "check"):
+        return subject
+    return f"{check.printed_name} · {subject}"
+
+
+def _locate_check(check: CheckTold, path: str, view: ComparisonView) -> Content:
+    if check.built_in:
+        key = "comparison-view.built-in" if check.needed else "comparison-view.built-in-optional"
+        return StyledText(view.words.say(key), "faint")
+    remark = "" if check.needed else f"{view.words.say('comparison-view.optional')} "
+    return StyledText(remark, "faint"), StyledText(f"{path}:{check.line}" if check.line else "", "accent")
+
+
+def _format_value(label: str, text: Content) -> HangingLine:
+    padding = " " * max(2, _LABEL_WIDTH - count_columns(label))
+    return HangingLine(StyledText(f"  {'':<{_VERDICT_WIDTH}}{label}{padding}", "faint"), text)
+
+
+def _describe_required_runs(check: CheckTold, view: ComparisonView) -> str:
+    quota = check.runs.removeprefix("at least ")
+    key = "comparison-view.in-share-of-runs" if quota.endswith("%") else "comparison-view.in-count-of-runs"
+    return view.words.say(key, runs=view.words.localize_units(quota))
+
+
+def _list_options(view: ComparisonView, results: Sequence[CheckInCell]) -> str:
+    """Name the cells, each with the number of its runs that had this result."""
+    words = view.words
+
+    def count_runs(result: CheckInCell) -> int:
+        return {"holds": result.held, "does-not-hold": result.broke}.get(result.verdict, result.untested)
+
+    def add_run_count(name: str, count: int, total: int) -> str:
+        runs = words.say("comparison-view.some-runs", count=count, total=total)
+        return words.say("compared.filtered", figure=name, filters=runs)
+
+    if len(results) == len(view.cells) > 1 and all(count_runs(row) == view.cells[row.cell].runs for row in results):
+        return words.say("comparison-view.in-every-run", runs=view.summary.runs)
+
+    names = []
+    for result in results[:_MAX_LISTED_OPTIONS]:
+        name = view.grid.label_option(result.cell)
+        run_count = view.cells[result.cell].runs
+        is_counted = run_count > 1 and count_runs(result) > 0
+        names.append(add_run_count(name, count_runs(result), run_count) if is_counted else name)
+    if omitted_count := len(results) - len(names):
+        names.append(words.say("compared.more", count=omitted_count))
+    return words.say("comparison-view.separator").join(names)
+
+
+def _name_run(view: ComparisonView, results: Sequence[CheckInCell], seed: int) -> str:
+    """Name the run whose values are shown, in parentheses."""
+    parts = [view.grid.label_option(results[0].cell)] if len(results) > 1 else []
+    parts.append(view.words.say("comparison-view.seed", seed=str(seed)))
+    return view.words.say("compared.reason", reason=view.words.join_list(parts))

@@ -1,0 +1,171 @@
+"""Formats a comparison for the terminal: header, facts, findings, failures and verdict."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+from ipchain.report.comparison.answer import build_comparison_answer
+from ipchain.report.comparison.legal_content import has_legal_results
+from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.comparison.terminal.answers import format_findings
+from ipchain.report.comparison.terminal.checks import format_unmet_checks
+from ipchain.report.comparison.terminal.view import ComparisonView, format_title
+from ipchain.report.comparison.wording import format_verdict_label
+from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText, TerminalColumn, TerminalTable
+from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
+from ipchain.report.folder import PAGE
+from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.page.verdict import translate_territorial_note
+from ipchain.report.summary import ASSUMED_LAW_NOTE
+from ipchain.report.terminal.checks import VERDICT_TONES
+from ipchain.scenario.reading.translation import respell_override
+from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.sentences.sentence import Section
+from ipchain.sentences.translation import translate_text
+
+_english: Final = Section("terminal")
+
+_EARLY_END_KEYS: Final = {
+    "interrupted": "comparison-view.interrupted",
+    "budget": "comparison-view.budget",
+    "failed": "comparison-view.failed",
+}
+_FACT_TONES: Final[dict[str, Tone]] = {"assumed": "doubt"}
+_MAX_FACTS: Final = 10
+_LABEL_WIDTH: Final = len("Reproduce: ")
+
+
+def format_comparison(view: ComparisonView, path: str, *, verbose: int) -> Iterator[Block]:
+    """Yield everything above the closing lines. `path` is that of the scenario file, to locate its checks."""
+    yield from _format_header(view, verbose=verbose)
+    yield from _format_facts(view, verbose=verbose)
+    yield from format_findings(view, verbose=verbose)
+    yield from format_unmet_checks(view, path)
+
+
+def _format_header(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
+    summary = view.summary
+    say = view.words.say
+    title = " ".join(translate_text(summary.title, view.words.language).split()) or summary.made_from.scenario
+    has_verdict = summary.verdict in {"does-not-hold", "not-tested"}
+    verdict = f"{VERDICT_LABELS[summary.verdict]}: " if has_verdict else ""
+    yield HangingLine("", (StyledText(verdict, VERDICT_TONES[summary.verdict]), StyledText(title, "strong")))
+
+    origin = summary.made_from
+    fields = [
+        *_describe_fixed_settings(view),
+        say("comparison.size", options=len(summary.cells), seeds=len(origin.seeds)),
+        say("page.simulated-short") if origin.transport == "simulated" else say("comparison-view.live", transport=origin.transport),
+    ]
+    if summary.warm_up.greatest_us:
+        fields.append(say("comparison-view.warm-up", length=summary.warm_up.greatest_us))
+    fields += map(respell_override, origin.overrides)
+    if not verbose:
+        fields.append(say("comparison-view.more"))
+    yield HangingLine("", StyledText(" · ".join(fields), "faint"))
+    yield BLANK
+
+
+def _describe_fixed_settings(view: ComparisonView) -> list[str]:
+    """Give the number of offices unless it varies, and the variant of each axis that has only one."""
+    settings = []
+    if view.page_data.office_count:
+        settings.append(view.words.say("comparison.office-count", count=view.page_data.office_count))
+    settings += view.grid.name_fixed_variants(without="offices" if settings else "")
+    return settings
+
+
+def _format_facts(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
+    """Yield the facts. Of too many, steps are left out first."""
+    facts = view.page_data.facts
+    if not facts:
+        return
+    ranked_indices = sorted(range(len(facts)), key=lambda index: facts[index].kind == "step")
+    indices = sorted(ranked_indices if verbose else ranked_indices[:_MAX_FACTS])
+
+    remark = ""
+    if omitted_count := len(facts) - len(indices):
+        remark = f" {view.words.say('comparison-view.more-facts', count=omitted_count)}"
+    yield format_title((view.words.say("comparison-view.facts"), StyledText(remark, "faint")))
+    rows = [
+        (StyledText(view.words.said(fact.when), _FACT_TONES.get(fact.kind, "faint")), view.words.said(fact.text))
+        for fact in map(facts.__getitem__, indices)
+    ]
+    yield TerminalTable([TerminalColumn(), TerminalColumn()], rows)
+    yield BLANK
+
+
+def format_disclaimer(view: ComparisonView) -> Iterator[Block]:
+    """Yield the version, and what the results do not mean."""
+    summary = view.summary
+    words = view.words
+    is_simulated = summary.made_from.transport == "simulated"
+    sentences = [words.say("advice.simulated" if is_simulated else "comparison-view.live-note")]
+    if ASSUMED_LAW_NOTE in summary.note:
+        sentences.append(words.say("assumed.note"))
+    sentences += translate_territorial_note(summary.note, words)
+    if has_legal_results(summary):
+        sentences.append(words.say("run-summary.law-unchecked"))
+    text = f"ipchain {summary.made_from.ipchain} · {words.sentences(*sentences)}"
+    yield HangingLine("  ", StyledText(text, "faint"))
+
+
+def format_early_end(view: ComparisonView) -> Iterator[Block]:
+    """Yield why the comparison ended early, and how many runs are missing."""
+    summary = view.summary
+    sentences = []
+    if summary.ended in _EARLY_END_KEYS:
+        sentences.append(view.words.say(_EARLY_END_KEYS[summary.ended]))
+    if summary.left_over:
+        total = summary.runs + summary.left_over
+        sentences.append(view.words.say("comparison.left-over", count=summary.left_over, total=total))
+    if sentences:
+        yield HangingLine("  ", StyledText(view.words.sentences(*sentences), "doubt"))
+
+
+def format_verdict(view: ComparisonView, report: Path | None) -> Block:
+    """Format the verdict line. A failed ledger never looks like success, even if the scenario expected it."""
+    summary = view.summary
+    register = summary.answer.register if summary.answer else "whole"
+    tone: Tone = VERDICT_TONES[summary.verdict] if register == "whole" else "bad"
+    label = format_verdict_label(summary.verdict, register)
+    location = (" · ", StyledText(str(report / PAGE), "accent")) if report else ""
+    return build_labelled_line(f"  {label:<{_LABEL_WIDTH - 1}} ", tone, (_count_options(view), location))
+
+
+def _count_options(view: ComparisonView) -> str:
+    """Count the cells that have the comparison's verdict, and then the others."""
+    say = view.words.say
+    verdicts = [cell.verdict for cell in view.summary.cells]
+    failed_count = verdicts.count("does-not-hold")
+    holding_count = verdicts.count("holds")
+    untested_count = len(verdicts) - failed_count - holding_count
+    if holding_count == len(verdicts):
+        if any(cell.suspended_by for cell in view.summary.cells):
+            return say("comparison-view.suspended", total=len(verdicts))
+        has_problems = any(map(view.list_problems, view.cells))
+        return say("comparison-view.all-meet" if has_problems else "comparison-view.all-hold", total=len(verdicts))
+
+    others = []
+    if failed_count and untested_count:
+        others.append(say("comparison-view.some-untested", count=untested_count))
+    if holding_count:
+        others.append(say("comparison-view.some-hold", count=holding_count))
+    counts = say("comparison-view.some-options", count=failed_count or untested_count, total=len(verdicts))
+    return say("comparison-view.separator").join(filter(None, (counts, view.words.join_list(others))))
+
+
+def format_commands(view: ComparisonView, exit_code: int) -> Iterator[Block]:
+    """Yield the commands that repeat the comparison, and its first failed run."""
+    yield Paragraph((f"  Reproduce: {view.page_data.command}", StyledText(f"  # exit {exit_code}", "faint")))
+    if view.page_data.broken and view.summary.made_from.transport == "simulated":
+        yield Paragraph(f"  {_english('failed-run'):<{_LABEL_WIDTH}}{view.page_data.broken[0].command}")
+
+
+def format_register_warning(summary: ComparisonSummary, language: Language = ENGLISH) -> tuple[Block, ...]:
+    """Return a last warning line if the register failed in some run, because the exit code may still be 0."""
+    answer = build_comparison_answer(summary)
+    if answer.register == "whole":
+        return ()
+    text = f"{summary.made_from.scenario}: {answer.sentences[0].in_language(language)}"
+    return (HangingLine(StyledText(f"  {answer.register.upper():<{_LABEL_WIDTH}}", "bad"), text),)

@@ -1,0 +1,137 @@
+"""What the parts of a comparison's terminal output share: its data, the arrangement of its cells, and its footnotes."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Final
+
+from ipchain.report.comparison.answer import find_register_states
+from ipchain.report.comparison.data import ComparisonPageData
+from ipchain.report.comparison.option_grid import OptionGrid
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    HangingLine,
+    StackedLines,
+    StyledText,
+    TerminalColumn,
+    TerminalTable,
+)
+from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, count_columns
+from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.page.words import Localizer
+from ipchain.sentences.catalogue import Language
+
+GAP: Final = "-"
+_MARK_WIDTH: Final = len("[1]")
+
+
+class ComparisonView:
+    """A comparison while it is formatted in one language. A footnote is printed once, below its first table."""
+
+    def __init__(self, page_data: ComparisonPageData, language: Language, width: int | None = None) -> None:
+        self.page_data = page_data
+        self.summary = page_data.summary
+        self.words = Localizer(language)
+        self.width = width or PIPE_WIDTH
+        self.grid = OptionGrid(self.summary, self.words)
+        self.cells = {cell.name: cell for cell in self.summary.cells}
+        self.registers = find_register_states(self.summary)
+        self._marks: dict[str, str] = {}
+        self._footnote_count = 0
+        self._unprinted_notes: list[str] = []
+
+    def add_footnote(self, text: str) -> StyledText:
+        """Add a numbered footnote unless it exists. Return its mark, with a space before it."""
+        if not self._marks.get(text, "").startswith("["):
+            self._footnote_count += 1
+            self._marks[text] = f"[{self._footnote_count}]"
+            self._unprinted_notes.append(text)
+        return StyledText(f" {self._marks[text]}", "doubt")
+
+    def add_note(self, text: str, symbol: str = "") -> None:
+        """Add a note that explains a symbol, or without one concerns a whole table, unless it exists."""
+        if text not in self._marks:
+            self._marks[text] = symbol
+            self._unprinted_notes.append(text)
+
+    def take_notes(self) -> Iterator[Block]:
+        """Yield the notes that were added since the last call, the numbered ones first, and then a blank line."""
+        texts = sorted(dict.fromkeys(self._unprinted_notes), key=lambda text: not self._marks[text].startswith("["))
+        self._unprinted_notes = []
+        if not texts:
+            return
+        width = max(_MARK_WIDTH, *(len(self._marks[text]) for text in texts))
+        for text in texts:
+            mark = self._marks[text]
+            tone: Tone = "doubt" if mark.startswith(("[", "!")) else "faint"
+            yield HangingLine(StyledText(f"  {mark.center(width)} ", tone), text)
+        yield BLANK
+
+    def list_problems(self, cell: str) -> list[StyledText]:
+        """List what a reader of any value of this cell must know: a failed ledger or expectation, missing runs."""
+        result = self.cells[cell]
+        problems = []
+        if self.registers[cell] != "whole":
+            problems.append(StyledText(self.registers[cell].upper(), "bad"))
+        elif result.verdict == "does-not-hold":
+            problems.append(StyledText(VERDICT_LABELS[result.verdict], "bad"))
+        if result.overload:
+            problems.append(StyledText(self.words.say("comparison.register-overloaded"), "bad"))
+        if result.runs and result.left_over:
+            total = result.runs + result.left_over
+            runs = self.words.say("comparison-view.some-runs", count=result.runs, total=total)
+            problems.append(StyledText(runs, "doubt"))
+        return problems
+
+    def format_missing_value(self, cell: str | None) -> StyledText:
+        """Format the place of a cell that was not run, or has no value."""
+        if cell is not None and self.cells[cell].runs:
+            return StyledText(self.words.say("comparison-view.no-value"), "faint")
+        self.add_note(self.words.say("comparison-view.not-run"), GAP)
+        return StyledText(GAP, "faint")
+
+    def build_grid(
+        self,
+        lines_by_cell: Mapping[str, Sequence[Content]],
+        cells_by_note: Mapping[str, Collection[str]],
+        corner: str = "",
+        *,
+        marks_problems: bool = True,
+    ) -> TerminalTable:
+        """Build a table with these lines in each cell. A note on all of them needs no mark."""
+        grid = self.grid
+        row_labels: list[Content] = list(grid.row_labels)
+        headings: list[Content] = list(grid.headings or [corner])
+        marks_by_cell: dict[str, list[Content]] = {cell: [] for cell in lines_by_cell}
+        for note, cells in cells_by_note.items():
+            if len(cells) == len(lines_by_cell):
+                self.add_note(note)
+                continue
+            mark = self.add_footnote(note)
+            places = grid.place_mark(cells)
+            for index in places.rows:
+                row_labels[index] = (row_labels[index], mark)
+            for index in places.columns:
+                headings[index] = (headings[index], mark)
+            for cell in places.cells:
+                marks_by_cell[cell].append(mark)
+
+        def format_cell(cell: str | None) -> Content:
+            if cell is None or cell not in lines_by_cell:
+                return self.format_missing_value(cell)
+            first_line, *other_lines = lines_by_cell[cell]
+            problems = ((" ", problem) for problem in self.list_problems(cell) if marks_problems)
+            return StackedLines([(first_line, *marks_by_cell[cell], *problems), *other_lines])
+
+        rows = [[label, *map(format_cell, row)] for label, row in zip(row_labels, grid.rows, strict=True)]
+        corner = grid.corner if grid.is_list else " · ".join(filter(None, (corner, grid.corner)))
+        return TerminalTable([TerminalColumn(heading) for heading in (corner, *headings)], rows, gap=3)
+
+
+def format_title(text: Content) -> HangingLine:
+    """Format the heading of a part."""
+    return HangingLine("", StyledText(text, "strong"))
+
+
+def pad_left(text: str, width: int) -> str:
+    """Right-align a text in this many columns."""
+    return " " * (width - count_columns(text)) + text
