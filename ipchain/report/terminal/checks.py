@@ -5,7 +5,7 @@ from typing import Final
 
 from ipchain.diagram.model import Diagram
 from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
-from ipchain.report.document.terminal import Tone
+from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import (
     VERDICT_LABELS,
 )
@@ -13,6 +13,7 @@ from ipchain.report.summary import Judged, RunVerdictName, Summary, shows_violat
 from ipchain.report.terminal.answer import (
     compute_id_width,
 )
+from ipchain.report.terminal.printable import PrintableRun
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.visible_text import escape_controls
 
@@ -76,3 +77,15 @@ def format_notices(summary: Summary) -> Iterator[Block]:
     """Format the notices about a run, such as a fault that missed."""
     for notice in summary.notices:
         yield HangingLine("  ", StyledText(notice, "doubt"))
+
+
+def format_checks_section(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
+    """Format the checks of a single run that need attention (all if `verbose`), and the diagram of a violation.
+
+    No blank line follows.
+    """
+    checks = select_checks(run.summary, verbose=verbose)
+    yield from format_checks(checks, run.language, verbose=verbose, explain_failures=True)
+    if run.diagram and (verbose or not run.diagram.is_expected):
+        yield BLANK
+        yield from format_diagram(run.diagram, run.language)
