@@ -9,6 +9,7 @@ from typing import Final
 
 from ipchain.experiment.comparisons.tally import Check
 from ipchain.report.alerts import find_run_alerts
+from ipchain.report.check_values import join_values, label_values
 from ipchain.report.markdown import EARLY_END_MESSAGES, VERDICT_LABELS, describe_check_counts, describe_unmet_check
 from ipchain.report.summary import Judged, RunVerdictName, Summary
 from ipchain.scenario.model import Scenario
@@ -60,8 +61,8 @@ def describe_unmet_should_checks(summary: Summary) -> Iterator[str]:
     """Yield a sentence for each `should` check that failed or was not tested."""
     for check in summary.checks:
         if check.severity == "should" and check.needs_attention:
-            observed = check.describe_observation()
-            yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.printed_name}: {observed}")
+            values = join_values(check.printed_values)
+            yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.describe_subject()}: {values}")
 
 
 def _write_failure_lines(
@@ -102,9 +103,9 @@ def _describe_main_cause(summary: Summary, unmet: Sequence[Judged]) -> str:
 
 def _write_check_lines(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
     wish = " (should)" if check.severity == "should" else ""
-    yield escape_controls(f"  {_VERDICT_LABELS[check.verdict]}{wish}  {check.printed_name}")
-    yield escape_controls(f"    required: {check.required}")
-    yield escape_controls(f"    observed: {check.observed}")
+    yield escape_controls(f"  {_VERDICT_LABELS[check.verdict]}{wish}  {check.describe_subject()}")
+    for value in label_values(check.printed_values):
+        yield escape_controls(f"    {value.label + ':':<9} {value.text}")
     if check.first_bad_us is not None:
         yield f"    first at {format_run_time(check.first_bad_us)}"
     if 0 < check.line <= len(lines):

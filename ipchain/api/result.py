@@ -7,6 +7,7 @@ result.right("aurora-mark").history
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from functools import cached_property
 from pathlib import Path
@@ -53,6 +54,7 @@ from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions
 from ipchain.problems import Problem
 from ipchain.report import office_tables, run_tables, tables
+from ipchain.report.check_values import collect_check_values
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.stored import StoredRunLoader
@@ -347,10 +349,11 @@ class Result:
         """True only if every required check was tested and holds."""
         return self._played.ok
 
-    @property
+    @cached_property
     def verdicts(self) -> tuple[Verdict, ...]:
-        """The verdict on every single check, with its evidence."""
-        return self._played.verdicts
+        """The verdict on every single check, with its values and its evidence."""
+        verdicts = self._played.verdicts
+        return tuple(replace(verdict, values=collect_check_values(self._facts, verdict)) for verdict in verdicts)
 
     @property
     def ended(self) -> Ended:

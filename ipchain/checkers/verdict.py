@@ -5,7 +5,7 @@ verdicts as the run did.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum
 from typing import Any, Final, Protocol
 
@@ -13,6 +13,7 @@ from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.expectations import Always, Expectation, Limit
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import OBSERVED, Section
 from ipchain.structs import reads_old_pickles, replaceable
 from ipchain.trace import Event, Watcher
@@ -36,6 +37,25 @@ class Finding(Enum):
     """The run gave no basis for a verdict, for example because it stopped early."""
 
 
+@replaceable
+class CheckValues(Struct, frozen=True, kw_only=True):
+    """A check as labelled values, each in every language.
+
+    Attributes:
+        subject: What was checked, such as `commit_latency.p95`.
+        expected: The value that it must have, such as `below 2 s`.
+        observed: The value that it had. If the check was not tested, what the run offered instead of what it `needs`.
+        needs: What the run lacked to test it; `None` if it was tested.
+        hint: What to try; `None` if there is no advice.
+    """
+
+    subject: LocalizedText
+    expected: LocalizedText
+    observed: LocalizedText
+    needs: LocalizedText | None = None
+    hint: LocalizedText | None = None
+
+
 @reads_old_pickles
 @dataclass(frozen=True, slots=True)
 class Verdict:
@@ -57,6 +77,7 @@ class Verdict:
         workstream: The topic that the scenario gives it: `regulation`, `governance`, `technical-standards` or
             `use-cases`; may be empty.
         evidence: The few events that show the finding, in order, each as a pair of time and event.
+        values: Its subject, expected and observed value. The verdicts of a `Result` have them.
     """
 
     id: str
@@ -73,6 +94,7 @@ class Verdict:
     why: str = ""
     workstream: str = ""
     evidence: tuple[TimedEvent, ...] = ()
+    values: CheckValues | None = field(default=None, compare=False, repr=False)
 
 
 class Checker(Protocol):

@@ -6,7 +6,6 @@ command resumes after an interruption, and after an edit it runs only what is ne
 `ipchain.experiment.comparisons.comparison` does the running, and `ipchain.report.comparison.folder` the saving.
 """
 
-import os
 import shlex
 import sys
 from collections.abc import Callable, Iterator, Sequence
@@ -45,7 +44,6 @@ from ipchain.report.comparison.terminal import (
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
-from ipchain.report.github import is_github_actions
 from ipchain.report.junit import add_wall_time
 from ipchain.report.markdown import describe_differences
 from ipchain.report.provenance import Stopwatch
@@ -54,7 +52,6 @@ from ipchain.scenario.checking.single_seed import list_seed_arguments
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import encode_json_file
 from ipchain.version import VERSION, code_sha256
 
 CACHE_FOLDER: Final = ".finished"
@@ -97,7 +94,7 @@ def run_comparison(
     markdown = format_comparison_markdown(summary, rerun_command, language)
     if saved.advice is not None:
         exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)
-        return FinishedComparison(saved.folder, exit_code, encode_json_file(summary), junit, markdown)
+        return FinishedComparison(saved.folder, exit_code, summary, junit, markdown)
 
     if not quiet:
         draw((*format_comparison_answer(summary, language), heading))
@@ -121,8 +118,7 @@ def run_comparison(
         draw(format_unmet_checks(summary))
     if not quiet or exit_code is not Exit.SUCCESS:
         draw(format_comparison_conclusion(summary, saved.folder, rerun_command, exit_code.value))
-    if is_github_actions(os.environ):
-        printer.print_lines(format_annotations(summary, planned.name_or_path))
+    printer.print_annotations(format_annotations(summary, planned.name_or_path))
 
     alerts = tuple(_describe_alerts(summary))
     if quiet:
@@ -130,9 +126,7 @@ def run_comparison(
         if ASSUMED_LAW_NOTE in summary.note:
             printer.print_lines([f"  {summary.note}"])
     closing_lines = format_register_warning(summary, language)
-    return FinishedComparison(
-        saved.folder, exit_code, encode_json_file(summary), junit, markdown, closing_lines, alerts
-    )
+    return FinishedComparison(saved.folder, exit_code, summary, junit, markdown, closing_lines, alerts)
 
 
 def _describe_alerts(summary: ComparisonSummary) -> Iterator[str]:

@@ -6,7 +6,7 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from fractions import Fraction
 from pathlib import Path
-from typing import Literal
+from typing import TYPE_CHECKING, Literal
 
 from msgspec import Struct
 
@@ -25,9 +25,13 @@ from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import Summary
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
+
+if TYPE_CHECKING:
+    from ipchain.report.comparison.summary import ComparisonSummary
 
 KeepTrace = Literal["all", "failures", "none"]
 
@@ -63,7 +67,7 @@ class FinishedComparison(Struct, frozen=True):
 
     folder: Path
     exit_code: Exit
-    json: bytes
+    summary: "ComparisonSummary"
     junit: bytes
     markdown: str
     closing_lines: tuple[Block, ...] = ()
@@ -179,9 +183,17 @@ def run_and_save(
         saved.diagram,
         saved.data,
         saved.ledger_data,
+        _name_scenario_file(scenario),
     )
     exit_code = Exit.INTERRUPTED if is_interrupted else find_run_exit_code(saved.summary)
     return FinishedRun(planned, display_data, exit_code)
+
+
+def _name_scenario_file(scenario: Scenario) -> str:
+    """Name the file for `file:line`. A scenario that ships with ipchain has its file's name, not its long path."""
+    path = Path(scenario.path)
+    is_shipped = path.is_relative_to(str(find_shipped_folder("scenarios")))
+    return path.name if is_shipped else scenario.path
 
 
 def find_run_exit_code(summary: Summary) -> Exit:

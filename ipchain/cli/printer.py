@@ -2,7 +2,7 @@
 
 import os
 import sys
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace
 from math import ceil
@@ -12,7 +12,7 @@ from typing import Final
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.next_steps import offer_next_steps
 from ipchain.cli.options import OutputOptions
-from ipchain.cli.play import FinishedRun, RunBatch, RunSettings, is_ci
+from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, is_ci
 from ipchain.experiment.plan import Plan, PlannedRun
 from ipchain.experiment.transports import PROCESS_TRANSPORTS
 from ipchain.names import SECOND, Micros
@@ -22,8 +22,6 @@ from ipchain.report.document.terminal import TerminalRenderer, find_terminal_wid
 from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
 from ipchain.report.summary import combine_summaries
-from ipchain.report.terminal.batch import format_quiet_run, format_run_in_batch
-from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_conclusion, format_run_header, format_single_run
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import Language
@@ -68,7 +66,6 @@ class RunPrinter:
         self._next_steps: list[Paragraph] = []
         self._is_live = False
         self._language: Language | None = None
-        self._previous_run: PrintableRun | None = None
 
     def prepare(self, plan: Plan, settings: RunSettings) -> None:
         """Announce how long live runs will take, and prepare the header, which is printed later, below the answer."""
@@ -85,8 +82,6 @@ class RunPrinter:
             )
             if not self._is_live:
                 self._next_steps = list(offer_next_steps(scenario, run.scenario))
-        elif self._is_live:
-            self._header = Paragraph(f"ipchain {VERSION} · {describe_transport(settings)}", "faint")
 
     def announce_duration(self, settings: RunSettings, duration_us: Micros) -> None:
         """Print on standard error how long live runs of this total duration will take."""
@@ -128,16 +123,17 @@ class RunPrinter:
     def print_run(self, finished_run: FinishedRun) -> None:
         """Print the verdicts of a finished run."""
         run = finished_run.printable
-        verbose = self.output.verbose
-        if self.output.quiet:
-            self.terminal.print_blocks(format_quiet_run(run))
-        elif self._is_single_run:
-            self.terminal.print_blocks(format_single_run(run, verbose=verbose, head=self._header))
-        else:
-            self.terminal.print_blocks(format_run_in_batch(run, verbose=verbose, before=self._previous_run))
-            self._previous_run = run
+        self.terminal.print_blocks(format_single_run(run, verbose=self.output.verbose, head=self._header))
+        self.print_annotations(list_annotations(run.summary, finished_run.planned_run.scenario))
+
+    def print_comparison(self, run_comparison: Callable[[], FinishedComparison]) -> FinishedComparison:
+        """Run a comparison, which prints itself."""
+        return run_comparison()
+
+    def print_annotations(self, annotations: Iterable[str]) -> None:
+        """Print workflow commands at once, if this is a job of GitHub Actions."""
         if is_github_actions(os.environ):
-            self.print_lines(list_annotations(run.summary, finished_run.planned_run.scenario))
+            TerminalRenderer(self.terminal.stream, colour=False).print_blocks(map(Paragraph, annotations))
 
     def print_repetition(self, batch: RunBatch, folder: Path) -> None:
         """If the batch repeats a stored run, print how the new folder compares with it."""
@@ -153,8 +149,6 @@ class RunPrinter:
         if not finished or is_quiet_success:
             return
 
-        if self._header and not self._is_single_run:
-            self.terminal.print_blocks((self._header,))
         runs = [finished_run.printable for finished_run in finished]
         verdict = combine_summaries([run.summary for run in runs]).verdict
         self.terminal.print_blocks(format_conclusion(runs, verdict, exit_code.value))

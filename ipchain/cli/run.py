@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Final
 
 import msgspec
 
+from ipchain.cli.batch_printer import BatchPrinter
 from ipchain.cli.ci_reports import CiReports
 from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_as_interrupt
 from ipchain.cli.diagnostics import print_problems
@@ -231,7 +232,11 @@ def _run(
 
     reports.check_files(force=files.force)
     prepare_runs_folder(files.runs_folder)
-    printer = RunPrinter(output, alone=len(planned) == 1 and not comparisons)
+    is_batch = len(planned) + len(comparisons) > 1
+    if is_batch or (output.quiet and planned):
+        printer: RunPrinter = BatchPrinter(output, planned, comparisons, batches[0].settings)
+    else:
+        printer = RunPrinter(output, alone=bool(planned))
     printer.prepare(planned, batches[0].settings)
     finished = reports.runs
     compared = reports.comparisons
@@ -249,16 +254,17 @@ def _run(
     reports.write(list(_find_problems(reports, len(planned), len(comparisons), archives.values())))
     archive_codes = [archive.exit_code for archive in archives.values()]
     code = _decide_exit_code(finished, compared, len(planned), len(comparisons), flags, archive_codes)
-    if planned:
+    if planned or is_batch:
         printer.print_conclusion(finished, len(planned), code)
-    printer.terminal.print_blocks(line for done in compared for line in done.closing_lines)
+    else:
+        printer.terminal.print_blocks(line for done in compared for line in done.closing_lines)
     printer.print_lines(line for archive in archives.values() for line in archive.format_conclusion())
     if output.json:
         summaries = [done.printable.summary for done in finished]
         if summaries:
             print_json(encode_json_file(summaries[0] if len(planned) == 1 else combine_summaries(summaries)))
         for comparison in compared:
-            print_json(comparison.json)
+            print_json(encode_json_file(comparison.summary))
     if files.open_page and code is not Exit.INTERRUPTED:
         results = [(run_result.printable.folder, run_result.exit_code) for run_result in finished]
         results += [(comparison.folder, comparison.exit_code) for comparison in compared]
@@ -339,7 +345,7 @@ def _run_batches(
             work = ExecutionOptions(
                 flags.jobs, flags.scheduler, deadline.compute_remaining_us(), flags.fail_fast, fresh
             )
-            compared = run_comparison(planned, batch.settings, work, printer)
+            compared = printer.print_comparison(partial(run_comparison, planned, batch.settings, work, printer))
             yield compared
             printer.print_repetition(batch, compared.folder)
             is_stopped = flags.should_stop_after(compared)

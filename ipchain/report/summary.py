@@ -20,7 +20,7 @@ from ipchain.answers.recordal_requests import is_unsent
 from ipchain.checkers.consensus.lost_votes import LostVote, describe_lost_votes
 from ipchain.checkers.dated_findings import add_dates
 from ipchain.checkers.ledger.true_dates import describe_skipped_time
-from ipchain.checkers.verdict import Finding, Verdict
+from ipchain.checkers.verdict import CheckValues, Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.bottlenecks import Bottleneck, list_bottlenecks
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -31,6 +31,7 @@ from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros
 from ipchain.plugins.plugin import Plugin
 from ipchain.report.captions import caption_finished_step
+from ipchain.report.check_values import collect_check_values
 from ipchain.report.costs import describe_costs
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
 from ipchain.report.measures import MeasureLine, describe_measures
@@ -40,6 +41,7 @@ from ipchain.report.scenario_warnings import ScenarioWarning, collect_warnings
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.timeline.model import Timeline
 from ipchain.run_clock import CONTINUOUS, RunClock
+from ipchain.scenario.completing.expected_values import name_limited_metric
 from ipchain.scenario.completing.guarantees import (
     are_links_within_fault_bound,
     is_within_fault_bound,
@@ -55,9 +57,9 @@ from ipchain.scenario.parts import (
 from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.expectations import Limit, Outcome
 from ipchain.scenario.sections.faults import RelayFault
-from ipchain.scenario.sections.metric_grammar import is_message_kind
-from ipchain.scenario.sections.metric_words import ALL_METRICS, find_metric_term
+from ipchain.scenario.sections.metric_words import find_metric_term
 from ipchain.scenario.sections.steps import Step
+from ipchain.scenario.sections.steps.ids import find_generated_number
 from ipchain.scenario.terms import find_check_term, restore_check_term
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language
@@ -151,11 +153,30 @@ class Judged(Struct, frozen=True, kw_only=True):
     ] = None
     term: Annotated[str, Meta(description="name of a built-in check; empty for others and before version 0.5.0")] = ""
     outcome: Annotated[str, Meta(description="what an outcome check expects of its step; empty for others")] = ""
+    values: Annotated[
+        CheckValues | None, Meta(description="subject, expected and observed value; null before version 0.6.0")
+    ] = None
 
     @property
     def printed_name(self) -> str:
         """The name under which people read this check."""
         return self.term or restore_check_term(self.id, built_in=self.built_in)
+
+    @property
+    def printed_values(self) -> CheckValues:
+        """The check's values. In a run that was stored without them, its name and sentences stand in."""
+        return self.values or CheckValues(
+            subject=LocalizedText(en=self.printed_name),
+            expected=LocalizedText(en=self.required),
+            observed=self.failure or LocalizedText(en=self.observed),
+        )
+
+    def describe_subject(self, language: Language = ENGLISH) -> str:
+        """Say what was checked, after the id if the author chose one."""
+        subject = self.printed_values.subject
+        if self.built_in or find_generated_number(self.id, "check") or subject.en == self.id:
+            return subject.in_language(language)
+        return f"{self.printed_name} · {subject.in_language(language)}"
 
     def describe_observation(self, language: Language = ENGLISH) -> str:
         """Say what the check observed. Only the observation of a failed check is translated."""
@@ -415,7 +436,7 @@ def summarise(
         cautions=(*_merge_cautions(run), *map(str, describe_costs(result))),
         expectations=Counts(*(expectation_findings.count(finding) for finding in Finding)),
         steps=tuple(_summarise_step(run, step) for step in scenario.steps),
-        checks=_summarise_checks(result),
+        checks=_summarise_checks(run),
         metrics=_summarise_metrics(result),
         messages=dict(sorted(result.trace.counts.items())),
         trace_sha256=result.digest,
@@ -459,8 +480,9 @@ def _summarise_lateness(live: LiveRun) -> PlayedLive:
     )
 
 
-def _summarise_checks(result: Result) -> tuple[Judged, ...]:
+def _summarise_checks(run: RunFacts) -> tuple[Judged, ...]:
     """Summarise the expectations, then the built-in checks."""
+    result = run.result
     scenario = result.scenario
     limits = {
         expectation.id: expectation.check for expectation in scenario.expect if isinstance(expectation.check, Limit)
@@ -468,10 +490,11 @@ def _summarise_checks(result: Result) -> tuple[Judged, ...]:
     verdicts = sorted(result.verdicts, key=lambda verdict: verdict.built_in)
     checks = {expectation.id: expectation.check for expectation in scenario.expect}
     outcomes = {check_id: check.outcome for check_id, check in checks.items() if isinstance(check, Outcome)}
-    return tuple(_summarise_check(verdict, scenario, limits, outcomes.get(verdict.id, "")) for verdict in verdicts)
+    return tuple(_summarise_check(verdict, run, limits, outcomes.get(verdict.id, "")) for verdict in verdicts)
 
 
-def _summarise_check(verdict: Verdict, scenario: Scenario, limits: Mapping[str, Limit], outcome: str) -> Judged:
+def _summarise_check(verdict: Verdict, run: RunFacts, limits: Mapping[str, Limit], outcome: str) -> Judged:
+    scenario = run.result.scenario
     return Judged(
         id=verdict.id,
         kind=verdict.kind,
@@ -490,6 +513,7 @@ def _summarise_check(verdict: Verdict, scenario: Scenario, limits: Mapping[str, 
         failure=_describe_failure(verdict, scenario, limits),
         term=find_check_term(verdict.id, scenario, built_in=True) if verdict.built_in else "",
         outcome="" if verdict.built_in else outcome,
+        values=collect_check_values(run, verdict),
     )
 
 
@@ -499,9 +523,7 @@ def _describe_failure(verdict: Verdict, scenario: Scenario, limits: Mapping[str,
         return None
     observed = verdict.observed
     if verdict.kind == "limit" and (limit := limits.get(verdict.id)):
-        is_plain = ALL_METRICS[limit.metric].is_single_value and not is_message_kind(limit.stat)
-        metric = limit.metric if is_plain else f"{limit.metric}.{limit.stat}"
-        term = find_metric_term(metric, scenario.plugins)
+        term = name_limited_metric(limit, scenario)
         observed = Section("summaries")("metric-observed", metric=term, observed=observed)
     return in_every_language(partial(translate, observed))
 

@@ -11,7 +11,7 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.records import FaultSpan
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Sample
-from ipchain.metrics.requests import collect_waits, find_commit_time
+from ipchain.report.check_values import find_slow_requests
 from ipchain.report.data.localized import localize_sentence
 from ipchain.scenario.completing.change_names import name_fault
 from ipchain.scenario.completing.requirements import describe_limited_metric
@@ -58,16 +58,11 @@ def describe_failed_limit(run: RunFacts, expectation: Expectation, verdict: Verd
 
 def _describe_slow_requests(run: RunFacts, limit: Limit) -> Sentence | None:
     """Count the requests over a bound on the latency of all requests, and the faults during which they waited."""
-    is_filtered = limit.of or limit.at_office or limit.except_hit_by
-    if limit.metric != "time_to_final" or limit.high is None or limit.low is not None or is_filtered or run.ledgers:
-        return None
-    waits = collect_waits(find_commit_time, run.request_timings, run.end_us)
-    samples = [wait for wait in (*waits.finished, *waits.unfinished) if wait.since >= run.scenario.warm_up_us]
-    slow_samples = [sample for sample in samples if sample.value > limit.high]
-    if not slow_samples or limit.stat == "total":
+    slow_samples, total = find_slow_requests(run, limit)
+    if not slow_samples or limit.high is None:
         return None
 
-    clause = say("slow", count=Count(len(slow_samples)), total=Count(len(samples)), bound=int(limit.high))
+    clause = say("slow", count=Count(len(slow_samples)), total=Count(total), bound=int(limit.high))
     counts = _count_by_fault(run, slow_samples).most_common(_MAX_NAMED_FAULTS)
     if not counts:
         return clause

@@ -6,7 +6,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.checkers.verdict import Verdict
+from ipchain.checkers.verdict import CheckValues, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.failed_limit import FailedLimit, describe_failed_limit
 from ipchain.report.data.localized import localize_sentence, wrap_author_text
@@ -38,11 +38,18 @@ class CheckData(Struct, frozen=True, kw_only=True):
     evidence: tuple[Evidence, ...]
     term: Annotated[str, Meta(description="name of a built-in check; empty for others and before version 0.5.0")] = ""
     failed_limit: FailedLimit | None = None
+    values: Annotated[CheckValues | None, Meta(description="null before version 0.6.0")] = None
 
     @property
     def printed_name(self) -> str:
         """The name under which people read this check."""
         return self.term or restore_check_term(self.id, built_in=self.built_in)
+
+    @property
+    def printed_values(self) -> CheckValues:
+        """The check's values. In a run that was stored without them, its name and sentences stand in."""
+        subject = LocalizedText(en=self.printed_name)
+        return self.values or CheckValues(subject=subject, expected=self.required, observed=self.observed)
 
 
 class ChecksData(Struct, frozen=True, kw_only=True):
@@ -110,4 +117,5 @@ def _build_check(check: Judged, required: LocalizedText, observed: LocalizedText
         workstream=check.workstream,
         evidence=check.evidence,
         term=check.term,
+        values=check.values,
     )

@@ -93,11 +93,16 @@ def _describe_untested_check(run: RunData, say: SectionLocalizer) -> Iterator[Bl
 
 
 def _describe_check(run: RunData, check: CheckData, say: SectionLocalizer) -> Iterator[Block]:
-    """Say what a check required and observed, under which faults, and link to its row in the table of checks."""
-    rows: list[tuple[Content, Content]] = [
-        (say("verdict.first-required"), check.required),
-        (say("verdict.first-observed"), check.observed),
-    ]
+    """Say what a check expected and observed, under which faults, and link to its row in the table of checks."""
+    values = check.printed_values
+    texts = {
+        "verdict.first-subject": values.subject,
+        "verdict.first-required": values.expected,
+        "verdict.first-needs": values.needs,
+        "verdict.first-observed": values.observed,
+        "verdict.first-hint": values.hint,
+    }
+    rows: list[tuple[Content, Content]] = [(say(key), text) for key, text in texts.items() if text]
     if active_faults := [fault.say for fault in run.story.faults if _was_active(fault, check.first_bad_us)]:
         rows.append((say("verdict.first-during"), tuple(map(Paragraph, active_faults))))
     if check.why:

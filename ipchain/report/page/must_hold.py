@@ -74,16 +74,39 @@ def _build_check_table(
         caption,
         checks,
         attributes=lambda check: {"id": format_check_anchor(results, check), "data-tone": check.verdict},
-        head_check=lambda check: add_notes(Code(check.printed_name), check.workstream and say(check.workstream)),
+        head_check=lambda check: _name_check(check, say),
         head_verdict=lambda check: add_notes(
             build_badge(check.verdict, say(check.verdict)), "" if check.needed else say("wish")
         ),
-        head_required=lambda check: add_notes(
-            check.required, check.why and (say("why"), " ", wrap_author_text(check.why))
-        ),
-        head_observed=lambda check: check.observed,
+        head_required=lambda check: _describe_expected_value(check, say),
+        head_observed=lambda check: _describe_observed_value(check, say),
         head_evidence=lambda check: tuple(_describe_evidence(check, say)),
     )
+
+
+def _name_check(check: CheckData, say: SectionLocalizer) -> Content:
+    """Give the subject, and below it the name under which JUnit and the command line know the check."""
+    subject = check.printed_values.subject
+    workstream = check.workstream and say(check.workstream)
+    if subject.en == check.printed_name:
+        return add_notes(Code(check.printed_name), workstream)
+    return add_notes(subject, Code(check.printed_name), workstream)
+
+
+def _describe_expected_value(check: CheckData, say: SectionLocalizer) -> Content:
+    """Give the expected value, and below it what the author says about the check."""
+    own_words = check.required if check.values and check.required.own else None
+    reason = check.why and (say("why"), " ", wrap_author_text(check.why))
+    return add_notes(check.printed_values.expected, own_words, reason)
+
+
+def _describe_observed_value(check: CheckData, say: SectionLocalizer) -> Content:
+    """Give the observed value. Below it stand what an untested check needs, and what to try."""
+    values = check.printed_values
+    if check.idle:
+        return values.observed
+    needs = values.needs and (say("needs"), " ", values.needs)
+    return add_notes(values.observed, needs, values.hint and (say("hint"), " ", values.hint))
 
 
 def _describe_evidence(check: CheckData, say: SectionLocalizer) -> Iterator[Content]:

@@ -13,6 +13,7 @@ from msgspec import Struct
 
 from ipchain.answers.layout import AnswerLayout, QuestionLayout, lay_out_answer
 from ipchain.answers.model import Answer, list_reported_answers
+from ipchain.report.check_values import join_values
 from ipchain.report.data.first_sheet import FirstSheet, FirstSheetRow
 from ipchain.report.data.head import RunHeader
 from ipchain.report.data.must_hold import CheckData, ChecksData
@@ -27,6 +28,7 @@ from ipchain.report.scenario_warnings import ScenarioWarning
 from ipchain.report.summary import Summary
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_run_time
+from ipchain.sentences.sentence import Section
 from ipchain.sentences.translation import translate_text
 
 STYLES: Final = ("page/assets/overview.css",)
@@ -166,14 +168,15 @@ def _describe_failure(run: RunOverview, say: SectionLocalizer) -> _Headline | No
 
 
 def _describe_failed_check(check: CheckData, say: SectionLocalizer) -> tuple[str, Content]:
-    """Say what failed, and what was observed."""
+    """Say what failed, and what was expected and observed."""
     if check.failed_limit is not None:
         return say.said(check.failed_limit.headline), check.failed_limit.explanation
-    required = say.said(check.required)
+    values = check.printed_values
+    subject = say.said(values.subject)
     if check.required.own:
-        required = translate_text(required, say.language)
-    observed = say("failed-limit.observed", observed=say.said(check.observed))
-    return say("overview.not-met", required=required), TextWithCaveats(observed)
+        subject = translate_text(say.said(check.required), say.language)
+    observed = Section("required")("sentence", what=join_values(values, say.language)).text(say.language)
+    return say("overview.not-met", required=subject), TextWithCaveats(observed)
 
 
 def _link_to_check(run: RunOverview, check: CheckData, say: SectionLocalizer) -> Content:

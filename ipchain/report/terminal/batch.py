@@ -1,163 +1,229 @@
-"""Formats several runs for the terminal, and runs under `--quiet`."""
+"""Formats several runs and comparisons for the terminal: a line for each, the failures by run, and a tally."""
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import Final
 
-from ipchain.answers.model import Answer, join_sentences, list_headline_sentences, list_reported_answers
+from msgspec import Struct
+
+from ipchain.answers.model import RegisterState, join_sentences, list_headline_sentences, list_reported_answers
 from ipchain.report.alerts import find_run_alerts
-from ipchain.report.document.blocks import Block, Paragraph, StyledText
-from ipchain.report.document.terminal import BLANK, build_labelled_line
-from ipchain.report.markdown import (
-    VERDICT_LABELS,
-    describe_expectations,
-    describe_failed_checks,
-    describe_failed_registers,
-    format_verdict,
-    list_failed_checks,
-)
-from ipchain.report.summary import ASSUMED_LAW_NOTE, Judged, RunVerdictName, Summary
-from ipchain.report.terminal.answer import (
-    format_labelled_text,
-    format_remarks,
-    format_steps,
-)
-from ipchain.report.terminal.checks import (
-    VERDICT_TONES,
-    choose_verdict_tone,
-    format_checks,
-    format_diagram,
-    format_notices,
-    select_checks,
-)
+from ipchain.report.check_values import LABELS
+from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
+from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line, count_columns
+from ipchain.report.markdown import VERDICT_LABELS, describe_failure_counts, format_verdict
+from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
+from ipchain.report.terminal.checks import VERDICT_TONES, format_diagram, format_notices, format_run_checks
 from ipchain.report.terminal.printable import PrintableRun
-from ipchain.report.timeline.layout import STEP_TONES
-from ipchain.report.timeline.model import Timeline
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import question_clause
-from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.moments import format_run_time
-from ipchain.sentences.sentence import Section
+from ipchain.sentences.sentence import Section, Sentence
+from ipchain.sentences.translation import translate_text
 from ipchain.sentences.visible_text import escape_controls
 
+_GAP: Final = "   "
+_VERDICT_WIDTH: Final = len("NOT TESTED")
+_LEDGER_WIDTH: Final = len("STALLED")
+_MIN_NAME_WIDTH: Final = 12
+_VERDICT_BY_LABEL: Final = {label: verdict for verdict, label in VERDICT_LABELS.items()}
+_WORST_FIRST: Final = ("FAILED", "SPLIT", "BROKEN", "STALLED", "NOT TESTED", "HOLDS", "NOTHING TO JUDGE")
 
-def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun | None = None) -> Iterator[Block]:
-    """Format one run of a batch briefly: its failed checks, its answer, its verdict, and other checks to look at.
 
-    `before` is the previous run. If it had the same scenario, grounds and refusals, they are not repeated.
-    Remarks always are, because a run without them would seem to have none.
-    """
+class PlannedRow(Struct, frozen=True):
+    """What the plan tells of a run or comparison. `total` counts its expectations, or the comparison's options."""
+
+    name: str
+    seeds: Sequence[int]
+    total: int
+    has_checks: bool = True
+
+
+class BatchRow(Struct, frozen=True, kw_only=True):
+    """A finished run or comparison. `label` is its verdict word, and `met_count` counts what holds of `total`."""
+
+    label: str
+    name: str
+    seeds: Sequence[int]
+    met_count: int
+    total: int
+    register: RegisterState
+    folder: Path
+    is_under_assumed_law: bool
+    is_comparison: bool = False
+
+
+def build_run_row(run: PrintableRun) -> BatchRow:
+    """Build the row of a run."""
     summary = run.summary
-    title = f"{escape_controls(summary.made_from.scenario)} · seed {summary.made_from.seed}"
-    leading_checks: list[Judged] = []
-    if failure := describe_failed_checks(summary, run.language):
-        leading_checks = list_failed_checks(summary)
-        yield build_labelled_line(f"{title}: ", "faint", Paragraph(failure, "bad"))
-        yield from format_checks(leading_checks, run.language, verbose=verbose)
-    if summary.answer is not None:
-        yield build_labelled_line(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
-        if verbose or before is None or _build_details_key(before.summary) != _build_details_key(summary):
-            yield from _format_answer_details(run, summary.answer, verbose=verbose)
-        yield from _format_notes(summary.answer.remarks, summary.answer, run.language, verbose=verbose)
-
-    expectations = describe_expectations(summary, run.language)
-    yield build_labelled_line(
-        f"{format_verdict(summary):<16}", choose_verdict_tone(summary), f"{title:<40} {expectations} · {run.folder}"
+    counts = summary.expectations
+    return BatchRow(
+        label=format_verdict(summary),
+        name=summary.made_from.scenario,
+        seeds=(summary.made_from.seed,),
+        met_count=counts.holds,
+        total=counts.holds + counts.does_not_hold + counts.not_tested,
+        register=_find_register_state(summary),
+        folder=run.folder,
+        is_under_assumed_law=ASSUMED_LAW_NOTE in summary.note,
     )
 
-    checks = select_checks(summary, verbose=verbose)
-    other_checks = [check for check in checks if check not in leading_checks]
-    yield from format_checks(other_checks, run.language, verbose=verbose)
-    if run.diagram and verbose:
-        yield from format_diagram(run.diagram, run.language)
-    yield from format_notices(summary)
-    if checks:
-        yield Paragraph(f"  Reproduce: {run.reproduce}", "faint")
+
+def _find_register_state(summary: Summary) -> RegisterState:
+    if summary.answer is not None:
+        return summary.answer.register
+    return "broken" if summary.has_failed else "whole"
 
 
-def format_quiet_run(run: PrintableRun) -> Iterator[Block]:
-    """Format a run for `--quiet`: nothing if it completed and holds, unless its register failed unexpectedly.
+def _choose_tone(label: str) -> Tone:
+    return VERDICT_TONES[_VERDICT_BY_LABEL[label]] if label in _VERDICT_BY_LABEL else "bad"
 
-    A run under assumed law says so in any case, so that its success is not taken for one under the law in force.
+
+# ---- the table ----------------------------------------------------------------------------------
+
+
+class BatchTable:
+    """Formats rows one at a time. The plan gives the widths, so that a row can be printed when its run finishes.
+
+    Only the path at the end of a row may exceed `width`: a name that is too long is shortened.
+    """
+
+    def __init__(self, plan: Sequence[PlannedRow], language: Language, width: int) -> None:
+        self._language = language
+        has_checks = all(row.has_checks for row in plan)
+        self._verdict_width = _VERDICT_WIDTH if has_checks else len(VERDICT_LABELS["nothing-to-judge"])
+        self._seed_width = self._measure("head-seed", (self._format_seeds(row.seeds) for row in plan))
+        self._met_width = self._measure("head-met", (self._format_met(row.total, row.total) for row in plan))
+
+        used_width = self._verdict_width + self._seed_width + self._met_width + _LEDGER_WIDTH + 5 * len(_GAP)
+        free_width = width - used_width - self._measure("head-results", ())
+        name_width = self._measure("head-scenario", (escape_controls(row.name) for row in plan))
+        self._name_width = min(name_width, max(free_width, _MIN_NAME_WIDTH))
+
+    def format_heading(self) -> Paragraph:
+        """Format the names of the columns."""
+        keys = ("head-scenario", "head-seed", "head-met", "head-ledger", "head-results")
+        name, seed, met, ledger, results = (LABELS(key).text(self._language) for key in keys)
+        cells = (" " * self._verdict_width, self._align(name, seed, met), _pad(ledger, _LEDGER_WIDTH), results)
+        return Paragraph(_GAP.join(cells), "faint")
+
+    def format_row(self, row: BatchRow) -> Paragraph:
+        """Format a row. It begins with the verdict and ends with the folder."""
+        name = _shorten(escape_controls(row.name), self._name_width)
+        is_whole = row.register == "whole"
+        ledger = LABELS("whole").text(self._language) if is_whole else row.register.upper()
+        return Paragraph(
+            (
+                StyledText(_pad(row.label, self._verdict_width) + _GAP, _choose_tone(row.label)),
+                self._align(name, self._format_seeds(row.seeds), self._format_met(row.met_count, row.total)) + _GAP,
+                StyledText(_pad(ledger, _LEDGER_WIDTH) + _GAP, "faint" if is_whole else "bad"),
+                StyledText(str(row.folder), "faint"),
+            )
+        )
+
+    def _align(self, name: str, seeds: str, met: str) -> str:
+        seed_padding = " " * (self._seed_width - count_columns(seeds))
+        return _GAP.join((_pad(name, self._name_width), seed_padding + seeds, _pad(met, self._met_width)))
+
+    def _measure(self, heading_key: str, cells: Iterable[str]) -> int:
+        return max(map(count_columns, (LABELS(heading_key).text(self._language), *cells)))
+
+    def _format_seeds(self, seeds: Sequence[int]) -> str:
+        return str(seeds[0]) if len(seeds) == 1 else LABELS("seeds", count=len(seeds)).text(self._language)
+
+    def _format_met(self, met_count: int, total: int) -> str:
+        return LABELS("met", count=met_count, total=total).text(self._language) if total else "-"
+
+
+def _pad(text: str, width: int) -> str:
+    return text + " " * (width - count_columns(text))
+
+
+def _shorten(name: str, width: int) -> str:
+    """Shorten a name in its middle, because the names in a folder often differ only at one end."""
+    if count_columns(name) <= width:
+        return name
+    candidates = (f"{name[:length]}…{name[-length:]}" for length in range(width // 2, 0, -1))
+    return next(candidate for candidate in candidates if count_columns(candidate) <= width)
+
+
+# ---- below the table ----------------------------------------------------------------------------
+
+
+def format_run_details(run: PrintableRun, *, verbose: int, names_seed: bool) -> list[Block]:
+    """Format what a run's row cannot show, under its name and title. Empty if nothing needs attention.
+
+    That is its unmet checks, violations, notices and alerts. `verbose` adds its answer and all other checks.
     """
     summary = run.summary
-    warnings = [alert for alert in find_run_alerts(summary) if not alert.is_error]
-    has_passed = summary.verdict in ("holds", "nothing-to-judge") and summary.ended == "completed"
-    if has_passed and not warnings:
-        if ASSUMED_LAW_NOTE in summary.note:
-            mark = Section("assumed")("quiet").text(run.language)
-            yield Paragraph(f"{escape_controls(summary.made_from.scenario)} · seed {summary.made_from.seed}: {mark}")
-        return
+    blocks = [*(_format_answer(run) if verbose else ()), *format_run_checks(run, verbose=verbose)]
+    if run.diagram and verbose:
+        blocks += format_diagram(run.diagram, run.language)
+    blocks += format_notices(summary)
+    for alert in find_run_alerts(summary):
+        blocks.append(HangingLine("  ", StyledText(alert.message, "doubt" if alert.is_error else "bad")))
+    if not blocks:
+        return []
 
-    yield from format_run_in_batch(run, verbose=0)
-    for warning in warnings:
-        yield Paragraph(f"  {warning.message}", "bad")
-
-
-def conclude_batch(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:
-    """Format the overall verdict of several runs."""
-    summaries = [run.summary for run in runs]
-    passed_count = sum(summary.verdict == "holds" for summary in summaries)
-    register_failures = describe_failed_registers(summaries, runs[0].language)
-    label = _choose_batch_label(summaries, verdict)
-
-    yield BLANK
-    if register_failures:
-        tally = f"the checks hold in {passed_count} of {len(runs)} runs"
-        yield build_labelled_line(f"{label:<16}", "bad", f"{tally}        exit {exit_code}")
-        yield Paragraph(register_failures, "bad")
-    else:
-        tally = f"{passed_count} of {len(runs)} runs hold"
-        yield build_labelled_line(f"{label:<16}", VERDICT_TONES[verdict], f"{tally}        exit {exit_code}")
+    title = " ".join(translate_text(summary.title, run.language).split())
+    seed = f" · {LABELS('seed', seed=summary.made_from.seed).text(run.language)}" if names_seed else ""
+    heading = (StyledText(summary.made_from.scenario + seed, "strong"), StyledText(f" · {title}", "faint"))
+    return [HangingLine("", heading), *blocks]
 
 
-def _choose_batch_label(summaries: Sequence[Summary], verdict: RunVerdictName) -> str:
-    """Choose the label of the overall verdict. Unless a check failed, the first failed register gives it."""
-    if verdict == "does-not-hold":
-        return VERDICT_LABELS[verdict]
-    failure_labels = (format_verdict(summary) for summary in summaries if summary.has_failed)
-    return next(failure_labels, "") or VERDICT_LABELS[verdict]
-
-
-def _format_headline(answer: Answer, language: Language) -> Paragraph:
-    is_register_intact = answer.register == "whole"
-    headline = join_sentences(list_headline_sentences(answer), language)
-    return Paragraph(headline, "strong" if is_register_intact else "bad")
-
-
-def _format_answer_details(run: PrintableRun, answer: Answer, *, verbose: int) -> Iterator[Block]:
-    """Format the lines below the headline: the legal ground, the failed steps (all if `verbose`) and the omissions."""
-    language = run.language
-    grounds = [ground for answered in list_reported_answers(answer) for ground in answered.because]
-    if grounds or not answer.questions:
-        first_ground = grounds[0] if grounds else answer.law
-        yield format_labelled_text(question_clause("label-because").text(language), first_ground.in_language(language))
-    if verbose:
-        yield from format_steps(answer.steps, language)
-    else:
-        yield from _format_failed_steps(run.summary.timeline, language)
-    yield from _format_notes(answer.left_out, answer, language, verbose=verbose)
-
-
-def _format_notes(
-    notes: Iterable[LocalizedText], answer: Answer, language: Language, *, verbose: int
-) -> Iterator[Block]:
-    """Format these notes of the answer, the minor ones only if `verbose`."""
-    yield from format_remarks((note for note in notes if verbose or note not in answer.minor_notes), language)
-
-
-def _build_details_key(summary: Summary) -> object:
-    """Build a value that is equal for two runs if the lines below their headlines differ at most in their times."""
-    answer = summary.answer
+def _format_answer(run: PrintableRun) -> Iterator[Block]:
+    """Format the headline of the answer, with its first ground and its caveats."""
+    answer = run.summary.answer
     if answer is None:
-        return None
-    failed_steps = [(step.step, step.became) for step in answer.steps if step.tone in ("refused", "open")]
-    return summary.made_from.scenario, answer.left_out, answer.law, failed_steps
-
-
-def _format_failed_steps(timeline: Timeline | None, language: Language) -> Iterator[Block]:
-    """List the steps that were refused or never decided, in the wording of the timeline."""
-    if not timeline:
         return
-    for row in timeline.rows:
-        if row.kind == "step" and row.tone in ("refused", "open"):
-            time = format_run_time(row.at_us, timeline.clock)
-            yield format_labelled_text(time, StyledText(row.text.in_language(language), STEP_TONES[row.tone]))
+    headline = join_sentences(list_headline_sentences(answer), run.language)
+    yield HangingLine("  ", StyledText(headline, "" if answer.register == "whole" else "bad"))
+    grounds = [ground for question in list_reported_answers(answer) for ground in question.because]
+    for note in (*grounds[:1], *answer.left_out, *answer.remarks):
+        yield HangingLine("  ", StyledText(note.in_language(run.language), "faint"))
+
+
+def format_reproduce_line(run: PrintableRun) -> Paragraph:
+    """Format the command that repeats a run. Nothing follows it, so that it can be pasted."""
+    return build_labelled_line("  Reproduce: ", "faint", run.reproduce)
+
+
+def rank_by_verdict(row: BatchRow) -> int:
+    """Return a sort key that puts the worst verdict last, next to the tally."""
+    return -_WORST_FIRST.index(row.label)
+
+
+def format_assumed_law(rows: Iterable[BatchRow], language: Language) -> Iterator[Block]:
+    """Name the scenarios under assumed law, so that their success is not taken for one under the law in force."""
+    mark = Section("assumed")("quiet").text(language)
+    for name in dict.fromkeys(row.name for row in rows if row.is_under_assumed_law):
+        yield HangingLine("", StyledText(f"{name}: {mark}", "doubt"))
+
+
+def conclude_batch(rows: Sequence[BatchRow], exit_code: int, language: Language) -> Iterator[Block]:
+    """Format the worst verdict, how many have it, and how the others ended. Then count the runs' failed ledgers."""
+    label = min((row.label for row in rows), key=_WORST_FIRST.index)
+    tally = (_count_verdicts(rows, label).text(language), StyledText(f"        exit {exit_code}", "faint"))
+    yield BLANK
+    yield HangingLine(StyledText(_pad(label, _VERDICT_WIDTH) + _GAP, _choose_tone(label)), tally)
+
+    runs = [row for row in rows if not row.is_comparison]
+    states: Counter[str] = Counter(row.register for row in runs if row.register != "whole")
+    if failures := describe_failure_counts(states, len(runs), language):
+        yield HangingLine("", StyledText(failures, "bad"))
+
+
+def _count_verdicts(rows: Sequence[BatchRow], label: str) -> Sentence:
+    comparison_count = sum(row.is_comparison for row in rows)
+    run_count = len(rows) - comparison_count
+    facts = {"count": sum(row.label == label for row in rows), "total": len(rows)}
+    if run_count and comparison_count:
+        tally = LABELS("scenarios", runs=run_count, comparisons=comparison_count, **facts)
+    else:
+        tally = LABELS("runs" if run_count else "comparisons", **facts)
+    if label == VERDICT_LABELS["holds"]:
+        tally = LABELS("all-hold", tally=tally, count=facts["count"])
+
+    other_labels = sorted((row.label for row in rows if row.label != label), key=_WORST_FIRST.index)
+    counts = Counter(_VERDICT_BY_LABEL.get(other_label, "failed-ledger") for other_label in other_labels)
+    others = tuple(LABELS(f"count-{key}", count=count) for key, count in counts.items())
+    return LABELS("tally", leading=tally, others=others) if others else tally

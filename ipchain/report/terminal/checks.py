@@ -1,21 +1,17 @@
-"""Formats the checks of a run for the terminal."""
+"""Formats the checks of a run for the terminal: each with its subject, its location and its labelled values."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from ipchain.diagram.model import Diagram
-from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
-from ipchain.report.document.terminal import BLANK, Tone
-from ipchain.report.markdown import (
-    VERDICT_LABELS,
-)
+from ipchain.report.check_values import LABELS, LabelledValue, label_values
+from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, SpreadLine, StyledText
+from ipchain.report.document.terminal import BLANK, Tone, count_columns
+from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.summary import Judged, RunVerdictName, Summary, shows_violation
-from ipchain.report.terminal.answer import (
-    compute_id_width,
-)
 from ipchain.report.terminal.printable import PrintableRun
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.catalogue import ENGLISH, Language
-from ipchain.sentences.visible_text import escape_controls
 
 VERDICT_TONES: Final[dict[RunVerdictName, Tone]] = {
     "holds": "good",
@@ -26,40 +22,109 @@ VERDICT_TONES: Final[dict[RunVerdictName, Tone]] = {
 
 _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 
+_VALUE_INDENT: Final = " " * len("  NOT TESTED ")
+_LABEL_WIDTH: Final = len("expected  ")
+
+
+def format_checks_section(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
+    """Format the checks of a single run that need attention (all if `verbose`), and the diagram of a violation.
+
+    No blank line follows.
+    """
+    yield from format_run_checks(run, verbose=verbose)
+    if run.diagram and (verbose or not run.diagram.is_expected):
+        yield BLANK
+        yield from format_diagram(run.diagram, run.language)
+
 
 def select_checks(summary: Summary, *, verbose: int) -> list[Judged]:
-    """Select the checks that need attention or saw a violation, or all if `verbose`."""
+    """Select the checks that need attention or saw a violation, or all if `verbose`, in the order of their lines."""
+    checks = sorted(summary.checks, key=lambda check: (check.built_in, check.line))
     if verbose:
-        return list(summary.checks)
-    return [check for check in summary.checks if check.needs_attention or shows_violation(check.kind, check.verdict)]
+        return checks
+    return [check for check in checks if check.needs_attention or shows_violation(check.kind, check.verdict)]
 
 
-def format_checks(
-    checks: Sequence[Judged], language: Language, *, verbose: int, explain_failures: bool = False
-) -> Iterator[Block]:
-    """Format one line per check. With `explain_failures`, a failed check is followed by its requirement."""
-    id_width = compute_id_width(check.printed_name for check in checks)
+def format_run_checks(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
+    """Format the selected checks. Unless `verbose`, the optional invariants that broke with another share one line."""
+    strict = run.summary.strict
+    checks = select_checks(run.summary, verbose=verbose)
+    side_effects = [] if verbose else _find_side_effects(checks, strict=strict)
     for check in checks:
-        yield _format_check(check, id_width, language)
-        if verbose or (explain_failures and check.verdict == "does-not-hold"):
-            yield HangingLine(StyledText("              required: ", "faint"), StyledText(check.required, "faint"))
-        if verbose > 1 and check.why:
-            yield HangingLine(StyledText("              why: ", "faint"), StyledText(check.why, "faint"))
+        if check not in side_effects:
+            yield from format_check(check, run.scenario_file, run.language, verbose=verbose, strict=strict)
+    if side_effects:
+        names = LABELS("remarks", remarks=tuple(check.printed_name for check in side_effects)).text(run.language)
+        location = _format_location(side_effects[0], "", run.language, strict=strict)
+        yield SpreadLine(HangingLine(_format_verdict(side_effects[0]), names), location)
 
 
-def _format_check(check: Judged, id_width: int, language: Language) -> HangingLine:
-    is_expected_violation = check.verdict == "holds" and shows_violation(check.kind, check.verdict)
-    verdict_label = "VIOLATED" if is_expected_violation else VERDICT_LABELS[check.verdict]
-    tone = "bad" if is_expected_violation else VERDICT_TONES[check.verdict]
-    label = (StyledText(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.printed_name):<{id_width}}  ")
+def format_check(
+    check: Judged, file: str, language: Language = ENGLISH, *, verbose: int = 0, strict: bool = False
+) -> Iterator[Block]:
+    """Format one check of the scenario `file`: its verdict, subject and location, then its values.
 
-    suffix = ""
-    if check.verdict != "holds":
-        if check.severity == "should":
-            suffix += "  (should)"
-        if check.line:
-            suffix += f"  line {check.line}"
-    return HangingLine(label, (check.describe_observation(language), StyledText(suffix, "faint")))
+    A built-in invariant that holds, or had nothing to check, shows only its observation unless `verbose` is 2.
+    """
+    subject = StyledText(check.describe_subject(language), "strong")
+    location = _format_location(check, file, language, strict=strict)
+    yield SpreadLine(HangingLine(_format_verdict(check), subject), location)
+
+    values = label_values(check.printed_values, language)
+    if check.built_in and not check.needs_attention and verbose < 2:
+        values = [value for value in values if value.field == "observed"]
+    if verbose > 1:
+        remarks = {"required": check.required, "why": check.why}
+        values += [LabelledValue(field, LABELS(field).text(language), text) for field, text in remarks.items() if text]
+    yield from format_values(values, _choose_tone(check) if check.needs_attention else "")
+
+
+def format_values(values: Iterable[LabelledValue], tone: Tone = "") -> Iterator[HangingLine]:
+    """Format the lines below a check's subject. The observed value has this tone."""
+    for field, label, text in values:
+        padding = " " * (_LABEL_WIDTH - count_columns(label))
+        styled_label = StyledText(f"{_VALUE_INDENT}{label}{padding}", "faint")
+        yield HangingLine(styled_label, StyledText(text, tone if field == "observed" else ""))
+
+
+def _find_side_effects(checks: Sequence[Judged], *, strict: bool) -> list[Judged]:
+    """Find the optional built-in invariants that broke, except agreement and the run's only or earliest violation."""
+    violations = [check for check in checks if shows_violation(check.kind, check.verdict)]
+    candidates = [
+        check
+        for check in violations
+        if check.built_in and not decides_verdict(check.severity, strict=strict) and check.id != "same-ledger"
+    ]
+    if candidates and len(candidates) == len(violations):
+        candidates.remove(min(candidates, key=lambda check: check.first_bad_us or 0))
+    return candidates
+
+
+def _is_expected_violation(check: Judged) -> bool:
+    return check.verdict == "holds" and shows_violation(check.kind, check.verdict)
+
+
+def _choose_tone(check: Judged) -> Tone:
+    if check.is_idle:
+        return "faint"
+    return "bad" if _is_expected_violation(check) else VERDICT_TONES[check.verdict]
+
+
+def _format_verdict(check: Judged) -> StyledText:
+    label = "VIOLATED" if _is_expected_violation(check) else VERDICT_LABELS[check.verdict]
+    return StyledText(f"  {label:<11}", _choose_tone(check))
+
+
+def _format_location(check: Judged, file: str, language: Language, *, strict: bool) -> Content:
+    """Say where a check is written, and whether the verdict ignores it."""
+    remarks = [LABELS("built-in")] if check.built_in else []
+    if not decides_verdict(check.severity, strict=strict):
+        remarks.append(LABELS("optional"))
+    remark = StyledText(LABELS("remarks", remarks=tuple(remarks)).text(language), "faint")
+    if check.built_in:
+        return remark
+    position = StyledText(f"{file}:{check.line}" if check.line else file, "accent")
+    return (remark, "  ", position) if remarks else position
 
 
 def choose_verdict_tone(summary: Summary) -> Tone:
@@ -77,15 +142,3 @@ def format_notices(summary: Summary) -> Iterator[Block]:
     """Format the notices about a run, such as a fault that missed."""
     for notice in summary.notices:
         yield HangingLine("  ", StyledText(notice, "doubt"))
-
-
-def format_checks_section(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
-    """Format the checks of a single run that need attention (all if `verbose`), and the diagram of a violation.
-
-    No blank line follows.
-    """
-    checks = select_checks(run.summary, verbose=verbose)
-    yield from format_checks(checks, run.language, verbose=verbose, explain_failures=True)
-    if run.diagram and (verbose or not run.diagram.is_expected):
-        yield BLANK
-        yield from format_diagram(run.diagram, run.language)

@@ -20,6 +20,7 @@ class PrintableRun(Struct, frozen=True):
     `outcome` tells how its folder was written, and `reproduce` is the command that repeats it. `language` is that of
     the HTML report, and the answer is printed in it too. `diagram` has the messages that led to a violation.
     `data` is what the HTML report shows, and `ledger_data` what the pages of several ledgers show, by name.
+    `scenario_file` is the file to which the lines of checks refer.
     """
 
     summary: Summary
@@ -31,3 +32,4 @@ class PrintableRun(Struct, frozen=True):
     diagram: Diagram | None = None
     data: RunData | LedgersData | None = None
     ledger_data: Mapping[str, RunData] = {}
+    scenario_file: str = ""

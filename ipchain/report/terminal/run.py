@@ -11,12 +11,9 @@ from ipchain.report.markdown import (
     EARLY_END_MESSAGES,
     describe_differences,
     describe_expectations,
-    describe_failed_checks,
     describe_lateness,
     describe_run_mode,
-    describe_unmet_check,
     format_verdict,
-    list_failed_checks,
 )
 from ipchain.report.measures import MeasureLine, get_topic_label
 from ipchain.report.summary import RunVerdictName, Summary
@@ -25,13 +22,10 @@ from ipchain.report.terminal.answer import (
     format_labelled_text,
     format_steps,
 )
-from ipchain.report.terminal.batch import conclude_batch
 from ipchain.report.terminal.checks import (
     choose_verdict_tone,
-    format_checks,
-    format_diagram,
+    format_checks_section,
     format_notices,
-    select_checks,
 )
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.timeline.condense import condense_timeline
@@ -75,24 +69,12 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
     """
     summary = run.summary
     yield HangingLine("", StyledText(" ".join(translate_text(summary.title, run.language).split()), "strong"))
-    if failure := describe_failed_checks(summary, run.language):
-        yield Paragraph(failure, "bad")
-        yield from (
-            HangingLine("  ", describe_unmet_check(check, run.language)) for check in list_failed_checks(summary)
-        )
-        yield BLANK
     yield from _end_section(list(format_answers(summary.answer, run.language, verbose=verbose)))
     yield from _format_timeline(summary, run.language, verbose=verbose)
     if summary.answer and verbose:
         yield from _end_section(list(format_steps(summary.answer.steps, run.language)))
 
-    checks = select_checks(summary, verbose=verbose)
-    yield from format_checks(checks, run.language, verbose=verbose, explain_failures=True)
-    if checks:
-        yield BLANK
-    if run.diagram and (verbose or not run.diagram.is_expected):
-        yield from format_diagram(run.diagram, run.language)
-        yield BLANK
+    yield from _end_section(list(format_checks_section(run, verbose=verbose)))
 
     yield from _format_measures([line for line in summary.measures if verbose or line.is_relevant], run.language)
     if head:
@@ -103,10 +85,7 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
 
 def format_conclusion(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:
     """Format the last lines of the output: the verdict and the exit code, then any failure of a register."""
-    if len(runs) == 1:
-        yield from _conclude_single_run(runs[0], exit_code)
-    else:
-        yield from conclude_batch(runs, verdict, exit_code)
+    yield from _conclude_single_run(runs[0], exit_code)
 
 
 def _conclude_single_run(run: PrintableRun, exit_code: int) -> Iterator[Block]:

@@ -70,13 +70,13 @@ def _describe_check(expectation: Expectation, names: DisplayNames) -> Sentence:
         case Outcome():
             return _add_time_window(expectation, _describe_outcome(expectation, check))
         case Eventually():
-            return _add_deadline(expectation, _describe_goal(check, names))
+            return _add_deadline(expectation, describe_goal(check, names))
         case AtEnd():
             return _say("at-the-end", what=_describe_final_state(check, names))
         case Membership() if expectation.kind == "at_end":
-            return _say("at-the-end", what=_describe_membership(check, names))
+            return _say("at-the-end", what=describe_membership(check, names))
         case Membership():
-            return _add_deadline(expectation, _describe_membership(check, names))
+            return _add_deadline(expectation, describe_membership(check, names))
         case Limit():
             return _add_time_window(expectation, _describe_limit(check, names))
         case Decision():
@@ -86,11 +86,11 @@ def _describe_check(expectation: Expectation, names: DisplayNames) -> Sentence:
         case Fits():
             return _describe_fit(check)
         case LegalEffect():
-            return _describe_legal_effect(check, names)
+            return _say("effect-of", step=check.step, facts=list_effect_conditions(check, names))
         case DealEnds():
             return _say(f"deal-{check.ending}", deal=check.deal)
         case Settles():
-            return _describe_settlement(check, names)
+            return _say("settles", right=names.right(check.right), facts=list_settlement_conditions(check, names))
         case RanksFrom(right, day, office):
             return _say(
                 "ranks-from-at" if office else "ranks-from",
@@ -159,7 +159,8 @@ def _add_deadline(expectation: Expectation, goal: Sentence) -> Sentence:
     return _say(key, what=goal, name=expectation.after, time=format_duration(expectation.within_us))
 
 
-def _describe_goal(check: Eventually, names: DisplayNames) -> Sentence:
+def describe_goal(check: Eventually, names: DisplayNames) -> Sentence:
+    """State the condition that must become true."""
     is_every_office = set(check.offices) == set(names.offices)
     offices = (_say("all-offices"),) if is_every_office else names.list_office_names(check.offices)
     match check.what:
@@ -178,7 +179,8 @@ def _describe_goal(check: Eventually, names: DisplayNames) -> Sentence:
             assert_never(check.what)
 
 
-def _describe_membership(check: Membership, names: DisplayNames) -> Sentence:
+def describe_membership(check: Membership, names: DisplayNames) -> Sentence:
+    """State who must be a member, and who suspended."""
     facts = []
     if check.member is not None:
         facts.append(_say("is-member", office=names.office(check.member)))
@@ -232,8 +234,8 @@ def _describe_final_state(check: AtEnd, names: DisplayNames) -> Sentence:
 
 def _describe_limit(check: Limit, names: DisplayNames) -> Sentence:
     if check.metric == "final_entries" and check.at_office is not None and check.stat == "total":
-        return _say("makes-entries", office=names.office(check.at_office), bound=_describe_bounds(check))
-    return _say("figure-is", what=describe_limited_metric(check, names), bound=_describe_bounds(check))
+        return _say("makes-entries", office=names.office(check.at_office), bound=describe_bounds(check))
+    return _say("figure-is", what=describe_limited_metric(check, names), bound=describe_bounds(check))
 
 
 def describe_limited_metric(check: Limit, names: DisplayNames) -> Sentence:
@@ -262,7 +264,8 @@ def describe_limited_metric(check: Limit, names: DisplayNames) -> Sentence:
     return phrase
 
 
-def _describe_bounds(check: Limit) -> Sentence:
+def describe_bounds(check: Limit) -> Sentence:
+    """State the bounds of a limit: `below 2 s`."""
     if check.of_before:
         if check.low is None:
             return _say("at-most-before", share=format_exact_share(check.high or Fraction(0)))
@@ -279,6 +282,12 @@ def _describe_bounds(check: Limit) -> Sentence:
 
 
 def _describe_voting_power(check: Power, names: DisplayNames) -> Sentence:
+    key = "for-every-decision" if check.decision is None else "for-decision"
+    return _say(key, decision=check.decision, facts=list_power_conditions(check, names))
+
+
+def list_power_conditions(check: Power, names: DisplayNames) -> tuple[Sentence, ...]:
+    """List the conditions on voting power that the check states."""
     conditions = []
     if check.veto_players is not None:
         offices = names.list_office_names(check.veto_players)
@@ -295,18 +304,22 @@ def _describe_voting_power(check: Power, names: DisplayNames) -> Sentence:
         conditions.append(_say("least-behind", share=format_exact_share(check.min_behind)))
     if check.min_liars is not None:
         conditions.append(_say("fewest-liars", count=check.min_liars))
-    key = "for-every-decision" if check.decision is None else "for-decision"
-    return _say(key, decision=check.decision, facts=tuple(conditions))
+    return tuple(conditions)
+
+
+def describe_fit_bounds(check: Fits) -> Sentence:
+    """State the bounds on the fit of two constitutions."""
+    low, high = (check.at_least, check.at_most) if check.exactly is None else (check.exactly, check.exactly)
+    return describe_bounds(Limit("followed", "mean", low=low, high=high))
 
 
 def _describe_fit(check: Fits) -> Sentence:
-    low, high = (check.at_least, check.at_most) if check.exactly is None else (check.exactly, check.exactly)
-    bound = _describe_bounds(Limit("followed", "mean", low=low, high=high))
-    fit = _say("fits", sender=check.decisions_of, receiver=check.at, bound=bound)
+    fit = _say("fits", sender=check.decisions_of, receiver=check.at, bound=describe_fit_bounds(check))
     return _say("for-decision", decision=check.decision, facts=(fit,)) if check.decision else fit
 
 
-def _describe_legal_effect(check: LegalEffect, names: DisplayNames) -> Sentence:
+def list_effect_conditions(check: LegalEffect, names: DisplayNames) -> tuple[Sentence, ...]:
+    """List where and when the act must be effective."""
     topic = "protection" if isinstance(names.acts.get(check.step), Extend) else "effect"
     offices_by_sentence_key = {
         f"{topic}-has": check.has,
@@ -322,17 +335,18 @@ def _describe_legal_effect(check: LegalEffect, names: DisplayNames) -> Sentence:
         conditions.append(_say("effect-coverage", share=format_exact_share(check.coverage)))
     for office, days in check.gap_days:
         conditions.append(_say("effect-gap" if days else "effect-at-once", office=names.office(office), days=days))
-    return _say("effect-of", step=check.step, facts=tuple(conditions))
+    return tuple(conditions)
 
 
-def _describe_settlement(check: Settles, names: DisplayNames) -> Sentence:
+def list_settlement_conditions(check: Settles, names: DisplayNames) -> tuple[Sentence, ...]:
+    """List where and when the status must be settled."""
     conditions = [
         _say("settles-after" if days else "settles-at-once", office=names.office(office), days=days)
         for office, days in check.days
     ]
     if check.open_at:
         conditions.append(_say("settles-open", offices=names.list_office_names(check.open_at)))
-    return _say("settles", right=names.right(check.right), facts=tuple(conditions))
+    return tuple(conditions)
 
 
 def format_bound(value: Fraction, unit: Unit) -> str:

@@ -1,5 +1,6 @@
 """Generate ids for the steps, loads, faults and expectations that a scenario file leaves unnamed."""
 
+import re
 from collections.abc import Iterator, Sequence
 
 from ipchain.scenario.reading.parsed import ParsedMapping
@@ -20,3 +21,9 @@ def generate_id(prefix: str, number: int, taken_ids: set[str]) -> str:
         new_id += "-x"
     taken_ids.add(new_id)
     return new_id
+
+
+def find_generated_number(entry_id: str, prefix: str) -> int | None:
+    """Return the number in an id such as `step-3`, or None for an id that the author chose."""
+    match = re.fullmatch(rf"{prefix}-([0-9]+)(?:-x)*", entry_id)
+    return int(match[1]) if match else None

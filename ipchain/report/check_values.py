@@ -1,0 +1,63 @@
+"""Completes the values of a run's checks with what only the whole run shows, and labels them for every output."""
+
+from typing import Final, NamedTuple
+
+from ipchain.checkers.guarantees import build_window
+from ipchain.checkers.values import build_check_values
+from ipchain.checkers.verdict import CheckValues, Finding, Verdict
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.metrics.metric import Sample
+from ipchain.metrics.requests import collect_waits, find_commit_time
+from ipchain.scenario.sections.expectations import Limit
+from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.sentences.sentence import Section
+
+LABELS: Final = Section("check-labels")
+
+
+class LabelledValue(NamedTuple):
+    """One value of a check in one language. `field` is its name in `CheckValues`."""
+
+    field: str
+    label: str
+    text: str
+
+
+def collect_check_values(run: RunFacts, verdict: Verdict) -> CheckValues:
+    """Collect the values of a check. A failed limit on latency also counts the requests that exceeded it."""
+    slow_requests = None
+    if verdict.kind == "limit" and verdict.finding is Finding.DOES_NOT_HOLD:
+        expectation = next(expectation for expectation in run.scenario.expect if expectation.id == verdict.id)
+        if isinstance(expectation.check, Limit) and build_window(expectation).is_always:
+            slow_samples, total = find_slow_requests(run, expectation.check)
+            slow_requests = (len(slow_samples), total) if slow_samples else None
+    return build_check_values(verdict, run.scenario, slow_requests)
+
+
+def find_slow_requests(run: RunFacts, limit: Limit) -> tuple[list[Sample], int]:
+    """Find the requests over a bound on the latency of all requests, and count all. Any other limit has none."""
+    is_filtered = limit.of or limit.at_office or limit.except_hit_by or run.ledgers
+    is_upper_bound = limit.low is None and limit.stat != "total" and not limit.of_before
+    if limit.metric != "time_to_final" or limit.high is None or is_filtered or not is_upper_bound:
+        return [], 0
+    waits = collect_waits(find_commit_time, run.request_timings, run.end_us)
+    samples = [wait for wait in (*waits.finished, *waits.unfinished) if wait.since >= run.scenario.warm_up_us]
+    return [sample for sample in samples if sample.value > limit.high], len(samples)
+
+
+def label_values(values: CheckValues, language: Language = ENGLISH) -> list[LabelledValue]:
+    """List the values below a check's subject. What an untested check needs takes the place of what it expects."""
+    texts = {"needs": values.needs} if values.needs else {"expected": values.expected}
+    texts["observed"] = values.observed
+    if values.hint:
+        texts["hint"] = values.hint
+    return [
+        LabelledValue(field, LABELS(field).text(language), text.in_language(language)) for field, text in texts.items()
+    ]
+
+
+def join_values(values: CheckValues, language: Language = ENGLISH) -> str:
+    """Put the values below a check's subject on one line: `expected Ann; observed Bob`."""
+    say = Section("check-value")
+    parts = tuple(say("labelled", label=value.label, value=value.text) for value in label_values(values, language))
+    return say("several", values=parts).text(language)
