@@ -6,7 +6,6 @@ command resumes after an interruption, and after an edit it runs only what is ne
 `ipchain.experiment.comparisons.comparison` does the running, and `ipchain.report.comparison.folder` the saving.
 """
 
-import os
 import shlex
 import sys
 from collections.abc import Callable, Iterator, Sequence
@@ -48,7 +47,6 @@ from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
-from ipchain.report.github import is_github_actions
 from ipchain.report.junit import add_wall_time
 from ipchain.report.markdown import describe_differences
 from ipchain.report.provenance import Stopwatch
@@ -59,7 +57,6 @@ from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.moments import format_wall_time
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import encode_json_file
 from ipchain.version import code_sha256
 
 CACHE_FOLDER: Final = ".finished"
@@ -101,7 +98,7 @@ def run_comparison(
     markdown = format_comparison_markdown(summary, rerun_command, language)
     if saved.advice is not None:
         exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)
-        return FinishedComparison(saved.folder, exit_code, encode_json_file(summary), junit, markdown)
+        return FinishedComparison(saved.folder, exit_code, summary, junit, markdown)
 
     assert saved.page_data is not None
     view = ComparisonView(saved.page_data, language, printer.terminal.width)
@@ -117,8 +114,7 @@ def run_comparison(
         draw(format_disclaimer(view))
     if not quiet or exit_code is not Exit.SUCCESS:
         draw((*format_early_end(view), format_verdict(view, saved.folder), *format_commands(view, exit_code.value)))
-    if is_github_actions(os.environ):
-        printer.print_lines(format_annotations(summary, planned.name_or_path))
+    printer.print_annotations(format_annotations(summary, planned.name_or_path))
 
     alerts = tuple(_describe_alerts(summary))
     if quiet:
@@ -126,9 +122,7 @@ def run_comparison(
         if ASSUMED_LAW_NOTE in summary.note:
             draw([HangingLine("  ", summary.note)])
     closing_lines = format_register_warning(summary, language)
-    return FinishedComparison(
-        saved.folder, exit_code, encode_json_file(summary), junit, markdown, closing_lines, alerts
-    )
+    return FinishedComparison(saved.folder, exit_code, summary, junit, markdown, closing_lines, alerts)
 
 
 def _format_storage_notes(

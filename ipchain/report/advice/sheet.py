@@ -20,12 +20,14 @@ from ipchain.report.document.blocks import (
     ComparisonGrid,
     Content,
     GridRow,
+    HangingLine,
     Heading,
     Link,
     Paragraph,
     SectionFinding,
     SentenceLines,
     Strong,
+    StyledText,
     Table,
 )
 from ipchain.report.document.markdown import render_markdown

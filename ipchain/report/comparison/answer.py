@@ -622,7 +622,11 @@ class _AnswerWriter:
             conjunction = "s" if _has_partial_shift(contrast, shifts) else "also"
             differences = format_argument(clauses, conjunction, self._words.language)
             if any(shift.seeds > 1 and not shift.is_significant for shift in shifts):
-                key = "compared.partly-tentative" if any(shift.is_significant for shift in shifts) else "compared.tentative"
+                key = (
+                    "compared.partly-tentative"
+                    if any(shift.is_significant for shift in shifts)
+                    else "compared.tentative"
+                )
                 differences = self._say(key, what=differences)
             yield self._say("compared.contrast", pair=self._name_pair(contrast), differences=differences)
 

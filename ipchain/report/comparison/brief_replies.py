@@ -75,5 +75,7 @@ def _list_notes(table: AnswerTable, words: Localizer) -> Iterator[str]:
         sources = [*([words.said(row.citation)] if row.citation else []), *caveats]
         ground = words.said(row.ground)
         if sources:
-            ground = words.say("compared.filtered", figure=ground, filters=words.say("comparison-view.separator").join(sources))
+            ground = words.say(
+                "compared.filtered", figure=ground, filters=words.say("comparison-view.separator").join(sources)
+            )
         yield words.say("comparison-view.ground", ground=prefix + ground)

@@ -14,6 +14,7 @@ from ipchain.report.page.words import Localizer
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Load
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText, in_every_language
@@ -158,12 +159,12 @@ def _list_recordal_times(cells: Mapping[str, Scenario]) -> Iterator[ComparisonFa
     """Yield the offices' assumed processing times. An office whose time varies between cells has each value."""
     terms_by_office: dict[LocalizedText, dict[str, None]] = {}
     for scenario in cells.values():
-        offices = [office for office in scenario.offices if office.recordal_time]
-        if not offices:
+        terms = {office.code: office.recordal_time for office in scenario.offices if office.recordal_time}
+        if not terms:
             continue
         names = RunNames(scenario)
-        for office in offices:
-            terms_by_office.setdefault(names.office(office.code).localize(), {})[str(office.recordal_time)] = None
+        for code, term in terms.items():
+            terms_by_office.setdefault(names.office(code).localize(), {})[format_legal_term(term)] = None
     if not terms_by_office:
         return
 

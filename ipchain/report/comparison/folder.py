@@ -118,7 +118,9 @@ def save_comparison(
         files = _list_all_files(comparison, page_data, staging_folder, advice)
         contents = append_provenance(files, invocation, comparison.scenario, summary.runs_sha256)
         try:
-            return SavedComparison(target.folder, write_folder(target, contents), summary, advice, differences, page_data)
+            return SavedComparison(
+                target.folder, write_folder(target, contents), summary, advice, differences, page_data
+            )
         except FolderNameTaken:
             continue
 

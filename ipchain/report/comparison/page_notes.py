@@ -73,7 +73,9 @@ class NoteWriter:
         metrics = [metric for metric in self._columns.values() if metric]
         rows = [cell.name for cell in self._summary.cells]
         if text := self._words.sentences(unserved, describe_lower_bounds(self._summary, metrics, rows, self._words)):
-            yield ColumnNote(text, lambda column: column == COMMITTED_SHARE or column.metric in LATENCY_METRICS, is_about_runs=True)
+            yield ColumnNote(
+                text, lambda column: column == COMMITTED_SHARE or column.metric in LATENCY_METRICS, is_about_runs=True
+            )
 
     def _note_overload(self) -> Iterator[ColumnNote]:
         if cells := [cell.name for cell in self._summary.cells if cell.overload]:

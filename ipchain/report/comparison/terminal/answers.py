@@ -92,7 +92,8 @@ def _format_worded_answers(view: ComparisonView, title: str, answers: ShortAnswe
         scope = view.words.say("comparison-view.in-every-run", runs=view.summary.runs)
         heading = f"{answers.heading}  " if answers.heading else ""
         yield HangingLine(
-            StyledText(f"  {heading}", "faint"), (StyledText(*distinct_lines, "strong"), StyledText(f"  {scope}", "faint"))
+            StyledText(f"  {heading}", "faint"),
+            (StyledText(*distinct_lines, "strong"), StyledText(f"  {scope}", "faint")),
         )
         for note in answers.cells_by_note:
             view.add_note(note)

@@ -55,7 +55,9 @@ class Caveats:
         """Format the leader timeout of a cell."""
         words = self._view.words
         timeout_us = self._view.page_data.protocols[cell].leader_timeout_us
-        return format_span(*timeout_us, "us", words, has_zeros=False) if timeout_us else words.say("comparison-view.none")
+        return (
+            format_span(*timeout_us, "us", words, has_zeros=False) if timeout_us else words.say("comparison-view.none")
+        )
 
     def mark_timeouts(self) -> Content:
         """Add the footnote on unequal timeouts, and return its mark. A grid has no column for them, so it lists them."""
@@ -69,7 +71,9 @@ class Caveats:
             view.words.say("compared.amount-where", amount=self.format_timeout(group[0]), where=describe_cells(group))
             for group in group_cells(cells, self.format_timeout)
         )
-        return view.add_footnote(view.words.say("comparison-view.timeouts-are", timeouts=view.words.join_list(timeouts)))
+        return view.add_footnote(
+            view.words.say("comparison-view.timeouts-are", timeouts=view.words.join_list(timeouts))
+        )
 
     def format_remaining(self) -> Iterator[Block]:
         """Yield what went wrong or limited the runs, unless a footnote has said it."""

@@ -4,18 +4,18 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from ipchain.checkers.verdict import CheckValues
-from ipchain.report.check_values import label_values
+from ipchain.report.check_values import LABELS, LabelledValue, label_values
+from ipchain.report.comparison.data import ExampleObservation
 from ipchain.report.comparison.summary import CheckInCell, CheckTold
 from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.document.blocks import Block, Content, HangingLine, SpreadLine, StyledText
-from ipchain.report.document.terminal import BLANK, Tone, count_columns
+from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
-from ipchain.report.terminal.checks import VERDICT_TONES
+from ipchain.report.terminal.checks import VERDICT_TONES, format_values
 from ipchain.scenario.sections.steps.ids import find_generated_number
-from ipchain.sentences.localized import LocalizedText
 
 _VERDICT_WIDTH: Final = len("NOT TESTED ")
-_LABEL_WIDTH: Final = len("expected  ")
+_VIOLATION_TONE: Final[Tone] = "bad"
 _MAX_LISTED_OPTIONS: Final = 6
 
 
@@ -34,7 +34,7 @@ def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = Fal
         if is_quiet and not check.needed:
             continue
         if failures and check.built_in and not check.needed and _name_cells(failures) <= explained_cells:
-            consequences.append(check.printed_name)
+            consequences.append(check)
             continue
 
         for results in filter(None, (failures, untested, () if is_quiet else violations)):
@@ -42,8 +42,9 @@ def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = Fal
         explained_cells |= {cell for cell in _name_cells([*failures, *violations]) if view.registers[cell] != "whole"}
 
     if consequences:
-        line = HangingLine(_format_verdict(VERDICT_LABELS["does-not-hold"], "bad"), view.words.join_list(consequences))
-        blocks.append(SpreadLine(line, StyledText(view.words.say("comparison-view.built-in-optional"), "faint")))
+        names = view.words.join_list(check.printed_name for check in consequences)
+        line = HangingLine(_format_verdict(VERDICT_LABELS["does-not-hold"], "bad"), names)
+        blocks.append(SpreadLine(line, _locate_check(consequences[0], path, view)))
     yield from blocks
     if blocks and not is_quiet:
         yield BLANK
@@ -68,34 +69,36 @@ def _format_check(view: ComparisonView, check: CheckTold, results: Sequence[Chec
     """Yield the subject, the cells, and the values of the first such run. All `results` have the same verdict."""
     words = view.words
     verdict = results[0].verdict
-    example = view.page_data.examples.get(check.id, {}).get(results[0].cell)
-    values = example.values if example and verdict != "holds" else None
-    label = _format_verdict(VERDICT_LABELS[verdict], VERDICT_TONES[verdict])
-    if verdict == "holds":
-        label = _format_verdict("VIOLATED", "bad")
-    subject = StyledText(_describe_subject(check, values, view), "strong")
-    yield SpreadLine(HangingLine(label, subject), _locate_check(check, path, view))
+    example = view.page_data.examples.get(check.id, {}).get(results[0].cell) if verdict != "holds" else None
+    label, tone = (
+        ("VIOLATED", _VIOLATION_TONE) if verdict == "holds" else (VERDICT_LABELS[verdict], VERDICT_TONES[verdict])
+    )
+    subject = StyledText(_describe_subject(check, example.values if example else None, view), "strong")
+    yield SpreadLine(HangingLine(_format_verdict(label, tone), subject), _locate_check(check, path, view))
 
-    yield _format_value(words.say("comparison-view.label-options"), _list_options(view, results))
+    values = [LabelledValue("options", words.say("comparison-view.label-options"), _list_options(view, results))]
     if check.runs != "all":
-        yield _format_value(words.say("comparison-view.label-required"), _describe_required_runs(check, view))
-    requirement = (view.page_data.promised if check.built_in else view.page_data.required).get(check.id)
-    if verdict == "holds":
-        expected = words.said(requirement) if requirement else check.required
-        yield _format_value(words.say("comparison-view.label-expected"), expected)
-        return
+        values.append(_label("required", _describe_required_runs(check, view), view))
+    for value in _list_values(view, check, example):
+        names_run = value.field == "observed" and (len(results) > 1 or view.cells[results[0].cell].runs > 1)
+        origin = _name_run(view, results, example.seed) if example and names_run else ""
+        values.append(value._replace(text=value.text + origin))
+    yield from format_values(values, tone)
 
-    if values is None:  # the runs were stored by an earlier release
-        observed = example.observed if example else LocalizedText(results[0].example)
-        values = CheckValues(
-            subject=LocalizedText(""), expected=requirement or LocalizedText(check.required), observed=observed
-        )
-    for value in label_values(values, words.language):
-        origin = ""
-        if value.field == "observed" and example and (len(results) > 1 or view.cells[results[0].cell].runs > 1):
-            origin = _name_run(view, results, example.seed)
-        if value.text:
-            yield _format_value(value.label, (value.text, StyledText(origin, "faint")))
+
+def _list_values(view: ComparisonView, check: CheckTold, example: ExampleObservation | None) -> list[LabelledValue]:
+    """List the values of an example. For an expected violation, or a run of an earlier release, sentences stand in."""
+    if example and example.values:
+        return label_values(example.values, view.words.language)
+    requirement = (view.page_data.promised if check.built_in else view.page_data.required).get(check.id)
+    values = [_label("expected", view.words.said(requirement) if requirement else check.required, view)]
+    if example:
+        values.append(_label("observed", view.words.said(example.observed), view))
+    return values
+
+
+def _label(field: str, text: str, view: ComparisonView) -> LabelledValue:
+    return LabelledValue(field, LABELS(field).text(view.words.language), text)
 
 
 def _describe_subject(check: CheckTold, values: CheckValues | None, view: ComparisonView) -> str:
@@ -109,16 +112,15 @@ def _describe_subject(check: CheckTold, values: CheckValues | None, view: Compar
 
 
 def _locate_check(check: CheckTold, path: str, view: ComparisonView) -> Content:
+    """Say where a check is written, and whether the verdict ignores it."""
+    remarks = [LABELS("built-in")] if check.built_in else []
+    if not check.needed:
+        remarks.append(LABELS("optional"))
+    remark = StyledText(LABELS("remarks", remarks=tuple(remarks)).text(view.words.language), "faint")
     if check.built_in:
-        key = "comparison-view.built-in" if check.needed else "comparison-view.built-in-optional"
-        return StyledText(view.words.say(key), "faint")
-    remark = "" if check.needed else f"{view.words.say('comparison-view.optional')} "
-    return StyledText(remark, "faint"), StyledText(f"{path}:{check.line}" if check.line else "", "accent")
-
-
-def _format_value(label: str, text: Content) -> HangingLine:
-    padding = " " * max(2, _LABEL_WIDTH - count_columns(label))
-    return HangingLine(StyledText(f"  {'':<{_VERDICT_WIDTH}}{label}{padding}", "faint"), text)
+        return remark
+    position = StyledText(f"{path}:{check.line}" if check.line else path, "accent")
+    return (remark, "  ", position) if remarks else position
 
 
 def _describe_required_runs(check: CheckTold, view: ComparisonView) -> str:

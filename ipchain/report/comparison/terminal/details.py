@@ -64,7 +64,9 @@ def format_metric_tables(metrics: Iterable[FigureTold], baseline: str, confidenc
     """Yield a table for each metric with a row for each cell, and below it the differences from the baseline."""
     interval_heading = f"{100 * confidence:g} % interval"
     for metric in metrics:
-        yield HangingLine("  ", (StyledText(metric.printed_name, "strong"), StyledText(f"  {metric.definition}", "faint")))
+        yield HangingLine(
+            "  ", (StyledText(metric.printed_name, "strong"), StyledText(f"  {metric.definition}", "faint"))
+        )
         headings = ("cell", "runs", metric.leading, interval_heading, get_second_estimator(metric), "range")
         yield _build_number_table(headings, [format_estimate_row(metric, estimate) for estimate in metric.cells])
         for sentence in describe_cell_outliers(metric, Localizer(ENGLISH)):

@@ -166,7 +166,9 @@ class MetricTables:
         elif before.estimate >= _MAX_RATIO_IN_PER_CENT * after.estimate:
             size = f"\N{DIVISION SIGN}{format_factor(before.estimate / after.estimate)}"
         else:
-            size = _sign(change) + self._words.localize_units(f"{format_per_cent(100 * abs(change) / before.estimate)} %")
+            size = _sign(change) + self._words.localize_units(
+                f"{format_per_cent(100 * abs(change) / before.estimate)} %"
+            )
         return self._say("compared.or-more", what=size) if after.is_lower_bound or before.is_lower_bound else size
 
     # ---- a main metric --------------------------------------------------------------------------
@@ -227,7 +229,10 @@ class MetricTables:
             self._build_change_column(series), *self._build_timeout_columns(series), self._build_remark_column(series)
         )
 
-        widths = [min(labels.measure_width(), _MAX_LABEL_WIDTH), *map(_Column.measure_width, left_columns + right_columns)]
+        widths = [
+            min(labels.measure_width(), _MAX_LABEL_WIDTH),
+            *map(_Column.measure_width, left_columns + right_columns),
+        ]
         free_width = view.width - sum(widths) - 2 * (len(widths) + 1)
         columns = [labels, *left_columns, *self._build_plot_columns(series, free_width), *right_columns]
         rows = [[column.content_by_cell.get(cell, "") for column in columns] for cell in view.cells]

@@ -55,7 +55,9 @@ def _format_header(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
     fields = [
         *_describe_fixed_settings(view),
         say("comparison.size", options=len(summary.cells), seeds=len(origin.seeds)),
-        say("page.simulated-short") if origin.transport == "simulated" else say("comparison-view.live", transport=origin.transport),
+        say("page.simulated-short")
+        if origin.transport == "simulated"
+        else say("comparison-view.live", transport=origin.transport),
     ]
     if summary.warm_up.greatest_us:
         fields.append(say("comparison-view.warm-up", length=summary.warm_up.greatest_us))
