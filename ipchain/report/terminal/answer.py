@@ -9,6 +9,7 @@ from ipchain.answers.layout import QuestionLayout, lay_out_answer, lay_out_quest
 from ipchain.answers.model import Answer, Asked, LawQuestion, StepLine, join_sentences, list_reported_answers
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import count_columns
+from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.timeline.layout import STEP_TONES
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import answer_clause, as_sentence, join_with_and, make_literal_clause, question_clause
@@ -132,3 +133,8 @@ def _expand_grounds(explanation: QuestionLayout, answered: Asked) -> QuestionLay
         step_ids = join_with_and(map(make_literal_clause, answered.steps))
         grounds += (as_sentence(question_clause("rests-on", steps=step_ids)),)
     return replace(explanation, main_grounds=grounds)
+
+
+def format_answer_section(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
+    """Format the answers to the scenario's questions."""
+    yield from format_answers(run.summary.answer, run.language, verbose=verbose)
