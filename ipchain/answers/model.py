@@ -4,6 +4,7 @@
 hold finished text in every language, and are stored in `summary.json` and in the report page's data.
 """
 
+from datetime import date
 from typing import Annotated, Any, Final, Literal
 
 from msgspec import Meta, Struct
@@ -59,6 +60,51 @@ class LawQuestion(Struct, frozen=True, kw_only=True):
     is_open: Annotated[bool, Meta(description="true if the replies are examples, as for a period or an amount")]
 
 
+Caveat = Literal["assumed", "inferred", "unverified", "unmodelled"]
+
+
+class JurisdictionAnswer(Struct, frozen=True, kw_only=True):
+    """The answer for one right in one jurisdiction, with its ground."""
+
+    office: str
+    right: str
+    place: Annotated[LocalizedText, Meta(description="the country or region")]
+    scope: Annotated[LocalizedText | None, Meta(description="the classes or states, if not all")] = None
+    value: Annotated[LocalizedText, Meta(description="the owners in law, or whether it is effective or in force")]
+    tone: Tone = "done"
+    details: Annotated[tuple[LocalizedText, ...], Meta(description="dates, exceptions and encumbrances")] = ()
+    record: Annotated[
+        LocalizedText | None, Meta(description="the owners on the ledger, or whether the dealing is recorded")
+    ] = None
+    ground: Annotated[LocalizedText | None, Meta(description="the deciding rule or fact, in brief")] = None
+    citation: LocalizedText | None = None
+    caveats: tuple[Caveat, ...] = ()
+
+
+class RivalAssignment(Struct, frozen=True, kw_only=True):
+    """One of the assignments that compete under the law of one office."""
+
+    office: str
+    step: str
+    assignee: LocalizedText
+    contract_on: date
+    time_limit: Annotated[LocalizedText | None, Meta(description="for the recordal")] = None
+    received_on: Annotated[date | None, Meta(description="null: no request for recordal counts at this office")] = None
+    entered_on: Annotated[date | None, Meta(description="the day of the ledger entry, if it is later")] = None
+    is_receipt_assumed: Annotated[bool, Meta(description="that the day of receipt counts is assumed")] = False
+    had_notice: Annotated[bool | None, Meta(description="of the earlier assignment; null unless it decides")] = None
+    rank: Literal["prevails", "outranked", "outranked-in-part", "unknown"]
+
+
+class AnswerTable(Struct, frozen=True, kw_only=True):
+    """A legal answer by jurisdiction."""
+
+    subject: Annotated[Literal["owner", "effect", "protection", "status"], Meta(description="what the values say")]
+    rows: tuple[JurisdictionAnswer, ...]
+    rivals: tuple[RivalAssignment, ...] = ()
+    notes: Annotated[tuple[LocalizedText, ...], Meta(description="the main grounds that no row states")] = ()
+
+
 class QuestionReply(Struct, frozen=True):
     """A run's reply to one question.
 
@@ -81,6 +127,7 @@ class QuestionReply(Struct, frozen=True):
     few_samples: int = 0
     """The number of samples, if the value is a percentile of so few that it is their maximum."""
     not_bound: dict[str, list[str]] = {}
+    table: AnswerTable | None = None
 
 
 class Cause(Struct, frozen=True, kw_only=True):
@@ -109,6 +156,10 @@ class Cause(Struct, frozen=True, kw_only=True):
         bool, Meta(description="the value is the same, but a date, the validity or whom a dealing binds is not")
     ] = False
     """Whether a change with the finding `same` alters a date, the validity of a dealing, or whom it binds."""
+    label: Annotated[LocalizedText | None, Meta(description="the change in words")] = None
+    """The change in words; `None` if only `said` describes it."""
+    results: Annotated[tuple[LocalizedText, ...], Meta(description="the finding in brief: the values that differ")] = ()
+    """The finding in brief, such as the values that differ; empty if only `said` describes it."""
 
 
 class OutcomeDifference(Struct, frozen=True, omit_defaults=True):
@@ -199,6 +250,8 @@ class Asked(Struct, frozen=True, kw_only=True):
         tuple[LocalizedText, ...], Meta(description="an answer that differs between jurisdictions, as a list")
     ] = ()
     """The answer as one sentence for each group of jurisdictions; empty if it is the same for all."""
+    table: Annotated[AnswerTable | None, Meta(description="of an owner, a status or a legal effect")] = None
+    """The answer on an owner, a status or a legal effect by jurisdiction, each with its ground and citation."""
 
     def __str__(self) -> str:
         return self.text()
