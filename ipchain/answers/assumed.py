@@ -52,18 +52,18 @@ def find_unmarked_clause(clause: Sentence) -> Sentence | None:
 
 def add_assumptions(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
     """Mark the answer, and add a ground for each assumed fact that bears on it."""
-    grounds = describe_assumed_facts(_select_relevant_facts(run, question), run.names, _MAX_GROUNDS)
+    grounds = describe_assumed_facts(select_relevant_facts(run, question), run.names, _MAX_GROUNDS)
     return replace(reply, answer=mark_as_assumed(reply.answer), grounds=(*reply.grounds, *grounds))
 
 
 def summarise_assumptions(run: RunFacts, questions: Sequence[Question]) -> Iterator[Sentence]:
     """Describe the run's assumptions, first those that bear on its questions. A first screen omits later grounds."""
     facts = run.scenario.assumed_facts
-    relevant_facts = (fact for question in questions if facts for fact in _select_relevant_facts(run, question))
+    relevant_facts = (fact for question in questions if facts for fact in select_relevant_facts(run, question))
     return describe_assumed_facts(dict.fromkeys((*relevant_facts, *facts)), run.names, _MAX_REMARKS)
 
 
-def _select_relevant_facts(run: RunFacts, question: Question) -> list[AssumedFact]:
+def select_relevant_facts(run: RunFacts, question: Question) -> list[AssumedFact]:
     """Select the facts on the question's subject, offices and kind of right. Those that an effect cites come first."""
     step = run.steps.get(question.of or question.step)
     right_id = step.right if step else question.right

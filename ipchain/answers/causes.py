@@ -17,6 +17,8 @@ from ipchain.answers.model import Cause, QuestionReply
 from ipchain.answers.notice_rule import explain_irrelevant_notice
 from ipchain.answers.replays import ButForTester, ReplayResult, can_replay, compute_replay_deadline
 from ipchain.answers.replies import reply_to
+from ipchain.answers.short_causes import list_differences
+from ipchain.answers.short_grounds import case_clause
 from ipchain.answers.statements import state_counterfactual
 from ipchain.answers.suspects import list_candidate_changes
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -151,6 +153,7 @@ def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Qu
     change_name = describe_change(change, expand_random_faults(run.scenario), run.names, unmistakable_ids)
 
     event = None
+    results = _list_results(key, reply, new_reply)
     details = describe_changed_details(change_name, reply, new_reply) if new_reply and key == "same" else None
     if new_reply and finding == "decides":
         clause = _describe_difference(change_name, reply, new_reply)
@@ -159,6 +162,10 @@ def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Qu
     elif key == "same":
         reason = explain_irrelevant_notice(run, question, change)
         clause = details or _describe_same_answer(change_name, reply, reason)
+        if details is None:
+            results = [join_clauses((case_clause("same-answer"), reason))]
+        elif details.key == "other-assignees":
+            results = [cast("Sentence", details.arguments["clauses"])]
     else:
         clause = _say(key, change=change_name, answer=parenthesise_reason(new_reply.answer) if new_reply else "")
     return Cause(
@@ -168,7 +175,19 @@ def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Qu
         said=as_sentence(clause),
         event=as_sentence(event) if event else None,
         changes_details=details is not None,
+        label=change_name.localize(),
+        results=tuple(result.localize() for result in results),
     )
+
+
+def _list_results(key: str, reply: QuestionReply, new_reply: QuestionReply | None) -> list[Sentence]:
+    """State the finding of a rerun in brief. `key` is that of its sentence."""
+    if key in {"days-move", "out-of-time", "no-code", "same-figure"}:
+        return [case_clause(f"rerun-{key}")]
+    differences = list_differences(reply, new_reply) if new_reply else []
+    if differences and f"rerun-{key}" in case_clause:
+        return [*differences, case_clause(f"rerun-{key}")]
+    return differences
 
 
 def _find_unmistakable_steps(run: RunFacts, question: Question, change: CounterfactualChange) -> set[str]:

@@ -151,7 +151,7 @@ def explain_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iter
 
     for (reason, special_key, _, awaits_wipo), group in groups.items():
         offices = [INTERNATIONAL_BUREAU] if awaits_wipo else [row.office for row in group]
-        facts = {name: _format_fact(run, name, text) for name, text in group[0].facts}
+        facts = {name: format_traced_fact(run, name, text) for name, text in group[0].facts}
         section = ground_clause if special_key else _REASONS
         clause = section(
             special_key or reason,
@@ -232,14 +232,14 @@ def _add_timely_recordal(run: RunFacts, clause: Sentence, row: EffectShown) -> S
         return clause
 
     signed_on = date.fromisoformat(row.contract_on)
-    submitted_on = _find_day_of_submission(run, row)
+    submitted_on = find_day_of_submission(run, row)
     if submitted_on is None or submitted_on > add_term(signed_on, term):
         return clause
     days = {"day": format_date(submitted_on), "signed": format_date(signed_on)}
-    return ground_clause("recorded-in-time", clause=clause, term=_format_fact(run, "term", limit), **days)
+    return ground_clause("recorded-in-time", clause=clause, term=format_term(limit), **days)
 
 
-def _find_day_of_submission(run: RunFacts, row: EffectShown) -> date | None:
+def find_day_of_submission(run: RunFacts, row: EffectShown) -> date | None:
     """Find the day from which the act counts as submitted here, even if it was refused. None if it went elsewhere."""
     if row.recorded_at != row.office:
         return None
@@ -314,7 +314,7 @@ def name_act_briefly(run: RunFacts, row: EffectShown) -> Sentence:
     return _REASONS.get(f"the-{row.verb}", _REASONS("the-act"))
 
 
-def _format_fact(run: RunFacts, name: str, text: str) -> Sentence | LocalizedText:
+def format_traced_fact(run: RunFacts, name: str, text: str) -> Sentence | LocalizedText:
     """Turn a fact as the trace stores it (a party, an act, a code, a date or a period) into translatable text."""
     if name == "grantor":
         return run.names.party(text)
@@ -324,6 +324,11 @@ def _format_fact(run: RunFacts, name: str, text: str) -> Sentence | LocalizedTex
         return describe_reason_code(text)
     if name == "on":
         return format_date(date.fromisoformat(text))
+    return format_term(text)
+
+
+def format_term(text: str) -> LocalizedText:
+    """Translate a period as an office file writes it."""
     term = parse_legal_term(text)
     english_text = format_legal_term(term) if isinstance(term, Term) else text
     return in_every_language(partial(translate_units, english_text))

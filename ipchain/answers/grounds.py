@@ -124,7 +124,7 @@ def explain_refusal(code: str, verb: str, grounds: Grounds | None) -> Sentence:
 
 def describe_rule(grounds: Grounds, code: str) -> Sentence:
     """State the rule with its sources and the decisive dates."""
-    rule = answer_clause("rule", words=_state_rule(grounds), sources=cite_sources(grounds))
+    rule = answer_clause("rule", words=state_rule(grounds), sources=cite_sources(grounds))
     return _add_dates(rule, grounds, is_time_limit_of_act=is_time_limit(grounds, code))
 
 
@@ -133,7 +133,7 @@ def describe_grounds(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True)
 
     `is_of_act` says that the last day is the time limit for an act, rather than the last day of the right.
     """
-    rule = _state_rule(grounds)
+    rule = state_rule(grounds)
     if grounds.facts:
         rule = add_law(run, rule, grounds)
     rule = answer_clause("by-sources", clause=rule, sources=cite_sources(grounds))
@@ -159,7 +159,7 @@ def add_unverified_rules(clause: Sentence, grounds: Grounds) -> Sentence:
     return ground_clause("unverified-rules", clause=clause, rules=rules, count=len(rules)) if rules else clause
 
 
-def _state_rule(grounds: Grounds) -> Sentence:
+def state_rule(grounds: Grounds) -> Sentence:
     """State the facts of the office's law that decide. Without any, give the general rule of the clause."""
     # The facts behind an entitlement say who belongs to a treaty, which does not explain the rule.
     facts = () if grounds.clause == clauses.ENTITLEMENT else grounds.facts
@@ -189,13 +189,18 @@ def _can_be_stated(path: str, fact: Fact[object]) -> bool:
 
 
 def _add_dates(rule: Sentence, grounds: Grounds, *, is_time_limit_of_act: bool) -> Sentence:
+    return join_clauses((rule, *describe_dates(grounds, is_time_limit_of_act=is_time_limit_of_act)))
+
+
+def describe_dates(grounds: Grounds, *, is_time_limit_of_act: bool) -> list[Sentence]:
+    """Give the first and the last day that the rule allows, where it has them."""
     dates = []
     if grounds.first_day is not None:
         dates.append(answer_clause("first-day", day=format_date(grounds.first_day)))
     if grounds.last_day is not None:
         key = "last-day" if is_time_limit_of_act else "right-last-day"
         dates.append(answer_clause(key, day=format_date(grounds.last_day)))
-    return join_clauses((rule, *dates))
+    return dates
 
 
 def cite_sources(grounds: Grounds) -> Sentence:

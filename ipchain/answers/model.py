@@ -96,7 +96,7 @@ class RivalAssignment(Struct, frozen=True, kw_only=True):
     rank: Literal["prevails", "outranked", "outranked-in-part", "unknown"]
 
 
-class AnswerTable(Struct, frozen=True, kw_only=True):
+class JurisdictionTable(Struct, frozen=True, kw_only=True):
     """A legal answer by jurisdiction."""
 
     subject: Annotated[Literal["owner", "effect", "protection", "status"], Meta(description="what the values say")]
@@ -127,7 +127,7 @@ class QuestionReply(Struct, frozen=True):
     few_samples: int = 0
     """The number of samples, if the value is a percentile of so few that it is their maximum."""
     not_bound: dict[str, list[str]] = {}
-    table: AnswerTable | None = None
+    table: JurisdictionTable | None = None
 
 
 class Cause(Struct, frozen=True, kw_only=True):
@@ -250,7 +250,7 @@ class Asked(Struct, frozen=True, kw_only=True):
         tuple[LocalizedText, ...], Meta(description="an answer that differs between jurisdictions, as a list")
     ] = ()
     """The answer as one sentence for each group of jurisdictions; empty if it is the same for all."""
-    table: Annotated[AnswerTable | None, Meta(description="of an owner, a status or a legal effect")] = None
+    table: Annotated[JurisdictionTable | None, Meta(description="of an owner, a status or a legal effect")] = None
     """The answer on an owner, a status or a legal effect by jurisdiction, each with its ground and citation."""
 
     def __str__(self) -> str:
@@ -370,6 +370,11 @@ class Answer(Struct, frozen=True, kw_only=True):
 def list_reported_answers(answer: Answer) -> tuple[Asked, ...]:
     """List the answers that a report shows. A guessed question is not among them."""
     return answer.statements or answer.questions
+
+
+def has_asked_question(answer: Answer | None) -> bool:
+    """Return whether the scenario asked the answer's questions. Otherwise one was only guessed."""
+    return answer is not None and not answer.statements
 
 
 def split_sentences(answer: Answer) -> tuple[tuple[LocalizedText, ...], tuple[LocalizedText, ...]]:

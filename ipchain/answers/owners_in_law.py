@@ -5,15 +5,22 @@ assignment was forged, or that ledgers disagree.
 """
 
 from collections.abc import Sequence
+from datetime import date
 
 from ipchain.answers import effects, window
+from ipchain.answers.grounds import cite_sources
 from ipchain.answers.legal_names import ground_clause, name_acts
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
+from ipchain.rights import clauses
+from ipchain.rights.dealing_law import find_rule
+from ipchain.rights.grounds import Grounds
+from ipchain.rights.recordal_days import RECORDAL_FROM
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners
 from ipchain.scenario.sections.steps import Assign, Step
 from ipchain.sentences.sentence import Sentence
+from ipchain.trace import EffectShown
 
 
 def find_owners_in_law(run: RunFacts, right: Right, offices: Sequence[OfficeId]) -> dict[OfficeId, Owners | str]:
@@ -79,3 +86,28 @@ def list_assignments(run: RunFacts, right: Right) -> list[Step]:
     parent_id = right.id.partition("/")[0]
     right_ids = dict.fromkeys((parent_id, right.id))
     return [step for right_id in right_ids for step in run.list_steps_on(right_id) if step.verb == "assign"]
+
+
+def list_assignment_effects(run: RunFacts, right: Right, office: str) -> list[EffectShown]:
+    """List this office's ruling on each written assignment of the right, or of the right from which it was divided."""
+    steps = (step for step in list_assignments(run, right) if not step.repeats)
+    return [row for step in steps for row in run.legal_effects.get(step.id, ()) if row.office == office]
+
+
+def find_applicant_since(run: RunFacts, row: EffectShown) -> date | None:
+    """Find since when a regional office treats the assignee as applicant, although each state decides on the effect.
+
+    None if its member states do not decide, it has not recorded the assignment, or the owner is not known.
+    """
+    right = run.legal_state.rights.get(row.right)
+    if row.reason != "national-law-decides" or row.route != "own" or not row.entered_on or right is None:
+        return None
+    is_owner_known = not isinstance(find_owners_in_law(run, right, [row.office])[row.office], str)
+    return date.fromisoformat(row.entered_on) if is_owner_known else None
+
+
+def cite_rule_on_applicants(run: RunFacts, row: EffectShown) -> Sentence:
+    """Cite the rule by which an assignment counts towards the office itself, such as EPC Rule 22(3)."""
+    kind = run.legal_state.rights[row.right].kind
+    rule = find_rule(run.all_profiles[row.office].legal, kind, RECORDAL_FROM)
+    return cite_sources(Grounds(clauses.RANK, rule.office, kind, ((rule.path, rule.fact),)))

@@ -17,6 +17,7 @@ from ipchain.answers.model import Asked, Cause, QuestionReply
 from ipchain.answers.recordal_requests import explain_recordal_requests
 from ipchain.answers.scope import explain_scope
 from ipchain.answers.statements import split_by_place, state_answer, state_question
+from ipchain.answers.table import tabulate_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
 from ipchain.sentences.clauses import as_sentence
@@ -56,7 +57,8 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
         reply = add_assumptions(run, question, reply)
     if law_questions := tuple(list_law_questions(run, reply.missing_facts)):
         reply = replace(reply, law_questions=law_questions, assume_yaml=format_assume_yaml(run, law_questions))
-    return replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
+    reply = replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
+    return replace(reply, table=tabulate_answer(run_on_day, question, reply))
 
 
 def _add_dating_rules(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
@@ -92,4 +94,5 @@ def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Caus
         is_lower_bound=reply.is_lower_bound,
         not_bound=reply.not_bound,
         parts=tuple(map(as_sentence, split_by_place(statement))),
+        table=reply.table,
     )

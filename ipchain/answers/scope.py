@@ -117,11 +117,12 @@ def _list_limits_of_sales(run: RunFacts, reply: QuestionReply) -> Iterator[Scope
         for step in run.list_steps_on(right_id.partition("/")[0]):
             effects = run.legal_effects.get(step.id, ()) if step.verb == "assign" else ()
             for effect in effects:
-                if title["in_law"].get(effect.office) == "unknown" and (limit := _find_limit_of_effect(run, effect)):
+                if title["in_law"].get(effect.office) == "unknown" and (limit := find_limit_of_effect(run, effect)):
                     yield limit
 
 
-def _find_limit_of_effect(run: RunFacts, effect: EffectShown) -> ScopeLimit | None:
+def find_limit_of_effect(run: RunFacts, effect: EffectShown) -> ScopeLimit | None:
+    """Find the limit of the scope that leaves this effect unknown, if there is one."""
     if effect.reason == scope.REGISTER_NOT_SHOWN:
         return run.find_register_limit(effect.right, effect.office)
     if effect.reason == "national-law-decides" and effect.office == EPO:
@@ -134,7 +135,7 @@ def _explain_effect(run: RunFacts, question: Question, reply: QuestionReply) -> 
     step = run.steps[question.of]
     if isinstance(reply.value, Mapping):
         effects = (effect for effect in run.legal_effects.get(step.id, ()) if effect.office in reply.value)
-        return _add_reasons(run, reply, list(filter(None, (_find_limit_of_effect(run, effect) for effect in effects))))
+        return _add_reasons(run, reply, list(filter(None, (find_limit_of_effect(run, effect) for effect in effects))))
 
     result = run.step_results[step.id]
     was_shut_out = result.reason == "office-suspended"

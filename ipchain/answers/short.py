@@ -33,13 +33,13 @@ class ShortAnswer(NamedTuple):
 
 def shorten_answer(answer: Sentence) -> ShortAnswer:
     """Split the `answer` of a `QuestionReply` into its headline and the rest."""
-    headline, *rest = _split(answer)
+    headline, *rest = split_answer(answer)
     return ShortAnswer(format_heading(headline), as_sentence(join_clauses(rest)) if rest else None)
 
 
 def list_reason_parts(answer: Sentence) -> tuple[LocalizedText, ...]:
     """List the clauses after the headline as sentences, or those of the headline if it is the whole answer."""
-    headline, *rest = _split(answer)
+    headline, *rest = split_answer(answer)
     return tuple(as_sentence(part) for clause in rest or (headline,) for part in list_joined_clauses(clause))
 
 
@@ -49,7 +49,7 @@ def format_heading(clause: Sentence) -> LocalizedText:
     return in_every_language(lambda language: _FULL_STOP.sub("", sentence.in_language(language)))
 
 
-def _split(answer: Sentence) -> tuple[Sentence, ...]:
+def split_answer(answer: Sentence) -> tuple[Sentence, ...]:
     """Return the headline, followed by the remaining clauses. An answer that cannot be split is its own headline."""
     facts = answer.arguments
 
@@ -57,18 +57,18 @@ def _split(answer: Sentence) -> tuple[Sentence, ...]:
     if isinstance(clauses, tuple) and clauses:
         if clauses[0].key in _PARTIAL_ANSWER_KEYS:
             return (answer,)
-        return _merge_places_with_effect(clauses) or (*_split(clauses[0]), *clauses[1:])
+        return _merge_places_with_effect(clauses) or (*split_answer(clauses[0]), *clauses[1:])
 
     if answer.key == "owner-apart" and facts["in_law"] == answer_clause("unverified", what=facts["owners"]):
         # The owners of record and in law are the same; only the law is unverified.
-        return _split(answer_clause("unverified", what=question_clause("owner-alike", owners=facts["owners"])))
+        return split_answer(answer_clause("unverified", what=question_clause("owner-alike", owners=facts["owners"])))
 
     if unmarked_answer := find_unmarked_clause(answer):
-        headline, *rest = _split(unmarked_answer)
+        headline, *rest = split_answer(unmarked_answer)
         return mark_as_assumed(headline), *rest
     inner_clause = facts.get("what")
     if answer.key == "unverified" and isinstance(inner_clause, Sentence):
-        headline, *rest = _split(inner_clause)
+        headline, *rest = split_answer(inner_clause)
         return answer_clause("unverified", what=headline), *rest
 
     if answer.section != question_clause.name or answer.key in _PARTIAL_ANSWER_KEYS:

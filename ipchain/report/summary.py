@@ -31,6 +31,7 @@ from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros
 from ipchain.plugins.plugin import Plugin
 from ipchain.report.captions import caption_finished_step
+from ipchain.report.case_facts import CaseFacts, gather_case_facts
 from ipchain.report.costs import describe_costs
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
 from ipchain.report.measures import MeasureLine, describe_measures
@@ -260,6 +261,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     bottlenecks: Annotated[tuple[Bottleneck, ...], Meta(description="what was saturated, the longest first")] = ()
     requests: Annotated[RequestCounts | None, Meta(description="over all ledgers; null before version 0.5.0")] = None
     warnings: Annotated[tuple[ScenarioWarning, ...], Meta(description="on the scenario; since version 0.6.0")] = ()
+    case_facts: Annotated[CaseFacts | None, Meta(description="the steps by legal date; since version 0.6.0")] = None
 
     @property
     def clock(self) -> RunClock:
@@ -430,6 +432,7 @@ def summarise(
         bottlenecks=list_bottlenecks(run),
         requests=run.request_counts,
         warnings=collect_warnings(scenario.whole, origin.transport),
+        case_facts=gather_case_facts(run, draft.step_outcomes),
     )
 
 

@@ -1,15 +1,25 @@
-"""Format the answer of a run for the terminal: each question with its answer, grounds and causes, and the steps."""
+"""Format the answer of a run for the terminal: each question with its values, grounds and reruns, and the steps."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
 from typing import Final
 
-from msgspec.structs import replace
-
-from ipchain.answers.layout import QuestionLayout, lay_out_answer, lay_out_question
-from ipchain.answers.model import Answer, Asked, LawQuestion, StepLine, join_sentences, list_reported_answers
+from ipchain.answers.layout import lay_out_answer, lay_out_question
+from ipchain.answers.model import (
+    Answer,
+    Asked,
+    LawQuestion,
+    StepLine,
+    has_asked_question,
+    list_reported_answers,
+    split_sentences,
+)
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
-from ipchain.report.document.terminal import count_columns
+from ipchain.report.document.terminal import BLANK, count_columns
+from ipchain.report.terminal.jurisdictions import format_jurisdiction_table
 from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.reruns import format_reruns
+from ipchain.report.terminal.votes import format_vote_answer
 from ipchain.report.timeline.layout import STEP_TONES
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import answer_clause, as_sentence, join_with_and, make_literal_clause, question_clause
@@ -21,32 +31,109 @@ _MAX_ID_WIDTH: Final = 36
 _LABEL_WIDTH: Final = 8
 
 
+def format_answer_section(run: PrintableRun, *, verbose: int) -> list[Block]:
+    """Format the answers to the scenario's questions, followed by a blank line. Without `ask`, only warn."""
+    answer = run.summary.answer
+    if answer is None:
+        return []
+    if verbose or has_asked_question(answer):
+        blocks = list(format_answers(answer, run.language, verbose=verbose, tabulate=partial(format_vote_answer, run)))
+    else:
+        _, caveat = split_sentences(answer)
+        blocks = list(format_remarks((*caveat, *lay_out_answer(answer).remarks), run.language))
+    return [*blocks, BLANK] if blocks else []
+
+
 def format_explained_question(question: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
-    """Format a question, its answer, its grounds (all if `verbose`) and its causes."""
-    explanation = lay_out_question(question)
-    yield from _format_question(explanation, language)
-    yield from _format_reasons(question, explanation, language, verbose=verbose)
+    """Format a question, its answer, its grounds (all if `verbose`) and its reruns."""
+    yield from _format_answered_question(question, (), language, verbose=verbose)
+    yield from format_reruns(question.but_for, language)
 
 
-def format_answers(answer: Answer | None, language: Language, *, verbose: int = 0) -> Iterator[Block]:
-    """Format any failure of the register, then each answer with its question and grounds, then the notes."""
+def format_answers(
+    answer: Answer | None,
+    language: Language,
+    *,
+    verbose: int = 0,
+    tabulate: Callable[[Asked], Sequence[Block]] = lambda _: (),
+) -> Iterator[Block]:
+    """Format any failure of the register, then each answer with its question and grounds, then the notes.
+
+    `tabulate` gives the values of an answer that has no table of its own, or nothing to fall back to its sentence.
+    """
     if answer is None:
         return
     layout = lay_out_answer(answer, with_minor_notes=bool(verbose))
-    for sentence in layout.failure_texts:
-        yield HangingLine("", StyledText(sentence.in_language(language), "bad"))
-    for question, explanation in zip(list_reported_answers(answer), layout.questions, strict=True):
-        yield from _format_question(explanation, language)
-        yield from _format_reasons(question, explanation, language, verbose=verbose)
-    yield from format_remarks(layout.omissions + layout.remarks, language)
+    # A failed check has its own section.
+    failures = layout.failure_texts if verbose or answer.register != "whole" or not answer.questions else ()
+    yield from (HangingLine("", StyledText(failure.in_language(language), "bad")) for failure in failures)
+
+    questions = list_reported_answers(answer)
+    printed_grounds: list[str] = []
+    has_reruns = False
+    for index, question in enumerate(questions):
+        if index or failures:
+            yield BLANK
+        yield from _format_answered_question(question, tabulate(question), language, verbose=verbose)
+        printed_grounds += (ground.en.lower() for ground in _select_grounds(question, verbose=verbose))
+        causes = [cause for cause in question.but_for if verbose or cause.said not in answer.minor_notes]
+        has_reruns = bool(causes)
+        yield from format_reruns(causes, language)
+
+    _, caveat = split_sentences(answer)
+    minor_notes = () if verbose else answer.minor_notes
+    all_notes = (*caveat, *answer.left_out, *answer.remarks)
+    # Compare the endings, because a note may begin with a date that the same ground lacks.
+    notes = [
+        note for note in all_notes if note not in minor_notes and not note.en.lower().endswith((*printed_grounds,))
+    ]
+    if notes and (has_reruns or len(questions) > 1):
+        yield BLANK
+    yield from format_remarks(notes, language)
 
 
-def _format_reasons(
-    question: Asked, explanation: QuestionLayout, language: Language, *, verbose: int
+def _format_answered_question(
+    question: Asked, values: Sequence[Block], language: Language, *, verbose: int
 ) -> Iterator[Block]:
-    """Format the grounds (all if `verbose`), the causes and the missing facts of one answer."""
-    yield from _format_explanation(_expand_grounds(explanation, question) if verbose else explanation, language)
+    """Format the question in bold, then its table or these `values`, or else its sentence, and then the grounds."""
+    if question.question.en:
+        yield HangingLine("", StyledText(question.question.in_language(language), "strong"))
+        if question.table:
+            values = list(format_jurisdiction_table(question.table, language))
+    else:
+        values = ()  # a statement has no question that would explain them
+    yield from values
+    if verbose or not values:
+        yield from _format_sentence(question, language)
+
+    if verbose or not values or question.table:
+        label_clause = answer_clause("label-note") if values and not verbose else question_clause("label-because")
+        label = label_clause.text(language)
+        for index, ground in enumerate(_select_grounds(question, verbose=verbose)):
+            yield format_labelled_text("" if index else label, ground.in_language(language))
     yield from _format_law_questions(question, language)
+
+
+def _format_sentence(question: Asked, language: Language) -> Iterator[Block]:
+    if question.parts:
+        yield from (HangingLine("  - ", part.in_language(language)) for part in question.parts)
+    else:
+        yield HangingLine("  ", question.answer.in_language(language))
+
+
+def _select_grounds(question: Asked, *, verbose: int) -> Sequence[LocalizedText]:
+    """Select the grounds to print: those that a table lacks, the main ones, or all with the ids of their steps."""
+    explanation = lay_out_question(question)
+    if not verbose and question.table and question.question.en:
+        return [note for note in question.table.notes if note in question.because]
+    if not verbose:
+        return explanation.main_grounds
+
+    grounds = [*explanation.main_grounds, *explanation.further]
+    if question.steps:
+        step_ids = join_with_and(map(make_literal_clause, question.steps))
+        grounds.append(as_sentence(question_clause("rests-on", steps=step_ids)))
+    return grounds
 
 
 def _format_law_questions(answered: Asked, language: Language) -> Iterator[Block]:
@@ -107,34 +194,3 @@ def compute_id_width(ids: Iterable[str]) -> int:
     """Compute the width of a column of ids: that of the longest, up to a limit."""
     max_length = max((len(escape_controls(identifier)) for identifier in ids), default=0)
     return min(_MAX_ID_WIDTH, max_length)
-
-
-def _format_question(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
-    if explanation.question.en:
-        yield HangingLine("", explanation.question.in_language(language))
-    for part in explanation.parts:
-        yield HangingLine("- ", StyledText(part.in_language(language), "strong"))
-    if sentences := explanation.running_text:
-        yield HangingLine("", StyledText(join_sentences(sentences, language), "strong"))
-
-
-def _format_explanation(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
-    """Format the grounds and causes. Only the first line of each group carries the group's label."""
-    for group_label, texts in explanation.lines():
-        for index, text in enumerate(texts):
-            label = group_label.in_language(language).lower() if index == 0 else ""
-            yield format_labelled_text(label, text.in_language(language))
-
-
-def _expand_grounds(explanation: QuestionLayout, answered: Asked) -> QuestionLayout:
-    """Include all grounds, followed by the ids of the steps on which the answer rests."""
-    grounds = (*explanation.main_grounds, *explanation.further)
-    if answered.steps:
-        step_ids = join_with_and(map(make_literal_clause, answered.steps))
-        grounds += (as_sentence(question_clause("rests-on", steps=step_ids)),)
-    return replace(explanation, main_grounds=grounds)
-
-
-def format_answer_section(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
-    """Format the answers to the scenario's questions."""
-    yield from format_answers(run.summary.answer, run.language, verbose=verbose)

@@ -1,13 +1,76 @@
-"""Format the facts of a case for the terminal: the dated steps, with their refusals."""
+"""Formats the facts of a case for the terminal: the dated steps, with their refusals."""
 
-from collections.abc import Iterator
+from collections.abc import Sequence
+from typing import Final
 
-from ipchain.report.document.blocks import Block
-from ipchain.report.terminal.answer import format_steps
+from ipchain.answers.model import has_asked_question
+from ipchain.answers.short_grounds import case_clause
+from ipchain.answers.table_rows import format_short_date
+from ipchain.report.case_facts import CaseFact, FactResult
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    HangingLine,
+    StackedLines,
+    StyledText,
+    TerminalColumn,
+    TerminalTable,
+)
+from ipchain.report.document.terminal import BLANK
 from ipchain.report.terminal.printable import PrintableRun
+from ipchain.sentences.catalogue import Language
+
+_MAX_FACTS: Final = 24
+_COLUMNS: Final = (TerminalColumn(justify="right", wraps=False), TerminalColumn())
 
 
-def format_facts(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
-    """Format the steps of a run that has no timeline."""
-    if run.summary.answer and verbose:
-        yield from format_steps(run.summary.answer.steps, run.language)
+def format_facts(run: PrintableRun, *, verbose: int) -> list[Block]:
+    """Format the steps that bear on the questions (all if `verbose`), followed by a blank line."""
+    case = run.summary.case_facts
+    if case is None or not case.facts:
+        return []
+    language = run.language
+    relevant_facts = [fact for fact in case.facts if verbose or fact.is_on_subject]
+    facts = relevant_facts if verbose else _shorten(relevant_facts)
+
+    remark = ""
+    if hidden_count := len(case.facts) - len(facts):
+        is_selection = case.subject and len(relevant_facts) < len(case.facts)
+        key = "facts-about" if is_selection else "facts-shortened"
+        remark = case_clause(key, subject=case.subject or "", count=hidden_count).text(language)
+    heading = HangingLine("", (StyledText(case_clause("facts").text(language), "strong"), StyledText(remark, "faint")))
+
+    # The answer to a question states the law itself.
+    shows_law = bool(verbose) or not has_asked_question(run.summary.answer)
+    rows = []
+    for index, fact in enumerate(facts):
+        is_new_day = index == 0 or fact.day != facts[index - 1].day
+        day = format_short_date(fact.day).text(language) if fact.day and is_new_day else ""
+        rows.append((StyledText(day, "faint"), _format_fact(fact, language, shows_law=shows_law)))
+    return [heading, TerminalTable(_COLUMNS, rows), BLANK]
+
+
+def _shorten(facts: Sequence[CaseFact]) -> list[CaseFact]:
+    """Keep of too many facts first those with a result, such as a refusal, then the first and the last."""
+
+    def rank(index: int) -> tuple[bool, int]:
+        return not facts[index].results, min(index, len(facts) - 1 - index)
+
+    kept_indices = sorted(range(len(facts)), key=rank)[:_MAX_FACTS]
+    return [facts[index] for index in sorted(kept_indices)]
+
+
+def _format_fact(fact: CaseFact, language: Language, *, shows_law: bool) -> StackedLines:
+    results = fact.results
+    notes = [note.in_language(language) for note in fact.legal_notes] if shows_law else []
+    # A note repeats that a refused dealing is a competing claim.
+    results = tuple(
+        result for result in results if not any(result.text.in_language(language) in note for note in notes)
+    )
+    lines = (*(_format_result(result, language) for result in results), *(StyledText(note, "faint") for note in notes))
+    return StackedLines([fact.caption.in_language(language), *(HangingLine("  ", line) for line in lines)])
+
+
+def _format_result(result: FactResult, language: Language) -> Content:
+    label = StyledText(result.label.in_language(language), "doubt") if result.label else ""
+    return label, result.text.in_language(language)

@@ -1,0 +1,123 @@
+"""The facts of a case: the steps of a scenario by legal date, each with any result other than its acceptance."""
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Annotated, Final
+
+from msgspec import Meta, Struct
+
+from ipchain.answers.assumed import find_unmarked_clause
+from ipchain.answers.model import Tone
+from ipchain.answers.recordal_requests import find_earlier_request_day
+from ipchain.answers.short_grounds import case_clause
+from ipchain.answers.statements import list_joined_clauses
+from ipchain.answers.suspects import find_related_steps
+from ipchain.answers.table_rows import format_short_date
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.captions import caption_finished_step
+from ipchain.report.timeline.outcomes import describe_outcome
+from ipchain.scenario.completing.questions import has_written_question, list_questions
+from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
+from ipchain.sentences.clauses import join_with_and
+from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.sentence import Sentence, iter_clauses
+
+_EXPECTED_OUTCOMES: Final = frozenset({"line-entered", "line-accepted-by", "line-accepted-by-all"})
+_VERBS_OF_MOTIONS: Final = frozenset({"propose", "vote"})
+
+
+class FactResult(Struct, frozen=True):
+    """What became of a step. `label` is its outcome, if the text gives the reason for that."""
+
+    text: LocalizedText
+    label: LocalizedText | None = None
+
+
+class CaseFact(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """One step as a fact."""
+
+    step: str
+    day: Annotated[date | None, Meta(description="of the request; null: it was never submitted")]
+    caption: LocalizedText
+    results: Annotated[tuple[FactResult, ...], Meta(description="empty if it was simply committed or accepted")] = ()
+    legal_notes: Annotated[tuple[LocalizedText, ...], Meta(description="its legal effect, and rules of refusals")] = ()
+    is_on_subject: Annotated[bool, Meta(description="it bears on a question, or there is none")] = True
+
+
+class CaseFacts(Struct, frozen=True):
+    """The facts in the order of time. `subject` names the rights that the questions are about, if any."""
+
+    facts: tuple[CaseFact, ...]
+    subject: LocalizedText | None = None
+
+
+def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence, Tone]]) -> CaseFacts:
+    """Collect the steps, except jumps of the calendar. A scenario with nothing but motions has no facts."""
+    steps = [step for step in run.scenario.steps if step.verb != "jump"]
+    if all(step.verb in _VERBS_OF_MOTIONS for step in steps):
+        return CaseFacts(())
+
+    questions = list_questions(run.scenario) if has_written_question(run.scenario) else ()
+    related_steps = [find_related_steps(run, question) for question in questions]
+    subject_steps = [step for related in related_steps for step in related] if all(related_steps) else []
+    subject_ids = {step.id for step in subject_steps or steps}
+    right_ids = dict.fromkeys(step.right.partition("/")[0] for step in subject_steps if step.right)
+    subject = join_with_and(map(run.names.right, right_ids)).localize() if right_ids else None
+
+    facts = []
+    for step in sorted(steps, key=lambda step: _find_request_time(run, step)):
+        line, _ = step_outcomes[step.id]
+        outcome, notes = describe_outcome(run, step, line)
+        due_us = run.step_results[step.id].due_us
+        submitted_on = None if due_us is None else run.calendar.date_at(due_us)
+        day = find_earlier_request_day(run, step) or submitted_on
+        caption = caption_finished_step(run, step)
+        results = (*_describe_other_days(run, step, day, caption), *_list_results(outcome, line))
+        fact = CaseFact(
+            step=step.id,
+            day=day,
+            caption=caption,
+            results=results,
+            legal_notes=tuple(note.localize() for note in notes),
+            is_on_subject=step.id in subject_ids,
+        )
+        facts.append(fact)
+    return CaseFacts(tuple(facts), subject)
+
+
+def _find_request_time(run: RunFacts, step: Step) -> int:
+    """Find when the office received the step. One that was never submitted comes after the end."""
+    result = run.step_results[step.id]
+    if result.due_us is None:
+        return run.end_us + 1
+    return result.due_us if result.received_us is None else result.received_us
+
+
+def _describe_other_days(run: RunFacts, step: Step, day: date | None, caption: LocalizedText) -> Iterator[FactResult]:
+    """Give the days of the contract and of the decision where they differ. An author's caption tells of the first."""
+    signed_on = step.act.signed if isinstance(step.act, Assign | License | Pledge) else None
+    if signed_on and signed_on != day and not caption.own and not step.repeats:
+        yield FactResult(case_clause("contract-of", day=format_short_date(signed_on)).localize())
+    decided_on = run.step_results[step.id].decided_on
+    if day and decided_on and decided_on > day:
+        yield FactResult(case_clause("decided-on", day=format_short_date(decided_on)).localize())
+
+
+def _list_results(outcome: Sentence, line: Sentence) -> Iterator[FactResult]:
+    """List the parts of a step's outcome that go beyond its acceptance. `line` has its legal effect too."""
+    clauses = list_joined_clauses(find_unmarked_clause(outcome) or outcome)
+    is_refused_in_part = any(clause.key == "line-refused-by" for clause in clauses)
+    for clause in clauses:
+        facts = clause.arguments
+        if clause.key == "line-refused":
+            label = case_clause("outcome", outcome=facts["outcome"])
+            yield FactResult(case_clause("reason", reason=facts["code"]).localize(), label.localize())
+        elif clause.key == "line-refused-by":
+            label = case_clause("refused-by", office=facts["office"])
+            yield FactResult(case_clause("reason", reason=facts["code"]).localize(), label.localize())
+        elif clause.key == "line-status":
+            if facts["state"] != "in-force":
+                yield FactResult(case_clause("now", state=facts["state"]).localize())
+        elif clause.key not in _EXPECTED_OUTCOMES or is_refused_in_part:
+            yield FactResult(clause.localize())
+    yield from (FactResult(clause.localize()) for clause in iter_clauses(line) if clause.key == "line-claim")

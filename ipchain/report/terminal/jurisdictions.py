@@ -1,0 +1,123 @@
+"""Formats a legal answer for the terminal: a table by jurisdiction, and one of the rival assignments."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.answers.model import JurisdictionAnswer, JurisdictionTable, RivalAssignment
+from ipchain.answers.short_grounds import case_clause
+from ipchain.answers.table_rows import format_short_date
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    HangingLine,
+    StackedLines,
+    StyledText,
+    TerminalColumn,
+    TerminalTable,
+)
+from ipchain.report.document.terminal import BLANK
+from ipchain.sentences.catalogue import Language
+from ipchain.sentences.clauses import join_with_and, make_literal_clause
+
+_RANK_TONES: Final = {"prevails": "good", "unknown": "doubt"}
+
+
+def format_jurisdiction_table(table: JurisdictionTable, language: Language) -> Iterator[Block]:
+    """Format the rows of an answer, and any rival assignments with their footnotes."""
+    record_heading = "head-on-ledger" if table.subject == "owner" else "head-recorded"
+    cells = {
+        "head-jurisdiction": [_format_place(row, language) for row in table.rows],
+        f"head-{table.subject}": [_format_value(table, row, language) for row in table.rows],
+        record_heading: [row.record.in_language(language) if row.record else "" for row in table.rows],
+        "head-ground": [_format_ground(row, language) for row in table.rows],
+    }
+    yield _build_table(cells, language)
+    if table.rivals:
+        yield BLANK
+        yield from _format_rivals(table, language)
+
+
+def _build_table(cells: dict[str, list[Content]], language: Language, gap: int = 2) -> TerminalTable:
+    """Build a table from the cells under each heading. An empty column is left out."""
+    filled_cells = {heading: column for heading, column in cells.items() if any(column)}
+    columns = [TerminalColumn(case_clause(heading).text(language)) for heading in filled_cells]
+    return TerminalTable(columns, list(zip(*filled_cells.values(), strict=True)), gap=gap)
+
+
+def _format_place(row: JurisdictionAnswer, language: Language) -> Content:
+    return StackedLines([text.in_language(language) for text in (row.place, row.scope) if text])
+
+
+def _format_value(table: JurisdictionTable, row: JurisdictionAnswer, language: Language) -> Content:
+    settled_tone = "strong" if table.subject == "owner" else "good"
+    lines: list[Content] = [
+        StyledText(row.value.in_language(language), settled_tone if row.tone == "done" else "doubt")
+    ]
+    if row.caveats:
+        caveats = case_clause("caveats", caveats=tuple(map(case_clause, row.caveats)))
+        lines.append(StyledText(caveats.text(language), "doubt"))
+    return StackedLines([*lines, *(detail.in_language(language) for detail in row.details)])
+
+
+def _format_ground(row: JurisdictionAnswer, language: Language) -> Content:
+    lines: list[Content] = []
+    if row.ground:
+        lines.append(row.ground.in_language(language))
+    if row.citation:
+        lines.append(StyledText(row.citation.in_language(language), "faint"))
+    return StackedLines(lines) if lines else ""
+
+
+def _format_rivals(table: JurisdictionTable, language: Language) -> Iterator[Block]:
+    """Format the rivals. Jurisdictions in which they have the same days and ranks share their rows."""
+    places_by_office = {row.office: make_literal_clause(row.place) for row in table.rows}
+    offices_by_contest: dict[tuple[RivalAssignment, ...], list[str]] = {}
+    for office in places_by_office:
+        if contest := tuple(replace(rival, office="") for rival in table.rivals if rival.office == office):
+            offices_by_contest.setdefault(contest, []).append(office)
+
+    rivals: list[RivalAssignment] = []
+    places: list[Content] = []
+    for contest, offices in offices_by_contest.items():
+        rivals += contest
+        names = join_with_and(places_by_office[office] for office in offices).text(language)
+        places += [names if len(places_by_office) > 1 else "", *[""] * (len(contest) - 1)]
+
+    footnoted_rivals = [rival for rival in rivals if rival.is_receipt_assumed]
+    cells: dict[str, list[Content]] = {
+        "head-jurisdiction": places,
+        "head-assignee": [rival.assignee.in_language(language) for rival in rivals],
+        "head-contract": [_format_day(rival.contract_on, language) for rival in rivals],
+        "head-time-limit": [rival.time_limit.in_language(language) if rival.time_limit else "" for rival in rivals],
+        "head-received": [_format_receipt(rival, footnoted_rivals, language) for rival in rivals],
+        "head-rank": [_format_rank(rival, language) for rival in rivals],
+    }
+    yield _build_table(cells, language, gap=2 if any(places) else 3)
+    for number, rival in enumerate(footnoted_rivals, 1):
+        footnote = case_clause("receipt-assumed", day=_format_day(rival.entered_on, language))
+        yield HangingLine(StyledText(f"  [{number}] ", "doubt"), footnote.text(language))
+
+
+def _format_receipt(rival: RivalAssignment, footnoted_rivals: Sequence[RivalAssignment], language: Language) -> Content:
+    if rival.received_on is None:
+        return case_clause("not-received").text(language)
+    day = _format_day(rival.received_on, language)
+    if rival in footnoted_rivals:
+        return day, StyledText(f" [{footnoted_rivals.index(rival) + 1}]", "doubt")
+    if rival.entered_on:
+        return StackedLines([day, case_clause("entered", day=format_short_date(rival.entered_on)).text(language)])
+    return day
+
+
+def _format_rank(rival: RivalAssignment, language: Language) -> Content:
+    rank = StyledText(case_clause(f"rank-{rival.rank}").text(language), _RANK_TONES.get(rival.rank, ""))
+    if rival.had_notice is None:
+        return rank
+    return StackedLines([rank, case_clause("had-notice" if rival.had_notice else "had-no-notice").text(language)])
+
+
+def _format_day(day: date | None, language: Language) -> str:
+    return format_short_date(day).text(language) if day else ""

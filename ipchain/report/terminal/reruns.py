@@ -1,0 +1,34 @@
+"""Formats the results of the but-for test for the terminal: each change beside what it does to the answer."""
+
+from collections.abc import Iterator, Sequence
+
+from ipchain.answers.model import Cause
+from ipchain.answers.short_grounds import case_clause
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    HangingLine,
+    StackedLines,
+    StyledText,
+    TerminalColumn,
+    TerminalTable,
+)
+from ipchain.report.document.terminal import BLANK
+from ipchain.sentences.catalogue import Language
+
+
+def format_reruns(causes: Sequence[Cause], language: Language) -> Iterator[Block]:
+    """Format the reruns under their heading, after a blank line. Yield nothing if there are none."""
+    if not causes:
+        return
+    yield BLANK
+    yield HangingLine("", StyledText(case_clause("reruns").text(language), "strong"))
+    yield TerminalTable((TerminalColumn(), TerminalColumn()), [_format_row(cause, language) for cause in causes], gap=3)
+
+
+def _format_row(cause: Cause, language: Language) -> Sequence[Content]:
+    if cause.label is None or not cause.results:
+        return (cause.said.in_language(language),)
+    tone = "" if cause.finding == "same" and not cause.changes_details else "doubt"
+    results = [StyledText(result.in_language(language), tone) for result in cause.results]
+    return cause.label.in_language(language), StackedLines(results)
