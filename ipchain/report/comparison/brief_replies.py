@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ipchain.answers.assumed import find_unmarked_clause
-from ipchain.answers.model import AnswerTable, JurisdictionAnswer, QuestionReply
+from ipchain.answers.model import JurisdictionTable, JurisdictionAnswer, QuestionReply
 from ipchain.experiment.comparisons.finished_runs import BriefReply
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.completing.assumption_names import assumed_clause
@@ -50,7 +50,7 @@ def _name_place(row: JurisdictionAnswer, words: Localizer) -> str:
     return f"{row.office} {words.said(row.scope)}" if row.scope else row.office
 
 
-def _localize_notes(table: AnswerTable) -> list[LocalizedText]:
+def _localize_notes(table: JurisdictionTable) -> list[LocalizedText]:
     notes_by_language = {language: list(_list_notes(table, Localizer(language))) for language in LANGUAGES}
     note_count = min(map(len, notes_by_language.values()))
     notes = [
@@ -60,7 +60,7 @@ def _localize_notes(table: AnswerTable) -> list[LocalizedText]:
     return list(dict.fromkeys(notes))
 
 
-def _list_notes(table: AnswerTable, words: Localizer) -> Iterator[str]:
+def _list_notes(table: JurisdictionTable, words: Localizer) -> Iterator[str]:
     """Yield for each jurisdiction what the ledger shows if that differs, any details, and the ground."""
     has_several_offices = len({row.office for row in table.rows}) > 1
     for row in table.rows:
