@@ -40,7 +40,7 @@ class Finding(Struct, frozen=True, kw_only=True):
     """The result of one check in one run, as in `checkers.verdict`.
 
     `word` is the verdict. `observed` is the observation as text, and `told` is the same as plain values.
-    `values` are those of a check that failed or was not tested; a record of a release before 0.6.0 has none.
+    `values` are those of a check that failed, was not tested or saw a violation. Records before 0.6.0 have none.
     """
 
     id: str

@@ -2,17 +2,20 @@
 
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
 from ipchain.answers.assumed import find_unmarked_clause
 from ipchain.answers.model import JurisdictionTable, JurisdictionAnswer, QuestionReply
 from ipchain.experiment.comparisons.finished_runs import BriefReply
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.completing.assumption_names import assumed_clause
+from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 
 
-def build_brief_reply(reply: QuestionReply, answer: Sentence) -> BriefReply | None:
+def build_brief_reply(reply: QuestionReply, answer: Sentence, scenario: Scenario) -> BriefReply | None:
     """Build the brief form of a reply whose wording is `answer`. None if it would add nothing to that."""
     is_assumed = find_unmarked_clause(reply.answer) is not None
     assumptions = [ground.localize() for ground in reply.grounds if ground.section == assumed_clause.name]
@@ -24,11 +27,18 @@ def build_brief_reply(reply: QuestionReply, answer: Sentence) -> BriefReply | No
         value = (find_unmarked_clause(answer) or answer).localize()
         return BriefReply(value=value, notes=tuple(assumptions)) if assumptions else None
 
+    # Assumed facts have notes, and processing times are among the facts. So options with one rule share its ground.
+    if assumptions or any(office.recordal_time for office in scenario.offices):
+        table = replace(table, rows=tuple(map(_drop_assumed_caveat, table.rows)))
     return BriefReply(
         value=in_every_language(lambda language: _join_values(table.rows, Localizer(language))),
         notes=(*_localize_notes(table), *assumptions),
         is_in_law=table.subject == "owner",
     )
+
+
+def _drop_assumed_caveat(row: JurisdictionAnswer) -> JurisdictionAnswer:
+    return replace(row, caveats=tuple(caveat for caveat in row.caveats if caveat != "assumed"))
 
 
 def _join_values(rows: Sequence[JurisdictionAnswer], words: Localizer) -> str:

@@ -116,6 +116,9 @@ class ComparisonPageData(Struct, frozen=True, kw_only=True):
     protocols: Annotated[dict[str, ProtocolFacts], Meta(description="by cell, for those with a single ledger")] = {}
     sweep_plot: Annotated[PlotSpec | None, Meta(description="the main metric against a numeric setting")] = None
     facts: Annotated[tuple[ComparisonFact, ...], Meta(description="empty before version 0.6.0")] = ()
+    violations: Annotated[
+        dict[str, dict[str, ExampleObservation]], Meta(description="like 'examples', for violations that were expected")
+    ] = {}
     office_count: Annotated[int, Meta(description="0 if it varies, and before version 0.6.0")] = 0
 
 
@@ -159,6 +162,7 @@ def gather_comparison(
         protocols={name: collect_protocol_facts(cell) for name, cell in comparison.cells.items() if not cell.ledgers},
         sweep_plot=_plan_sweep_plot(comparison, summary, focus),
         facts=collect_facts(comparison.cells),
+        violations=_collect_expected_violations(comparison),
         office_count=min(office_counts) if len(office_counts) == 1 else 0,
     )
 
@@ -256,6 +260,16 @@ def _collect_examples(comparison: Comparison) -> dict[str, dict[str, ExampleObse
             if finding.told is not None:
                 observed = localize_sentence(unpack_finding(finding.told))
                 examples.setdefault(check.id, {})[tally.cell] = ExampleObservation(seed, observed, finding.values)
+    return examples
+
+
+def _collect_expected_violations(comparison: Comparison) -> dict[str, dict[str, ExampleObservation]]:
+    examples: dict[str, dict[str, ExampleObservation]] = {}
+    for run in comparison.runs:
+        for finding in run.findings:
+            if finding.word == "holds" and finding.values:  # no other check that holds has values
+                example = ExampleObservation(run.seed, finding.values.observed, finding.values)
+                examples.setdefault(finding.id, {}).setdefault(run.cell, example)
     return examples
 
 

@@ -94,6 +94,7 @@ def _list_events(scenario: Scenario) -> Iterator[_Event]:
     for fault in scenario.faults:
         caption = _wrap_label(fault.say) or names.build_localized_text(partial(format_fault_caption, fault))
         if fault.from_us is None:
+            caption = _add_length(caption, fault.for_us) if fault.for_us < scenario.duration_us else caption
             yield _Event("fault", caption, positions.get(fault.after, locate(0)), None)
         else:
             start = locate(fault.from_us)
@@ -103,6 +104,13 @@ def _list_events(scenario: Scenario) -> Iterator[_Event]:
         start = locate(chaos.from_us)
         caption = _localize("comparison-view.random-faults", count=chaos.count)
         yield _Event("fault", caption, start, start, locate(chaos.until_us))
+
+
+def _add_length(caption: LocalizedText, length_us: Micros) -> LocalizedText:
+    def describe(language: Language) -> str:
+        return Localizer(language).say("comparison-view.lasting", what=caption.in_language(language), length=length_us)
+
+    return in_every_language(describe) if length_us else caption
 
 
 def _wrap_label(label: str) -> LocalizedText | None:
@@ -123,9 +131,7 @@ def _describe_events(events: Sequence[_Event], cell_count: int, language: Langua
     words = Localizer(language)
     text = words.said(events[0].caption)
     if rates := sorted({event.rate for event in events if event.rate is not None}):
-        span = words.say("compared.span", low=words.number(rates[0]), high=words.number(rates[-1]))
-        rate = span if len(rates) > 1 else words.number(rates[0])
-        text = words.say("comparison-view.load", rate=rate, count=1 if rates == [1] else 2)
+        text = _describe_rates(rates, words)
 
     remarks = []
     if len(events) < cell_count:
@@ -133,6 +139,15 @@ def _describe_events(events: Sequence[_Event], cell_count: int, language: Langua
     if len(rates) > 1 or len({(event.start, event.end) for event in events}) > 1:
         remarks.append(words.say("comparison-view.varies"))
     return words.say("compared.filtered", figure=text, filters=words.join_list(remarks)) if remarks else text
+
+
+def _describe_rates(ascending_rates: Sequence[Fraction], words: Localizer) -> str:
+    """Describe one rate or their range, per minute if all are below one a second."""
+    is_slow = ascending_rates[-1] < 1
+    low, high = (words.number(rate * 60 if is_slow else rate) for rate in (ascending_rates[0], ascending_rates[-1]))
+    rate_text = high if low == high else words.say("compared.span", low=low, high=high)
+    key = "comparison-view.load-per-minute" if is_slow else "comparison-view.load"
+    return words.say(key, rate=rate_text, count=1 if rate_text == "1" else 2)
 
 
 def _format_times(events: Sequence[_Event], language: Language) -> str:

@@ -25,6 +25,7 @@ class OptionGrid:
 
     def __init__(self, summary: ComparisonSummary, words: Localizer) -> None:
         self._variants = VariantNamer(summary, words)
+        self._words = words
         self._choices = {cell.name: cell.choice for cell in summary.cells}
         varied_axes = [axis for axis in summary.axes if len(axis.variants) > 1] or list(summary.axes)
         self._axes = [axis.key for axis in varied_axes]
@@ -32,7 +33,6 @@ class OptionGrid:
         self.headings: list[str] = []
         self.row_labels = list(map(self.label_option, self._choices))
         self.rows: list[list[str | None]] = [[cell] for cell in self._choices]
-        self.corner = self._name_bare_axes(self._axes)
         if len(varied_axes) > 1:
             column_axis = min(reversed(varied_axes), key=lambda axis: len(axis.variants))
             self._add_columns(column_axis.key, column_axis.variants)
@@ -44,7 +44,7 @@ class OptionGrid:
 
     def label_option(self, cell: str, axes: Sequence[str] = ()) -> str:
         """Name a cell by its variants on these axes, by default on all that vary."""
-        return " · ".join(self._variants.label_variant(axis, self._choices[cell][axis]) for axis in axes or self._axes)
+        return " · ".join(self._name_variant(axis, self._choices[cell][axis]) for axis in axes or self._axes)
 
     def name_fixed_variants(self, without: str = "") -> list[str]:
         """Name the variants that all cells have and no label repeats, except on the axis `without`."""
@@ -63,6 +63,12 @@ class OptionGrid:
         return MarkPlaces(cells=cells)
 
     def _name_variant(self, axis: str, variant: str) -> str:
+        """Name a variant, with its axis if it has no label and is no protocol, unless no other axis varies."""
+        label = self._variants.label_variant(axis, variant)
+        if axis == "offices" and label.isdecimal():
+            return self._words.say("comparison.office-count", count=int(label))
+        if self._axes == [axis] and not label[:1].isdigit():
+            return label
         return self._variants.name_variants(axis, [variant])
 
     def _add_columns(self, column_axis: str, variants: Sequence[str]) -> None:
@@ -76,16 +82,6 @@ class OptionGrid:
         self.headings = [self._name_variant(column_axis, variant) for variant in variants]
         self.row_labels = [self.label_option(next(iter(row.values())), row_axes) for row in cells_by_row.values()]
         self.rows = [[row.get(variant) for variant in variants] for row in cells_by_row.values()]
-        self.corner = self._name_bare_axes(row_axes)
-
-    def _name_bare_axes(self, axes: Sequence[str]) -> str:
-        """Name these axes if a label, such as `7`, would not be understood without them. Else return nothing."""
-        has_bare_variant = any(
-            self._variants.label_variant(axis, choice[axis]) != self._name_variant(axis, choice[axis])
-            for choice in self._choices.values()
-            for axis in axes
-        )
-        return " · ".join(axes) if has_bare_variant else ""
 
 
 def _find_covering_lines(lines: Sequence[Sequence[str | None]], cells: Collection[str]) -> list[int]:

@@ -15,6 +15,7 @@ from ipchain.report.comparison.metric_questions import (
     write_metric_clause,
 )
 from ipchain.report.comparison.overview import REGISTER_STATE_KEYS
+from ipchain.report.comparison.page_answer_grids import describe_case_facts
 from ipchain.report.comparison.page_tables import is_narrowed
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
 from ipchain.report.page.frame import PageHeader, VerdictBar
@@ -70,7 +71,13 @@ def build_header(page_data: ComparisonPageData, answer: ComparisonAnswer, words:
         warnings=summary.warnings,
     )
     caveat = words.said(answer.caveat) if answer.caveat else ""
-    remarks = (*_qualify_first_answer(page_data, words), *statements, caveat, *_list_notices(summary, words))
+    remarks = (
+        describe_case_facts(page_data, words),
+        *_qualify_first_answer(page_data, words),
+        *statements,
+        caveat,
+        *_list_notices(summary, words),
+    )
     return header, words.sentences(*remarks)
 
 

@@ -21,6 +21,7 @@ from ipchain.report.comparison.overview import (
     select_page_metrics,
     select_requested_metrics,
 )
+from ipchain.report.comparison.page_answer_grids import build_answer_grids
 from ipchain.report.comparison.page_curves import select_drawn_cells
 from ipchain.report.comparison.page_notes import COMMITTED_SHARE, LEADER_TIMEOUT, NoteWriter
 from ipchain.report.comparison.protocol_facts import build_timeout_column, build_tolerance_column
@@ -114,6 +115,8 @@ def build_page_tables(page_data: ComparisonPageData, words: Localizer) -> PageTa
         legend = _write_legend(summary, (), rows, words)
         matrices[-1] = replace(matrices[-1], note=legend, footnotes=footnotes)
         return PageTables(matrices, full_table, further_notes)
+    if _is_plain_success(page_data) and (grids := tuple(build_answer_grids(summary, words))):
+        return PageTables(grids, full_table, [note.text for note in notes])
     return PageTables((first_table,), None if is_complete else full_table, further_notes)
 
 
@@ -254,17 +257,23 @@ def _write_legend(
     return words.sentences(describe_column_estimators(summary, metrics, words), words.say("comparison.bars"))
 
 
+def _is_plain_success(page_data: ComparisonPageData) -> bool:
+    """Return whether there are many cells, and neither a failure nor a figure needs a row for each."""
+    summary = page_data.summary
+    if len(summary.cells) <= _MAX_CELLS_WITHOUT_MATRIX or is_narrowed(page_data) or select_drawn_cells(page_data):
+        return False
+    return summary.verdict == "holds" and not has_failures(summary)
+
+
 def _suits_matrices(page_data: ComparisonPageData) -> bool:
     """Return whether the answers are numbers for all combinations of two axes, and nothing else needs the table."""
     summary = page_data.summary
-    if len(summary.axes) != 2 or len(summary.cells) <= _MAX_CELLS_WITHOUT_MATRIX:
+    if len(summary.axes) != 2 or not _is_plain_success(page_data):
         return False
     row_axis, column_axis = summary.axes
     if len(summary.cells) != len(row_axis.variants) * len(column_axis.variants):
         return False
     if min(len(row_axis.variants), len(column_axis.variants)) < 2:
-        return False
-    if is_narrowed(page_data) or select_drawn_cells(page_data) or summary.verdict != "holds" or has_failures(summary):
         return False
     return bool(summary.questions) and all(map(has_numeric_answer, summary.questions))
 

@@ -57,7 +57,7 @@ def build_short_reply(run: RunFacts, question: Question) -> Replied:
         answer=answer.localize(),
         is_lower_bound=reply.is_lower_bound,
         few_samples=reply.few_samples,
-        brief=build_brief_reply(reply, answer),
+        brief=build_brief_reply(reply, answer, run.scenario),
     )
     if reply.question.key.endswith(UNREFUSED_SUFFIX):  # runs with and without refusals answer the same question
         general = question_clause(reply.question.key.removesuffix(UNREFUSED_SUFFIX), **reply.question.arguments)

@@ -8,7 +8,6 @@ from ipchain.report.comparison.questions import split_off_reason
 from ipchain.report.comparison.summary import QuestionTold, ReplyInCell
 from ipchain.report.comparison.wording import describe_run_share
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.sentence import format_argument
 
 _MAX_ANSWERS_PER_CELL: Final = 3
 
@@ -48,7 +47,7 @@ def _list_notes(reply: ReplyInCell, words: Localizer, *, names_value: bool) -> I
     notes = [reason, *map(words.said, reply.brief.notes if reply.brief else ())]
     for note in filter(None, notes):
         text = words.say("compared.colon").join((value, note)) if names_value else note
-        yield format_argument(text, "capital", words.language)
+        yield words.say("compared.sentence", what=text)
 
 
 def _list_answers(counts: Counter[str], words: Localizer) -> list[str]:

@@ -23,6 +23,8 @@ from ipchain.report.terminal.checks import VERDICT_TONES
 from ipchain.sentences.translation import translate_text
 
 _MAX_UNASKED_GRIDS: Final = 3
+_DECIDED_BY_TIMING: Final = frozenset({"outcome", "decision", "always", "noticed"})
+"""The kinds of worded question to which another seed may well give another answer."""
 
 
 def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
@@ -47,9 +49,12 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
         if index in asked_series:
             yield from tables.format_main_metric(asked_series[index])
         else:
+            if question.kind in _DECIDED_BY_TIMING and len(summary.made_from.seeds) == 1 < len(summary.cells):
+                view.add_note(words.say("comparison-view.one-seed"))
             yield from _format_worded_answers(view, words.said(question.question), shorten_answers(question, words))
     if not summary.questions:
-        yield from _format_verdicts(view, is_needed=not main_series)
+        if not main_series:
+            yield from _format_verdicts(view)
         yield from _format_differing_outcomes(view)
     for series in main_series:
         yield from tables.format_main_metric(series)
@@ -103,12 +108,7 @@ def _format_worded_answers(view: ComparisonView, title: str, answers: ShortAnswe
     yield from view.take_notes()
 
 
-def _format_verdicts(view: ComparisonView, *, is_needed: bool) -> Iterator[Block]:
-    """Yield the verdict of each cell, if one has failed or no other table follows."""
-    has_failures = any(cell.verdict == "does-not-hold" for cell in view.summary.cells)
-    if not has_failures and not is_needed:
-        return
-
+def _format_verdicts(view: ComparisonView) -> Iterator[Block]:
     lines_by_cell: dict[str, list[Content]] = {}
     for name, cell in view.cells.items():
         if not cell.runs:

@@ -60,7 +60,7 @@ class Caveats:
         )
 
     def mark_timeouts(self) -> Content:
-        """Add the footnote on unequal timeouts, and return its mark. A grid has no column for them, so it lists them."""
+        """Add the footnote on unequal timeouts, and return its mark. For a grid, the note lists them."""
         view = self._view
         if view.grid.is_list:
             return view.add_footnote(view.words.say("comparison-view.timeouts-differ"))
@@ -88,15 +88,13 @@ class Caveats:
         summary = self._view.summary
         if not have_different_loads(summary.cells):
             return
-        rates = [cell.offered_load or 0 for cell in summary.cells if cell.runs]
-        span = format_span(min(rates), max(rates), "requests/s", self._view.words)
         yield ColumnNote(
-            self._view.words.say("compared.loads-differ-throughput", rates=span),
+            self._view.words.say("comparison-view.loads-differ-throughput"),
             lambda metric: metric.metric in THROUGHPUT_METRICS,
         )
         if all(axis.key != "load" for axis in summary.axes):
             yield ColumnNote(
-                self._view.words.say("compared.loads-differ", rates=span),
+                self._view.words.say("comparison-view.loads-differ"),
                 lambda metric: metric.metric not in THROUGHPUT_METRICS,
             )
 

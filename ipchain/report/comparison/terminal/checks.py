@@ -28,9 +28,10 @@ def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = Fal
     explained_cells: set[str] = set()
     consequences = []
     for check in sorted(view.summary.checks, key=lambda check: not check.needed):
-        failures = [result for result in check.cells if result.verdict == "does-not-hold"]
+        # A check that needs only some runs has one verdict for all cells, even for those in which it always held.
+        failures = [result for result in check.cells if result.verdict == "does-not-hold" and result.broke]
         untested = [result for result in check.cells if _is_untested(check, result)]
-        violations = [result for result in check.cells if check.kind == "violates" and result.verdict == "holds"]
+        violations = [result for result in check.cells if _is_expected_violation(check, result)]
         if is_quiet and not check.needed:
             continue
         if failures and check.built_in and not check.needed and _name_cells(failures) <= explained_cells:
@@ -58,7 +59,11 @@ def _is_untested(check: CheckTold, result: CheckInCell) -> bool:
     """Return whether runs left a check untested. Missing runs are reported once, and idle invariants not at all."""
     if result.verdict != "not-tested":
         return False
-    return bool(result.untested) or not (check.built_in or result.left_over)
+    return bool(result.untested) or not (check.built_in or result.left_over or result.held or result.broke)
+
+
+def _is_expected_violation(check: CheckTold, result: CheckInCell) -> bool:
+    return check.kind == "violates" and result.verdict == "holds" and result.held > 0
 
 
 def _format_verdict(label: str, tone: Tone) -> StyledText:
@@ -69,7 +74,8 @@ def _format_check(view: ComparisonView, check: CheckTold, results: Sequence[Chec
     """Yield the subject, the cells, and the values of the first such run. All `results` have the same verdict."""
     words = view.words
     verdict = results[0].verdict
-    example = view.page_data.examples.get(check.id, {}).get(results[0].cell) if verdict != "holds" else None
+    examples = view.page_data.violations if verdict == "holds" else view.page_data.examples
+    example = examples.get(check.id, {}).get(results[0].cell)
     label, tone = (
         ("VIOLATED", _VIOLATION_TONE) if verdict == "holds" else (VERDICT_LABELS[verdict], VERDICT_TONES[verdict])
     )
@@ -87,7 +93,7 @@ def _format_check(view: ComparisonView, check: CheckTold, results: Sequence[Chec
 
 
 def _list_values(view: ComparisonView, check: CheckTold, example: ExampleObservation | None) -> list[LabelledValue]:
-    """List the values of an example. For an expected violation, or a run of an earlier release, sentences stand in."""
+    """List the values of an example. For a run of an earlier release, sentences stand in."""
     if example and example.values:
         return label_values(example.values, view.words.language)
     requirement = (view.page_data.promised if check.built_in else view.page_data.required).get(check.id)
@@ -126,7 +132,9 @@ def _locate_check(check: CheckTold, path: str, view: ComparisonView) -> Content:
 def _describe_required_runs(check: CheckTold, view: ComparisonView) -> str:
     quota = check.runs.removeprefix("at least ")
     key = "comparison-view.in-share-of-runs" if quota.endswith("%") else "comparison-view.in-count-of-runs"
-    return view.words.say(key, runs=view.words.localize_units(quota))
+    held_count = sum(result.held for result in check.cells)
+    total = sum(view.cells[result.cell].runs for result in check.cells)
+    return view.words.say(key, runs=view.words.localize_units(quota), count=held_count, total=total)
 
 
 def _list_options(view: ComparisonView, results: Sequence[CheckInCell]) -> str:

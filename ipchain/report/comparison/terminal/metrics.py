@@ -213,7 +213,7 @@ class MetricTables:
 
     def _build_list(self, series: Series) -> TerminalTable:
         view = self._view
-        labels = _Column(TerminalColumn(view.grid.corner), {cell: view.grid.label_option(cell) for cell in view.cells})
+        labels = _Column(TerminalColumn(), {cell: view.grid.label_option(cell) for cell in view.cells})
         estimates: dict[str, Content] = {
             cell: StyledText(series.format_estimate(cell, self._words), "strong")
             if cell in series.values
@@ -334,7 +334,7 @@ class MetricTables:
         return column
 
     def _build_table_by_metric(self, properties: Sequence[_Property], cells: Sequence[str]) -> TerminalTable:
-        columns: list[list[Content]] = [[self._view.grid.corner, *(line.title for line in properties)]]
+        columns: list[list[Content]] = [["", *(line.title for line in properties)]]
         for cell in cells:
             label = self._view.grid.label_option(cell)
             columns.append(self._build_column(label, [(line, cell) for line in properties]))
@@ -344,7 +344,7 @@ class MetricTables:
         return _join_columns(columns)
 
     def _build_table_by_cell(self, properties: Sequence[_Property], cells: Sequence[str]) -> TerminalTable:
-        columns: list[list[Content]] = [[self._view.grid.corner, *map(self._view.grid.label_option, cells)]]
+        columns: list[list[Content]] = [["", *map(self._view.grid.label_option, cells)]]
         columns += (self._build_column(line.title, [(line, cell) for cell in cells]) for line in properties)
         return _join_columns(columns)
 
@@ -352,7 +352,7 @@ class MetricTables:
 def _join_columns(columns: Sequence[Sequence[Content]]) -> TerminalTable:
     """Build a table from columns that begin with their headings."""
     headings, *rows = zip(*columns, strict=True)
-    return TerminalTable([TerminalColumn(heading) for heading in headings], rows)
+    return TerminalTable([TerminalColumn(heading) for heading in headings], rows, gap=3)
 
 
 def _drop_empty(*columns: _Column) -> list[_Column]:

@@ -80,7 +80,9 @@ def read_metric(metric: FigureTold, words: Localizer) -> Series:
 
 def format_amount(value: float, unit: str, words: Localizer, *, has_zeros: bool = True) -> str:
     """Format an amount with three significant digits. With `has_zeros`, times keep theirs, so that they align."""
-    keeps_zeros = has_zeros and unit == "us" and value != 0
+    keeps_zeros = has_zeros and unit == "us"
+    if keeps_zeros and not value:
+        return words.localize_units("0 s")
     return _use_plain_spaces(format_localized_amount(value, unit, words, has_zeros=keeps_zeros))
 
 

@@ -1,5 +1,6 @@
 """What the parts of a comparison's terminal output share: its data, the arrangement of its cells, and its footnotes."""
 
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Final
 
@@ -21,6 +22,7 @@ from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 
 GAP: Final = "-"
+_COUNTED_HEADING: Final = re.compile(r"(\D+) ([^\W\d]+ \d.*)")
 _MARK_WIDTH: Final = len("[1]")
 
 
@@ -35,6 +37,12 @@ class ComparisonView:
         self.grid = OptionGrid(self.summary, self.words)
         self.cells = {cell.name: cell for cell in self.summary.cells}
         self.registers = find_register_states(self.summary)
+        self._failed_cells = {
+            result.cell
+            for check in self.summary.checks
+            for result in check.cells
+            if check.needed and result.verdict == "does-not-hold" and result.broke
+        }
         self._marks: dict[str, str] = {}
         self._footnote_count = 0
         self._unprinted_notes: list[str] = []
@@ -54,17 +62,20 @@ class ComparisonView:
             self._unprinted_notes.append(text)
 
     def take_notes(self) -> Iterator[Block]:
-        """Yield the notes that were added since the last call, the numbered ones first, and then a blank line."""
-        texts = sorted(dict.fromkeys(self._unprinted_notes), key=lambda text: not self._marks[text].startswith("["))
+        """Yield the notes that were added since the last call, and then a blank line."""
+        texts = sorted(dict.fromkeys(self._unprinted_notes), key=self._rank_note)
         self._unprinted_notes = []
-        if not texts:
-            return
-        width = max(_MARK_WIDTH, *(len(self._marks[text]) for text in texts))
         for text in texts:
             mark = self._marks[text]
             tone: Tone = "doubt" if mark.startswith(("[", "!")) else "faint"
-            yield HangingLine(StyledText(f"  {mark.center(width)} ", tone), text)
-        yield BLANK
+            yield HangingLine(StyledText(f"  {mark.center(_MARK_WIDTH)} " if mark else "  ", tone), text)
+        if texts:
+            yield BLANK
+
+    def _rank_note(self, text: str) -> tuple[bool, bool]:
+        """Put first the notes without a mark, and then the numbered ones."""
+        mark = self._marks[text]
+        return bool(mark), not mark.startswith("[")
 
     def list_problems(self, cell: str) -> list[StyledText]:
         """List what a reader of any value of this cell must know: a failed ledger or expectation, missing runs."""
@@ -72,7 +83,7 @@ class ComparisonView:
         problems = []
         if self.registers[cell] != "whole":
             problems.append(StyledText(self.registers[cell].upper(), "bad"))
-        elif result.verdict == "does-not-hold":
+        elif cell in self._failed_cells:
             problems.append(StyledText(VERDICT_LABELS[result.verdict], "bad"))
         if result.overload:
             problems.append(StyledText(self.words.say("comparison.register-overloaded"), "bad"))
@@ -100,7 +111,8 @@ class ComparisonView:
         """Build a table with these lines in each cell. A note on all of them needs no mark."""
         grid = self.grid
         row_labels: list[Content] = list(grid.row_labels)
-        headings: list[Content] = list(grid.headings or [corner])
+        common_words, short_headings = _split_off_common_words(grid.headings)
+        headings: list[Content] = list(short_headings or [corner])
         marks_by_cell: dict[str, list[Content]] = {cell: [] for cell in lines_by_cell}
         for note, cells in cells_by_note.items():
             if len(cells) == len(lines_by_cell):
@@ -123,8 +135,20 @@ class ComparisonView:
             return StackedLines([(first_line, *marks_by_cell[cell], *problems), *other_lines])
 
         rows = [[label, *map(format_cell, row)] for label, row in zip(row_labels, grid.rows, strict=True)]
-        corner = grid.corner if grid.is_list else " · ".join(filter(None, (corner, grid.corner)))
+        if grid.is_list:
+            corner = ""
+        elif common_words and corner:
+            corner = self.words.say("comparison-view.corner-with", corner=corner, words=common_words)
+        corner = corner or common_words
         return TerminalTable([TerminalColumn(heading) for heading in (corner, *headings)], rows, gap=3)
+
+
+def _split_off_common_words(headings: Sequence[str]) -> tuple[str, list[str]]:
+    """Shorten headings that count alike: `resale on day 1` and `resale on day 7` share `resale on`."""
+    matches = [match for match in map(_COUNTED_HEADING.fullmatch, headings) if match]
+    if len(matches) < len(headings) or len({match[1] for match in matches}) != 1:
+        return "", list(headings)
+    return matches[0][1], [match[2] for match in matches]
 
 
 def format_title(text: Content) -> HangingLine:

@@ -1,0 +1,68 @@
+"""Builds the first screen's grids of worded answers, with their grounds as footnotes, and states the facts."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from ipchain.report.comparison.data import ComparisonPageData
+from ipchain.report.comparison.metric_questions import has_numeric_answer
+from ipchain.report.comparison.option_grid import OptionGrid
+from ipchain.report.comparison.short_answers import shorten_answers
+from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold
+from ipchain.report.document.blocks import ComparisonGrid, GridCell, GridRow
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
+
+_MAX_FACTS: Final = 8
+
+
+def build_answer_grids(summary: ComparisonSummary, words: Localizer) -> Iterator[ComparisonGrid]:
+    """Yield a grid for each question, if the cells form a grid and all answers are in words."""
+    grid = OptionGrid(summary, words)
+    if grid.is_list or any(map(has_numeric_answer, summary.questions)):
+        return
+    for index, question in enumerate(summary.questions):
+        yield _build_grid(f"cells-{index + 1}" if index else "cells", question, grid, words)
+
+
+def _build_grid(table_id: str, question: QuestionTold, grid: OptionGrid, words: Localizer) -> ComparisonGrid:
+    answers = shorten_answers(question, words)
+    separator = words.say("comparison-view.separator")
+    texts = {cell: separator.join(lines) for cell, lines in answers.lines_by_cell.items()}
+    row_labels = list(grid.row_labels)
+    headings = list(grid.headings)
+
+    general_notes = []
+    footnotes: list[str] = []
+    for note, cells in answers.cells_by_note.items():
+        if len(cells) == len(texts):
+            general_notes.append(note)
+            continue
+        mark = f"\N{NO-BREAK SPACE}[{len(footnotes) + 1}]"
+        footnotes.append(f"{mark.lstrip()}\N{NO-BREAK SPACE}{note}")
+        places = grid.place_mark(cells)
+        for index in places.rows:
+            row_labels[index] += mark
+        for index in places.columns:
+            headings[index] += mark
+        for cell in places.cells:
+            texts[cell] += mark
+
+    def build_field(cell: str | None) -> GridCell:
+        if cell is None:
+            return GridCell(words.say("compared.not-run"))
+        return GridCell(texts.get(cell) or words.say("compared.not-asked"))
+
+    rows = [GridRow(label, list(map(build_field, row))) for label, row in zip(row_labels, grid.rows, strict=True)]
+    title = " · ".join(filter(None, (words.said(question.question), answers.heading.capitalize())))
+    return ComparisonGrid(table_id, title, headings, rows, words.sentences(*general_notes), footnotes)
+
+
+def describe_case_facts(page_data: ComparisonPageData, words: Localizer) -> str:
+    """State the facts of a legal question. Empty for other questions, and if the facts are too many for a remark."""
+    facts = [fact for fact in page_data.facts if fact.kind != "load"]
+    is_legal = any(question.kind in LEGAL_QUESTION_KINDS for question in page_data.summary.questions)
+    if not is_legal or not 0 < len(facts) <= _MAX_FACTS:
+        return ""
+    colon = words.say("compared.colon")
+    clauses = (colon.join(filter(None, (words.said(fact.when), words.said(fact.text)))) for fact in facts)
+    return words.say("comparison-view.facts-are", facts=words.say("comparison-view.separator").join(clauses))
