@@ -18,7 +18,6 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
-from ipchain.report.comparison.terminal import format_comparison_answer
 from ipchain.report.document.terminal import extract_plain_text
 from ipchain.report.terminal.answer import format_answers
 from ipchain.scenario.files import list_shipped_scenarios
@@ -36,10 +35,6 @@ def describe_run(scenario, language):
 def describe_comparison(scenario, language):
     comparison = compare(scenario, seeds=(1,), where=WorkerPool(1, None), reader=build_short_reply)
     summary = summarize_comparison(comparison)
-    if language == ENGLISH:
-        return [extract_plain_text(block).rstrip() for block in format_comparison_answer(summary)]
-
-    # The terminal shows a comparison only in English.
     answer = summary.answer
     rows = [(sentence,) for sentence in answer.sentences]
     if answer.table:

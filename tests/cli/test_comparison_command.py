@@ -74,7 +74,7 @@ def files(folder):
 def test_a_comparison_is_run_judged_shown_and_filed(here):
     said = run(here, "compared.ipchain.yaml")
     assert said.code == 0, said
-    assert "2 cells · 3 seeds · 6 runs" in said.out
+    assert wording("comparison.size", options=2, seeds=3) in said.out
     assert said.out.count(said.out[:50]) == 1
     assert re.search(r"HOLDS +near +3 of 3 .* baseline", said.out)
     assert "minus near" not in said.out
@@ -118,9 +118,9 @@ def test_two_comparisons_leave_equal_bytes_and_the_second_says_so(here):
 @pytest.mark.slow
 def test_the_second_time_nothing_is_played(here):
     run(here, "compared.ipchain.yaml", "--seeds", "1-2", "-q")
-    assert "executed  2 runs in" in run(here, "compared.ipchain.yaml").out
+    assert "Executed 2 runs in" in run(here, "compared.ipchain.yaml").out
     third = run(here, "compared.ipchain.yaml").out
-    assert "executed  0 runs in" in third
+    assert "Executed 0 runs in" in third
     assert "6 from the cache" in third
     assert not (here / "runs/compared-2").exists(), "a slice is replaced by the whole"
 
@@ -324,7 +324,7 @@ def test_130_interrupted_and_gone_on_with_it_leaves_the_same_files(here, whole, 
             running.communicate()
     assert running.returncode == 130, (out, err)
     assert "Traceback" not in err
-    assert wording("terminal.comparison-interrupted") in out
+    assert wording("comparison-view.interrupted") in out
     stopped = json.loads((here / "runs/slow/summary.json").read_text())
     assert stopped["ended"] == "interrupted"
     assert 0 < stopped["runs"] < 12

@@ -1,6 +1,8 @@
 """A comparison that fills every section, run once for all tests of its page."""
 
 from functools import cache
+from io import StringIO
+from pathlib import Path
 
 from msgspec.structs import replace
 
@@ -10,6 +12,10 @@ from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.comparison.questions import build_short_reply
+from ipchain.report.comparison.terminal.details import format_all_results, format_statistics
+from ipchain.report.comparison.terminal.output import format_comparison, format_verdict
+from ipchain.report.comparison.terminal.view import ComparisonView
+from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.scenario.loader import parse
 
 COMPARED = """\
@@ -93,6 +99,21 @@ def shown(text=COMPARED, seeds=None):
 @cache
 def html(language="en", text=COMPARED, seeds=None):
     return render_comparison_page(shown(text, seeds), language)
+
+
+def render_lines(blocks, width=400):
+    stream = StringIO()
+    TerminalRenderer(stream, colour=False, width=width).print_blocks(blocks)
+    return stream.getvalue().splitlines()
+
+
+def print_comparison(page_data, *, verbose=0, width=400, language="en"):
+    """Return the lines of the terminal, from the title to the verdict."""
+    view = ComparisonView(page_data, language, width)
+    blocks = list(format_comparison(view, "story.ipchain.yaml", verbose=verbose))
+    if verbose:
+        blocks += (*format_all_results(view), *format_statistics(view))
+    return render_lines((*blocks, format_verdict(view, Path("runs/x"))), width)
 
 
 def summarize_planted(metrics, find_value, seeds=1):

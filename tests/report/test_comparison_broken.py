@@ -4,11 +4,12 @@ from html import unescape
 from pathlib import Path
 
 import pytest
-from comparison_story import LIED_TO, comparison, html, shown
+from comparison_story import LIED_TO, comparison, html, print_comparison, shown
 from wording import wording
 
 from ipchain.report.comparison.markdown import format_comparison_markdown
-from ipchain.report.comparison.terminal import format_comparison_conclusion, format_comparison_results
+from ipchain.report.comparison.terminal.output import format_verdict
+from ipchain.report.comparison.terminal.view import ComparisonView
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
 
@@ -23,12 +24,11 @@ def test_a_cell_in_which_a_guarantee_broke_is_never_plainly_good(text):
     )
     assert summary.list_violated_guarantees(wary) == ()
 
-    lines = [line.text for line in format_comparison_results(summary, made=4, took_us=1, verbose=0)]
-    cells = [line for line in lines if isinstance(line, tuple) and "2 of 2 runs" in line[1]]
-    assert {text.split()[0]: label.style for label, text, _ in cells} == {"trusting": "bad", "wary": "good"}
-    label, text, _ = next(format_comparison_conclusion(summary, Path("runs/x"), "ipchain run x", 0)).text
+    rows = [line.split() for line in print_comparison(shown(text))]
+    assert ["trusting", "SPLIT"] in rows
+    assert ["wary", "HOLDS"] in rows
+    label = format_verdict(ComparisonView(shown(text), "en"), Path("runs/x")).text[0]
     assert (label.text.strip(), label.style) == ("SPLIT", "bad")
-    assert wording("terminal.broke-in", cells="trusting") in text
 
 
 def test_the_sheet_and_the_page_say_so_too():

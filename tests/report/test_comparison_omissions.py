@@ -5,13 +5,13 @@ was not tested.
 from xml.etree import ElementTree as ET
 
 import pytest
-from comparison_story import LIED_TO, comparison, shown, summarize_planted
+from comparison_story import LIED_TO, comparison, render_lines, shown, summarize_planted
 from wording import wording
 
 from ipchain.report.comparison.junit import format_comparison_junit
-from ipchain.report.comparison.terminal import format_unmet_checks
+from ipchain.report.comparison.terminal.checks import format_unmet_checks
+from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.comparison.wording import list_assumptions
-from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.scenario.sections.comparison import Compared
 
 pytestmark = pytest.mark.slow
@@ -67,15 +67,12 @@ def test_junit_gives_the_reason_that_a_single_run_gives_for_an_untested_check():
         assert skipped.get("message") == f"not tested: seed 1: {first_run.find_check_result(check_id).observed}"
 
 
-def test_the_unmet_checks_are_the_required_ones_that_did_not_hold_with_their_reasons(tmp_path):
-    summary = shown().summary
-    with (tmp_path / "out").open("w", encoding="utf-8") as stream:
-        TerminalRenderer(stream, colour=False).print_blocks(format_unmet_checks(summary))
-    output = (tmp_path / "out").read_text(encoding="utf-8")
+def test_the_unmet_checks_are_the_required_ones_that_did_not_hold_with_their_reasons():
+    view = ComparisonView(shown(), "en")
+    output = "\n".join(render_lines(format_unmet_checks(view, "story.ipchain.yaml", is_quiet=True)))
 
-    (failed_check,) = [check for check in summary.checks if check.id == "qqraftonly"]
-    assert failed_check.id in output
-    assert failed_check.cells[0].example in output
+    values = shown().examples["qqraftonly"]["qqraft+near"].values
+    assert all(text in output for text in ("qqraftonly", values.expected.en, values.observed.en))
     assert not [check_id for check_id in ("qqledger", "qqnever", "certificates-verify") if check_id in output]
 
 

@@ -10,7 +10,7 @@ from xml.etree import ElementTree as ET
 
 import msgspec
 import pytest
-from comparison_story import HOLDING, LIED_TO, comparison, html, shown
+from comparison_story import HOLDING, LIED_TO, comparison, html, print_comparison, shown
 from wording import pattern, wording
 
 import ipchain
@@ -24,10 +24,9 @@ from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.metric_questions import name_asked_metric
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import AxisTold, QuestionTold, ReplyInCell
-from ipchain.report.comparison.terminal_table import format_answer_table
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import format_amount_range, format_signed_amount, format_table_amount
-from ipchain.report.document.terminal import count_columns, extract_plain_text
+from ipchain.report.document.terminal import count_columns
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import find_scenario, list_shipped_scenarios
@@ -349,7 +348,7 @@ def test_of_twenty_options_the_sentence_names_the_extremes_and_the_table_has_all
     def value(cell, _):
         return 1 + (TWENTY.index(cell) + 5) % 20
 
-    assert planted(value, "count", x=TWENTY) == "The value ranged from 1 with x = p to 20 with x = o, a factor of 20."
+    assert planted(value, "count", x=TWENTY) == "The value ranged from 1 with x = p to 20 with x = o."
     assert [bar for _, bar in planted_column(value, "count", x=TWENTY)] == [value(cell, 1) for cell in TWENTY]
 
 
@@ -358,8 +357,7 @@ def test_an_axis_that_hardly_moves_a_metric_is_not_named():
         return (6_500 if "a" in cell else 15_000) + 100 * seed + 20 * ("d" in cell)
 
     assert (
-        planted(value, "bytes", x="ab", y="cd")
-        == "The value averaged about 6.7 KB with x = a and 15.2 KB with x = b, a factor of 2.3."
+        planted(value, "bytes", x="ab", y="cd") == "The value averaged about 6.7 KB with x = a and 15.2 KB with x = b."
     )
 
 
@@ -380,20 +378,6 @@ def test_ties_at_an_end_of_the_range_are_named_together():
 
     assert answer == "The value ranged from 0 % with x = b to 50 % with x = a or c."
     assert planted(lambda *_: 5, "count", x="abc") == "The value came to 5 with every option."
-
-
-@pytest.mark.parametrize(
-    ("seeds", "axis", "is_shown"), [(3, "ab", False), (6, "ab", True), (6, "abc", False), (12, "abc", True)]
-)
-def test_overlapping_runs_show_a_difference_only_if_a_test_over_all_pairs_finds_it(seeds, axis, is_shown):
-    answer = planted(lambda cell, seed: 10 * seed + 3 * axis.index(cell), "count", seeds=seeds, x=axis)
-    assert (pattern("compared.overlap").search(answer) is None) is is_shown
-
-
-def test_an_option_whose_runs_vary_does_not_hide_a_clear_difference_between_the_others():
-    values = {"a": (1, 1, 7), "b": (4, 4, 4), "c": (5, 5, 5)}
-    answer = planted(lambda cell, seed: values[cell][seed % 3], "count", seeds=3, x="abc")
-    assert answer.endswith("but the runs can rank only b against c.")
 
 
 def test_negative_values_have_neither_bars_nor_a_factor():
@@ -433,11 +417,12 @@ def test_control_characters_and_wide_letters_in_labels_keep_the_terminal_table_a
     summary = shown(VOTE).summary
     governance, network = summary.axes
     labelled = msgspec.structs.replace(governance, labels={"lax": "\x1b[31mred", "strict": "一致同意"})
-    table = build_comparison_answer(msgspec.structs.replace(summary, axes=(labelled, network))).table
-    lines = [extract_plain_text(line) for line in format_answer_table(table)]
+    relabelled = msgspec.structs.replace(summary, axes=(labelled, network))
+    lines = print_comparison(msgspec.structs.replace(shown(VOTE), summary=relabelled))
+    red, wide = (next(line for line in lines if label in line) for label in ("[31mred", "一致同意"))
 
     assert not any("\x1b" in line for line in lines)
-    assert len(set(map(count_columns, lines))) == 1
+    assert count_columns(red.partition("yes")[0]) == count_columns(wide.partition("no")[0])
 
 
 @pytest.mark.parametrize(

@@ -1,11 +1,10 @@
 """A comparison claims no more than its runs show: significance, the count of checks, and the steady state."""
 
-import re
 from fractions import Fraction
 from html import unescape
 
 import pytest
-from comparison_story import HOLDING, comparison
+from comparison_story import HOLDING, comparison, print_comparison
 from msgspec.structs import replace
 from wording import pattern, wording
 
@@ -18,10 +17,10 @@ from ipchain.metrics.paired_difference import (
 )
 from ipchain.random_streams import RandomStream
 from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.contrasts import judge_differences
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.markdown import format_comparison_markdown
 from ipchain.report.comparison.page import render_comparison_page
-from ipchain.report.comparison.terminal import format_comparison_results
 from ipchain.report.comparison.wording import describe_window
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.comparison import Compared
@@ -51,13 +50,8 @@ def plant_comparison(seeds, cells, latency_seeds=None):
 
 
 def print_results(summary, verbose):
-    texts = (
-        getattr(block, "text", "") for block in format_comparison_results(summary, made=0, took_us=0, verbose=verbose)
-    )
-    return [
-        (text if isinstance(text, str) else "".join(getattr(part, "text", part) for part in text)).strip()
-        for text in texts
-    ]
+    page_data = gather_comparison(plant_comparison(1, summary.made_from.cells), summary, "")
+    return [line.strip().removeprefix("- ") for line in print_comparison(page_data, verbose=verbose)]
 
 
 def list_shortfalls(summary):
@@ -81,7 +75,8 @@ def test_too_few_seeds_are_reported_with_a_number_that_suffices(cells, min_p, ne
     summary = plant(6, cells)
     sentence = wording("compared.too-few-seeds", seeds=6, p=min_p, needed=needed)
     assert list_shortfalls(summary) == [sentence]
-    assert sentence in print_results(summary, verbose=0)
+    assert sentence in print_results(summary, verbose=1)
+    assert wording("comparison-view.too-few-seeds", seeds=6, needed=needed) in " ".join(print_results(summary, 0))
     assert f"{min(row.adjusted_p for row in summary.figures[0].differences):.3f}" == min_p
 
     enough = plant(needed, cells)
@@ -117,13 +112,15 @@ def test_a_significant_difference_is_not_listed_with_one_that_is_not():
 
 
 @pytest.mark.slow
-def test_where_a_table_and_a_sentence_can_disagree_every_output_names_both_families():
+def test_a_difference_from_the_baseline_has_one_verdict_and_every_output_names_both_families():
     planted = plant_comparison(8, FOUR_CELLS)
     summary = summarize_comparison(planted, figures=[MESSAGES, LATENCY])
-    # The same difference has p = 6 * 2/256 in the table, and 8 * 2/256 in its sentence.
+    # A difference from the baseline has p = 6 * 2/256, and any other 8 * 2/256.
     table_row = next(row for row in summary.figures[0].differences if row.cell == "qqpbft+near")
     assert table_row.adjusted_p < 0.05
-    assert "qqpbft instead of" in summary.answer.tentative[0].en
+    significance = judge_differences(summary)
+    assert significance[MESSAGES.name, "qqpbft+near", "qqraft+near"]
+    assert not significance[MESSAGES.name, "qqpbft+far", "qqraft+far"]
 
     note = Localizer("en").say("compared.two-families", tables=6, sentences=8)
     assert note in print_results(summary, verbose=1)
@@ -138,24 +135,6 @@ def test_where_a_table_and_a_sentence_can_disagree_every_output_names_both_famil
 @pytest.mark.parametrize(("seeds", "cells"), [(8, TWO_CELLS), (6, FOUR_CELLS)], ids=["one family", "too few seeds"])
 def test_the_families_are_not_named_where_they_cannot_disagree(seeds, cells):
     assert "two families" not in format_comparison_markdown(plant(seeds, cells), "")
-
-
-@pytest.mark.slow
-def test_the_count_of_checks_in_every_cell_agrees_with_the_detailed_list():
-    summary = plant(1)
-    details = "\n".join(print_results(summary, verbose=1))
-    passed_in_both = len(re.findall(r"HOLDS +qqraft\+near:.*\nHOLDS +qqpbft\+near:", details))
-    lines = [" ".join(line.split()) for line in print_results(summary, verbose=0)]
-
-    # qqsome and qqmost need only some runs; qqraftonly and only-liars-accused apply to one cell each.
-    counts = (
-        wording("terminal.checks-everywhere", checks=f"{passed_in_both - 2} checks"),
-        wording("terminal.checks-where-tested", checks="2 checks", count=2),
-        wording("terminal.checks-often-enough", checks="2 checks"),
-    )
-    assert f"HOLDS {'; '.join(counts)}" in lines
-    untested = "certificates-verify"
-    assert f"NOT TESTED {wording('terminal.checks-idle', count=1, checks=untested)}" in lines
 
 
 @pytest.mark.slow

@@ -20,8 +20,8 @@ from ipchain.report.comparison.leading import choose_leading_estimator
 from ipchain.report.comparison.markdown import format_comparison_markdown
 from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
 from ipchain.report.comparison.summary import ComparisonSummary, OutlyingRun
-from ipchain.report.comparison.terminal import format_metric_tables
-from ipchain.report.document.blocks import Table
+from ipchain.report.comparison.terminal.details import format_metric_tables
+from ipchain.report.document.blocks import TerminalTable
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 ASKING = f"{HOLDING}ask: {{metric: time_to_final}}\n"
@@ -170,8 +170,8 @@ def test_an_outlier_of_a_latency_that_is_both_asked_and_compared_is_named_once()
 def test_terminal_and_markdown_put_the_interval_after_the_median_and_forecast_no_runs_for_it():
     summary = summarize_comparison(plant(double_under_pbft))
     blocks = format_metric_tables(summary.figures[:1], summary.baseline, summary.confidence)
-    table = next(block for block in blocks if isinstance(block, Table))
-    assert table.headings[2:5] == ("median", "95 % interval", "mean")
+    table = next(block for block in blocks if isinstance(block, TerminalTable))
+    assert [column.heading for column in table.columns[2:5]] == ["median", "95 % interval", "mean"]
     assert table.rows[0][2:5] == ("1.05 s", "1 to 1.1 s", "1.2 s")
 
     sections = normalize(format_comparison_markdown(summary, "")).replace("\\", "").split("\n## ")

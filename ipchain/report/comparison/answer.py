@@ -20,6 +20,7 @@ from ipchain.report.comparison.contrasts import (
     find_contrasts,
     find_differing_outcomes,
     find_seed_shortfall,
+    judge_differences,
 )
 from ipchain.report.comparison.limits import LimitWriter
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
@@ -393,6 +394,9 @@ class _AnswerWriter:
             yield self._say("compared.one-seed") if min_runs == 1 else self._say("compared.seeds-agree", runs=min_runs)
         elif min_runs == 1:
             yield self._say("compared.simulated-once")
+        elif any(tests := judge_differences(self._summary).values()):  # the test has allowed for the few seeds
+            if not all(tests):
+                yield self._say("compared.doubt")
         else:
             yield self._say("compared.few-seeds", runs=min_runs)
 

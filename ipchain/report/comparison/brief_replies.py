@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from ipchain.answers.assumed import find_unmarked_clause
-from ipchain.answers.model import JurisdictionTable, JurisdictionAnswer, QuestionReply
+from ipchain.answers.model import JurisdictionAnswer, JurisdictionTable, QuestionReply
 from ipchain.experiment.comparisons.finished_runs import BriefReply
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.completing.assumption_names import assumed_clause

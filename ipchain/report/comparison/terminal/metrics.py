@@ -306,7 +306,8 @@ class MetricTables:
             yield build_property(self._say("comparison-view.committed"), counts)
 
         is_timeout_relevant = any(self.caveats.is_set_by_timeouts(series.compared) for series in self._all_series)
-        if not self._has_shown_timeouts and (is_timeout_relevant or self.caveats.have_timeouts_mattered()):
+        is_timeout_relevant |= bool(self._all_series) and self.caveats.have_timeouts_mattered()
+        if is_timeout_relevant and not self._has_shown_timeouts:
             title = (self._say("comparison.head-timeout"), self.caveats.mark_timeouts())
             yield build_property(title, {cell: self.caveats.format_timeout(cell) for cell in view.cells})
 
