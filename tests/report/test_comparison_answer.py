@@ -270,13 +270,10 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
 
     assert main(["run", "quorum.ipchain.yaml", "--jobs", "1"]) == 0
     lines = capsys.readouterr().out.splitlines()
-    assert (lines[0].startswith(said), lines[-1].split()[0]) == (True, "STALLED")
-    assert [line.split()[0] for line in lines if " 2 of 2 runs" in line and said not in line] == [
-        "HOLDS",
-        "STALLED",
-        "HOLDS",
-    ]
-    assert not any("cells hold" in line for line in lines)
+    assert (said in lines[-1], lines[-1].split()[0]) == (True, "STALLED")
+    verdicts = dict(line.split() for line in lines if re.fullmatch(r" +\w+ +[A-Z]+", line))
+    assert verdicts == {"minority": "HOLDS", "majority": "STALLED", "passing": "HOLDS"}
+    assert not any("options hold" in line for line in lines)
     assert json.loads((tmp_path / "runs/quorum/summary.json").read_text())["answer"]["register"] == "stalled"
 
     main(["compare", "runs/quorum"])

@@ -47,14 +47,15 @@ steps:
   - {at: 2026-01-05, register: {right: nova, kind: trade-mark, at_office: US, words: NOVA, owner: Ann}}
   - {extend: {right: nova, at_office: US, to: [EM], route: direct}}
   - {at: 2026-09-01, label: qqsale, assign: {right: nova, at_office: US, from: Ann, to: Bob}}
+  - {at: 2026-09-04, assign: {right: nova, at_office: EM, from: Ann, to: Cy, territory: [EM]}}
 ask:
-  owner: {right: nova, at_office: EM, as_of: 2026-09-05}
+  owner: {right: nova, at_office: EM, as_of: 2026-12-01}
 """
 
 
 def plant_downtime(find_value, seeds):
     """Return the page data of runs under Raft and PBFT that are asked for their downtime, and have this one."""
-    real = comparison(HOLDING)
+    real = comparison(HOLDING, (1,))
     question = LocalizedText("How long?")
     runs = []
     for run in (run for run in real.runs if run.seed == 1):
@@ -63,7 +64,8 @@ def plant_downtime(find_value, seeds):
             reply = Replied(kind="metric", slots={"name": "downtime"}, question=question, value=value, answer=question)
             runs.append(replace(run, seed=seed, figures={DOWNTIME.name: str(value)}, replies=(reply,)))
     planted = rebuild_comparison(
-        real.scenario, runs, cells=ONE_AXIS, seeds=range(1, seeds + 1), signatures="ideal", strict=False, ended="completed"
+        real.scenario, runs, cells=ONE_AXIS, seeds=range(1, seeds + 1), signatures="ideal", strict=False,
+        ended="completed",
     )  # fmt: skip
     return gather_comparison(planted, summarize_comparison(planted, figures=[DOWNTIME]), "")
 
@@ -112,13 +114,13 @@ def test_a_plot_puts_the_estimate_and_the_range_on_a_scale_from_zero():
 @pytest.mark.slow
 @pytest.mark.parametrize(("language", "verbose"), [("en", 0), ("en", 1), ("zh", 0)])
 def test_no_line_is_wider_than_the_terminal(language, verbose):
-    lines = print_comparison(shown(COMPARED), verbose=verbose, width=80, language=language)
+    lines = print_comparison(shown(COMPARED, (1,)), verbose=verbose, width=80, language=language)
     assert max(map(count_columns, lines)) <= 80
 
 
 @pytest.mark.slow
 def test_a_failure_appears_once_with_its_options_and_values():
-    lines = print_comparison(shown(COMPARED))
+    lines = print_comparison(shown(COMPARED, (1,)))
     (index,) = [index for index, line in enumerate(lines) if "qqraftonly" in line]
     labels = [line.split()[0] for line in lines[index : index + 4]]
 
@@ -134,7 +136,7 @@ def test_a_legal_grid_has_names_gaps_the_ground_and_the_assumption_in_terminal_a
     first_screen = unescape(render_comparison_page(page_data, "en").decode()).partition('<div id="details"')[0]
 
     assert find_row(lines, "trial = one-office")[-1] == "-"
-    assert find_row(lines, "trial = separate").count("Ann") == 2
+    assert find_row(lines, "trial = separate").count("Cy") == 2
     assert find_row(lines, "trial = one-entry").count("Bob") == 2
     for output in ("\n".join(lines), first_screen):
         assert all(text in output for text in ("qqsale", "1 Sep 2026", "Art. 27(1)", "10 days"))
@@ -144,7 +146,7 @@ def test_a_legal_grid_has_names_gaps_the_ground_and_the_assumption_in_terminal_a
 @cache
 def arrange(*cells):
     """Arrange cells whose names have one letter for each axis."""
-    real = shown(HOLDING).summary
+    real = shown(HOLDING, (1,)).summary
     keys = "xyz"[: len(cells[0])]
     axes = tuple(AxisTold(key, tuple(dict.fromkeys(cell[i] for cell in cells))) for i, key in enumerate(keys))
     results = tuple(replace(real.cells[0], name=cell, choice=dict(zip(keys, cell, strict=True))) for cell in cells)

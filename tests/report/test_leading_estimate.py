@@ -21,7 +21,7 @@ from ipchain.report.comparison.markdown import format_comparison_markdown
 from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
 from ipchain.report.comparison.summary import ComparisonSummary, OutlyingRun
 from ipchain.report.comparison.terminal.details import format_metric_tables
-from ipchain.report.document.blocks import TerminalTable
+from ipchain.report.document.blocks import Table, TerminalTable
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 
 ASKING = f"{HOLDING}ask: {{metric: time_to_final}}\n"
@@ -140,9 +140,9 @@ def test_a_change_that_the_median_hides_is_given_as_that_of_the_mean():
 
 
 @pytest.mark.slow
-def test_medians_with_disjoint_intervals_differ_although_an_outlier_reverses_the_means():
+def test_medians_with_disjoint_intervals_are_not_called_significant_if_an_outlier_masks_them_from_the_test():
     answer = summarize_comparison(plant(mask_by_one_run, ASKING)).answer
-    assert answer.sentences[1].en.endswith(wording("compared.factor", what="", ratio=2) + ".")
+    assert answer.sentences[1].en.endswith(wording("compared.none-significant", what="") + ".")
     (difference,) = answer.tentative
     change = wording("compared.times", figure=LATENCY_NAME, ratio=2)
     assert wording("compared.median-over-runs", what=change) in difference.en
@@ -155,7 +155,7 @@ def test_a_question_is_answered_with_the_medians_of_its_column():
     assert [normalize(row.fields[0].text.en) for row in summary.answer.table.rows] == ["1.05 s", "2.1 s"]
     assert "1.05 s" in sentence
     assert "2.1 s" in sentence
-    assert wording("compared.factor", what=wording("compared.median-over-runs", what=""), ratio=2) in sentence
+    assert sentence.endswith(wording("compared.median-over-runs", what="") + ".")  # not compared, so not tested
     assert summary.answer.table.note.en == wording("compared.medians")
     assert sum("seed 9" in caveat.en for caveat in summary.answer.unknown) == 1
 

@@ -88,4 +88,7 @@ def _list_notes(table: JurisdictionTable, words: Localizer) -> Iterator[str]:
             ground = words.say(
                 "compared.filtered", figure=ground, filters=words.say("comparison-view.separator").join(sources)
             )
-        yield words.say("comparison-view.ground", ground=prefix + ground)
+        if has_several_offices:
+            yield words.say("comparison-view.ground-at", office=row.office, ground=ground)
+        else:
+            yield words.say("comparison-view.ground", ground=ground)

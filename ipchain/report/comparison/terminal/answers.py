@@ -73,6 +73,8 @@ def _select_metrics(view: ComparisonView, *, verbose: int) -> tuple[list[FigureT
         return [], []
     metrics = select_measured_metrics(select_unasked_metrics(summary)) if verbose else select_page_metrics(summary)
     listed_metrics = select_listed_metrics(summary)
+    if summary.questions and not verbose and all(cell.offered_load is None for cell in summary.cells):
+        metrics = [metric for metric in metrics if metric in listed_metrics]  # the default metrics are about load
     metrics.sort(key=lambda metric: metric not in listed_metrics)
 
     if view.grid.is_list:

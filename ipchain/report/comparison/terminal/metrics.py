@@ -16,9 +16,12 @@ from ipchain.report.comparison.terminal.view import ComparisonView, format_title
 from ipchain.report.comparison.wording import format_factor, format_per_cent
 from ipchain.report.document.blocks import Block, Content, StackedLines, StyledText, TerminalColumn, TerminalTable
 from ipchain.report.document.terminal import BLANK, count_columns, extract_plain_text
+from ipchain.scenario.sections.comparison import Compared
 
 _NOT_SIGNIFICANT: Final = "~"
 _NOT_KNOWN: Final = "?"
+
+_MEAN_THROUGHPUT: Final = Compared("throughput", "mean")
 
 _MIN_PLOT_WIDTH: Final = 14
 _MAX_PLOT_WIDTH: Final = 42
@@ -184,7 +187,7 @@ class MetricTables:
         estimates = series.figure.cells if series.figure else ()
         if undecided := sum(estimate.undecided for estimate in estimates if estimate.cell == cell):
             remarks.append(self._say("comparison-view.undecided", count=undecided))
-        if series.compared.name == "throughput.mean" and result.offered_load is not None:
+        if series.compared == _MEAN_THROUGHPUT and result.offered_load is not None:
             rate = format_amount(result.offered_load, "requests/s", self._words)
             remarks.append(self._say("comparison-view.offered", rate=rate))
         return remarks

@@ -93,7 +93,10 @@ def _format_facts(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
         (StyledText(view.words.said(fact.when), _FACT_TONES.get(fact.kind, "faint")), view.words.said(fact.text))
         for fact in map(facts.__getitem__, indices)
     ]
-    yield TerminalTable([TerminalColumn(), TerminalColumn()], rows)
+    if any(facts[index].when.en for index in indices):
+        yield TerminalTable([TerminalColumn(), TerminalColumn()], rows)
+    else:
+        yield from (HangingLine("  ", text) for _, text in rows)
     yield BLANK
 
 
