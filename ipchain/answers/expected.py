@@ -10,7 +10,7 @@ from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.expectations import decides_verdict, expects_no_commit
 from ipchain.scenario.terms import find_check_term
 from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause, question_clause
-from ipchain.sentences.sentence import Sentence
+from ipchain.sentences.sentence import Section, Sentence
 from ipchain.vocabulary import to_name
 
 
@@ -21,7 +21,7 @@ def summarise_expectations(run: RunFacts, register: RegisterState) -> Sentence:
     switched_off = scenario.switched_off
     is_any_resumed = scenario.resumes_expectations and bool(scenario.expect)
     if switched_off and not is_any_resumed:
-        switches = join_with_and(make_literal_clause(translate_setting(switch, to_name)) for switch in switched_off)
+        switches = _name_switches(switched_off)
         counts = join_clauses(_describe_counts(run, []))
         return answer_clause("expected-rest", switches=switches, count=len(switched_off), counts=counts)
 
@@ -68,11 +68,29 @@ def _describe_counts(run: RunFacts, expectations: list[Verdict]) -> Iterator[Sen
     if untested_names and not unmet and result.ended == "completed":
         yield answer_clause("count-untested", checks=_name_checks(untested_names))
 
-    if result.passing_under_older_law:  # these checks hold under an earlier edition of the law
-        checks = _name_checks(result.passing_under_older_law)
-        yield answer_clause(
-            "count-held-before", checks=checks, count=len(result.passing_under_older_law), law=result.older_law_edition
-        )
+    yield from _describe_older_law(run)
+
+
+def list_expectation_remarks(run: RunFacts) -> Iterator[Sentence]:
+    """Say which expectations are suspended, and which hold only under an earlier edition of the law."""
+    scenario = run.scenario
+    switched_off = scenario.switched_off
+    if switched_off and not (scenario.resumes_expectations and scenario.expect):
+        yield Section("run-view")("all-suspended", switches=_name_switches(switched_off), count=len(switched_off))
+    elif scenario.suspended_ids:
+        yield question_clause("checks-suspended", checks=_name_checks(scenario.suspended_ids))
+    yield from _describe_older_law(run)
+
+
+def _describe_older_law(run: RunFacts) -> Iterator[Sentence]:
+    check_ids = run.result.passing_under_older_law
+    if check_ids:
+        edition = run.result.older_law_edition
+        yield answer_clause("count-held-before", checks=_name_checks(check_ids), count=len(check_ids), law=edition)
+
+
+def _name_switches(switches: Iterable[str]) -> Sentence:
+    return join_with_and(make_literal_clause(translate_setting(switch, to_name)) for switch in switches)
 
 
 def _was_stall_expected(run: RunFacts) -> bool:

@@ -3,32 +3,40 @@
 import shlex
 import shutil
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import build_labelled_line
+from ipchain.report.document.terminal import build_labelled_line, count_columns
+from ipchain.report.terminal.verdict import LABEL_WIDTH
 from ipchain.scenario.model import Scenario
+from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section
 
-say: Final = Section("terminal")
+say: Final = Section("run-view")
 
 DEMO_TAG: Final = "demo"
 """A simulated run of a scenario with this tag ends with the suggestions."""
 
 
-def offer_next_steps(scenario: Scenario, name_or_path: str) -> Iterator[Paragraph]:
-    """Offer the same file on live nodes, and a comparison of protocols; nothing for an ordinary scenario."""
+def list_next_steps(scenario: Scenario, name_or_path: str) -> dict[str, str]:
+    """List the commands to suggest, by the key of their label. An ordinary scenario has none."""
     if DEMO_TAG not in scenario.tags:
-        return
-    offers = {
-        say("next-live"): (name_or_path, "--signatures", "ed25519", "--transport", "memory"),
-        say("next-comparison"): ("crash-recovery", "--where", "offices=4", "--seeds", "1-6"),
+        return {}
+    arguments_by_key = {
+        "next-live": (name_or_path, "--signatures", "ed25519", "--transport", "memory"),
+        # With fewer than nine seeds, no difference in this comparison can pass the adjusted test.
+        "next-comparison": ("crash-recovery", "--where", "offices=4", "--seeds", "1-9"),
     }
-    width = max(map(len, offers))
-    for label, arguments in offers.items():
-        yield build_labelled_line(f"  {label:<{width}} ", "strong", shlex.join((_find_program(), "run", *arguments)))
+    return {key: shlex.join((_find_program(), "run", *arguments)) for key, arguments in arguments_by_key.items()}
+
+
+def format_next_steps(commands: Mapping[str, str], language: Language) -> Iterator[Paragraph]:
+    """Format the commands in line with `Reproduce:`."""
+    for key, command in commands.items():
+        label = say(key).text(language)
+        yield build_labelled_line(f"  {label}{' ' * (LABEL_WIDTH - count_columns(label))} ", "faint", command)
 
 
 def _find_program() -> str:

@@ -2,15 +2,14 @@
 
 import os
 import sys
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
-from dataclasses import replace
 from math import ceil
 from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.next_steps import offer_next_steps
+from ipchain.cli.next_steps import format_next_steps, list_next_steps
 from ipchain.cli.options import OutputOptions
 from ipchain.cli.play import FinishedRun, RunBatch, RunSettings, is_ci
 from ipchain.experiment.plan import Plan, PlannedRun
@@ -24,7 +23,7 @@ from ipchain.report.github import is_github_actions, list_annotations
 from ipchain.report.summary import combine_summaries
 from ipchain.report.terminal.batch import format_quiet_run, format_run_in_batch
 from ipchain.report.terminal.printable import PrintableRun
-from ipchain.report.terminal.run import format_conclusion, format_run_header, format_single_run
+from ipchain.report.terminal.run import format_conclusion, format_single_run
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import escape_controls
@@ -65,27 +64,22 @@ class RunPrinter:
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
         self.terminal = TerminalRenderer(stream, colour=colour, width=find_terminal_width(stream))
         self._header: Paragraph | None = None
-        self._next_steps: list[Paragraph] = []
+        self._next_steps: Mapping[str, str] = {}
         self._is_live = False
         self._language: Language | None = None
         self._previous_run: PrintableRun | None = None
 
     def prepare(self, plan: Plan, settings: RunSettings) -> None:
-        """Announce how long live runs will take, and prepare the header, which is printed later, below the answer."""
+        """Announce how long live runs will take, and prepare the closing lines."""
         if self.output.quiet or not plan:
             return
         self._is_live = settings.transport != "simulated"
         self._language = settings.language
         self.announce_duration(settings, sum(scenario.duration_us for _, scenario in plan))
-        if self._is_single_run:
+        if self._is_single_run and not self._is_live:
             run, scenario = plan[0]
-            signatures = "ed25519" if settings.transport in PROCESS_TRANSPORTS else settings.signatures
-            self._header = format_run_header(
-                replace(scenario, seed=run.seed), VERSION, describe_transport(settings), signatures
-            )
-            if not self._is_live:
-                self._next_steps = list(offer_next_steps(scenario, run.scenario))
-        elif self._is_live:
+            self._next_steps = list_next_steps(scenario, run.scenario)
+        elif not self._is_single_run and self._is_live:
             self._header = Paragraph(f"ipchain {VERSION} · {describe_transport(settings)}", "faint")
 
     def announce_duration(self, settings: RunSettings, duration_us: Micros) -> None:
@@ -132,7 +126,7 @@ class RunPrinter:
         if self.output.quiet:
             self.terminal.print_blocks(format_quiet_run(run))
         elif self._is_single_run:
-            self.terminal.print_blocks(format_single_run(run, verbose=verbose, head=self._header))
+            self.terminal.print_blocks(format_single_run(run, verbose=verbose))
         else:
             self.terminal.print_blocks(format_run_in_batch(run, verbose=verbose, before=self._previous_run))
             self._previous_run = run
@@ -153,13 +147,13 @@ class RunPrinter:
         if not finished or is_quiet_success:
             return
 
-        if self._header and not self._is_single_run:
+        if self._header:
             self.terminal.print_blocks((self._header,))
         runs = [finished_run.printable for finished_run in finished]
         verdict = combine_summaries([run.summary for run in runs]).verdict
         self.terminal.print_blocks(format_conclusion(runs, verdict, exit_code.value))
         if exit_code is Exit.SUCCESS:
-            self.terminal.print_blocks(self._next_steps)
+            self.terminal.print_blocks(format_next_steps(self._next_steps, runs[0].language))
 
     def print_lines(self, lines: Iterable[str]) -> None:
         """Print lines without colour. Control characters are made visible."""

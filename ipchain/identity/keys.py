@@ -18,7 +18,7 @@ from nacl.bindings import crypto_sign
 from nacl.exceptions import BadSignatureError
 from nacl.signing import SigningKey, VerifyKey
 
-from ipchain.encoding import encode
+from ipchain.encoding import digest, encode
 from ipchain.names import Height, OfficeId, Signature
 
 SIGNATURE_BYTES = 64
@@ -315,3 +315,9 @@ class IdealSigner:
 def derive_simulated_seed(seed: int, office: OfficeId) -> bytes:
     """Derive an office's 32-byte key seed for a simulation. The prefix separates it from the keys of real networks."""
     return hashlib.sha256(f"ipchain/simulated-key/{seed}/{office}".encode()).digest()
+
+
+def fingerprint(raw: bytes) -> str:
+    """Format the first 64 bits of the digest, such as `1f3a 90bc 77d2 04e8`."""
+    digits = digest(raw).hex()
+    return " ".join(digits[start : start + 4] for start in range(0, 16, 4))

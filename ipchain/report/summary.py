@@ -32,11 +32,14 @@ from ipchain.names import Micros
 from ipchain.plugins.plugin import Plugin
 from ipchain.report.captions import caption_finished_step
 from ipchain.report.costs import describe_costs
+from ipchain.report.effect_summary import TransactionEffects, summarise_effects
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
 from ipchain.report.measures import MeasureLine, describe_measures
 from ipchain.report.metric_summary import Measured as Measured  # noqa: PLC0414 - part of this contract
+from ipchain.report.node_summary import NodeResult, summarise_nodes
 from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, measure_fits, measure_registry
 from ipchain.report.scenario_warnings import ScenarioWarning, collect_warnings
+from ipchain.report.setup_summary import RunSetup, summarise_setup
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.timeline.model import Timeline
 from ipchain.run_clock import CONTINUOUS, RunClock
@@ -260,6 +263,9 @@ class Summary(Struct, frozen=True, kw_only=True):
     bottlenecks: Annotated[tuple[Bottleneck, ...], Meta(description="what was saturated, the longest first")] = ()
     requests: Annotated[RequestCounts | None, Meta(description="over all ledgers; null before version 0.5.0")] = None
     warnings: Annotated[tuple[ScenarioWarning, ...], Meta(description="on the scenario; since version 0.6.0")] = ()
+    setup: Annotated[RunSetup | None, Meta(description="null before version 0.6.0")] = None
+    nodes: Annotated[tuple[NodeResult, ...], Meta(description="each office on each ledger; since version 0.6.0")] = ()
+    effects: Annotated[tuple[TransactionEffects, ...], Meta(description="by verb; since version 0.6.0")] = ()
 
     @property
     def clock(self) -> RunClock:
@@ -430,6 +436,9 @@ def summarise(
         bottlenecks=list_bottlenecks(run),
         requests=run.request_counts,
         warnings=collect_warnings(scenario.whole, origin.transport),
+        setup=summarise_setup(run),
+        nodes=summarise_nodes(run),
+        effects=tuple(summarise_effects(run)),
     )
 
 

@@ -1,11 +1,16 @@
 """Format times and metrics for terminals and Markdown: `2:31`, `3 min 5 s`, `0.412 s`, `99.5 %`."""
 
 from fractions import Fraction
+from typing import Final
 
-from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
+from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.run_clock import CONTINUOUS, RunClock
-from ipchain.sentences.amounts import SINGULAR_UNITS, format_metric_value, format_readable_time
+from ipchain.sentences.amounts import SINGULAR_UNITS, format_metric_value, format_readable_time, translate_units
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import format_date, format_period, round_duration
+
+_TENTH_US: Final = SECOND // 10
+_MAX_WAIT_IN_SECONDS_US: Final = 100 * SECOND
 
 
 def format_run_time(time_us: Micros, clock: RunClock = CONTINUOUS) -> str:
@@ -62,3 +67,20 @@ def format_terminal_metric(value: float, unit: str) -> str:
     # Fractions get four significant digits; counts are exact.
     text = f"{value:.4g}" if abs(value) < 1000 and value != int(value) else f"{value:.0f}"
     return f"{text} {unit}"
+
+
+def format_wait(time_us: Micros, language: Language = ENGLISH, *, is_lower_bound: bool = False) -> str:
+    """Format a wait for a table: `40 ms`, `0.2 s`, `26.9 s`, `3 min 5 s`. A lower bound is rounded down: `≥1.2 s`."""
+    unit_us = _choose_wait_unit(time_us)
+    offset_us = 0 if is_lower_bound else unit_us // 2
+    rounded_us = (time_us + offset_us) // unit_us * unit_us
+    if _TENTH_US <= rounded_us < _MAX_WAIT_IN_SECONDS_US:
+        text = f"{rounded_us / SECOND:.1f} s"
+    else:
+        text = format_readable_time(rounded_us)
+    return ("≥" if is_lower_bound else "") + translate_units(text, language)
+
+
+def _choose_wait_unit(time_us: Micros) -> Micros:
+    limits = {1: MILLISECOND, MILLISECOND: _TENTH_US, _TENTH_US: _MAX_WAIT_IN_SECONDS_US, SECOND: HOUR, MINUTE: DAY}
+    return next((unit_us for unit_us, limit_us in limits.items() if time_us < limit_us), HOUR)

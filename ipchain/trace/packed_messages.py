@@ -41,6 +41,7 @@ class PackedMessages(Event, frozen=True):
     read: Callable[[], bytes]
     by_kind: tuple[tuple[str, int, int], ...] = ()
     by_office: tuple[tuple[OfficeId, int, int], ...] = ()
+    copies_by_sender: tuple[tuple[OfficeId, int], ...] = ()
 
     def unpack(self) -> list[tuple[Micros, Sent | Lost]]:
         """Decompress and return the messages, in order."""
@@ -95,11 +96,13 @@ def pack_messages(records: Sequence[tuple[Micros, Event]], store: Store) -> list
     positions = array("I")
     copies: Counter[str] = Counter()
     sizes: Counter[str] = Counter()
+    copies_by_sender: Counter[OfficeId] = Counter()
     lost = 0
     for position, (_, event) in enumerate(records):
         if type(event) is Sent:
             arrivals += event.arrivals
             copies[event.kind] += len(event.arrivals)
+            copies_by_sender[event.sender] += len(event.arrivals)
             sizes[event.kind] += event.size_bytes * len(event.arrivals)
         elif type(event) is Lost:
             lost += 1
@@ -117,5 +120,6 @@ def pack_messages(records: Sequence[tuple[Micros, Event]], store: Store) -> list
         read=store(zlib.compress(encode_json_lines(messages), 1)),
         by_kind=tuple((kind, count, sizes[kind]) for kind, count in copies.items()),
         by_office=count_traffic_by_office(messages),
+        copies_by_sender=tuple(copies_by_sender.items()),
     )
     return [(packed.first_us, packed), *(records[position] for position in positions)]

@@ -34,7 +34,7 @@ steps:                             # a step without 'at' follows the one before 
     extend: {right: nova, at_office: EM, to: [GB], route: direct}
 
   - id: registration               # only the legal calendar jumps, past both opposition periods
-    label: Six months pass unopposed, and both marks are registered
+    label: Six months later, both are registered
     jump: 6 months
 
   - id: assignment
@@ -48,11 +48,11 @@ steps:                             # a step without 'at' follows the one before 
 
   - id: motion
     at: 18 s
-    label: UKIPO proposes that two offices sign every assignment
+    label: UKIPO proposes co-signing of assignments
     propose: {at_office: GB, decision: upgrade, endorse: {assign: 2}}
 
   - id: ballots
-    label: Three offices vote for the motion, and one against
+    label: Three offices vote for it, one against
     vote: {proposal: motion, ballots: {CA: yes, EM: yes, GB: yes, JP: no}}
 
 # ---- what goes wrong --------------------------------------------------------

@@ -10,9 +10,10 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
-from ipchain.encoding import digest, encode
+from ipchain.encoding import encode
 from ipchain.identity.did import format_did
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
+from ipchain.identity.keys import fingerprint as fingerprint  # noqa: PLC0414 - the released name
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import PUBLIC_KEYS_PURPOSE, KeyRole
 from ipchain.identity.secret import Secret
@@ -47,12 +48,6 @@ class Card:
     def fingerprint(self) -> str:
         """Sixteen digits, to be compared by telephone."""
         return fingerprint(_encode_statement(self))
-
-
-def fingerprint(raw: bytes) -> str:
-    """Format the first 64 bits of the digest, such as `1f3a 90bc 77d2 04e8`."""
-    digits = digest(raw).hex()
-    return " ".join(digits[start : start + 4] for start in range(0, 16, 4))
 
 
 def format_card(card: Card, seeds: dict[KeyRole, Secret]) -> str:

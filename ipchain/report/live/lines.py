@@ -5,16 +5,16 @@ from contextlib import contextmanager
 from typing import Final, TextIO
 
 from ipchain.names import SECOND
-from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import TerminalRenderer
+from ipchain.report.document.blocks import HangingLine
+from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
 from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
 from ipchain.report.progress import RunDisplay, build_line_printer, describe_progress
+from ipchain.report.terminal.timeline import format_row_as_line
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Section
 
-say: Final = Section("terminal")
+say: Final = Section("run-view")
 
 MAX_ROWS: Final = 100
 """Keeps the log of a long run short."""
@@ -26,7 +26,7 @@ def show_as_lines(
 ) -> Iterator[RunDisplay]:
     """Print the first `max_rows` rows of the timeline as they happen, and say so if there are more."""
     view = LiveView(language)
-    terminal = TerminalRenderer(stream, colour=False)
+    terminal = TerminalRenderer(stream, colour=False, width=find_terminal_width(stream))
     print_progress = build_line_printer(stream, name, describe_progress, first_us=SECOND)
 
     def print_news(*, is_last: bool = False) -> None:
@@ -37,10 +37,10 @@ def show_as_lines(
 
         rows = view.rows[printed:max_rows]
         clock = view.recorder.scenario.clock
-        lines = [f"  {format_run_time(row.at_us, clock)}  {row.text.in_language(view.language)}" for row in rows]
+        lines = [format_row_as_line(row, view.language, clock) for row in rows]
         if printed <= max_rows < len(view.rows):
-            lines.append("  " + say("live-rows-end"))
-        terminal.print_blocks(map(Paragraph, lines))
+            lines.append(HangingLine("  ", say("live-rows-end").text(view.language)))
+        terminal.print_blocks(lines)
         if not is_last:
             print_progress(view.progress)
 

@@ -1,7 +1,7 @@
 """Shows a live run in a terminal: the table of the offices, the newest rows of the timeline, and the progress line."""
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import Final
 
@@ -16,16 +16,20 @@ from ipchain.report.live.table import OfficeRow, build_table
 from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
 from ipchain.report.progress import RunDisplay, describe_progress
-from ipchain.report.timeline.layout import format_rows
+from ipchain.report.terminal.timeline import format_row_as_line, format_rows
+from ipchain.report.timeline.model import TimelineRow
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section
 
-say: Final = Section("terminal")
+say: Final = Section("run-nodes")
 
 _MIN_TIMELINE_HEIGHT: Final = 6
 """A table of many offices leaves so many lines to the timeline, or a third of a short terminal."""
 
 _MIN_HEIGHT_WITH_GAPS: Final = 16
+
+_MIN_WIDTH_FOR_COLUMNS: Final = 72
+"""A narrower terminal gets the rows of the timeline as plain lines."""
 
 
 @contextmanager
@@ -53,14 +57,14 @@ def build_frame(view: LiveView, progress_line: Block, *, width: int, height: int
     gap = [Text()] if height >= _MIN_HEIGHT_WITH_GAPS else []
     footer = [*gap, *_wrap(progress_line, width - len("^C"))]  # the echo of Ctrl-C must not begin another line
     if gap and not all(ledger.has_real_keys for ledger in view.ledgers.values()):
-        notes = _wrap(HangingLine("  ", StyledText(say("live-ideal-keys"), "faint")), width)
+        notes = _wrap(HangingLine("  ", StyledText(say("live-ideal-keys").text(view.language), "faint")), width)
     else:
         notes = []
     free_height = height - 2 * len(gap) - len(notes) - len(footer)
 
     offices = list_offices(view)
     table_height = min(len(offices) + 1, free_height - min(_MIN_TIMELINE_HEIGHT, free_height // 3))
-    table = build_table(offices, view.ledgers, width=width, height=table_height)
+    table = build_table(offices, view.ledgers, view.language, width=width, height=table_height)
     timeline = _format_newest_rows(view, width, free_height - table_height)
     return Group(*gap, *table, *notes, *(gap if timeline else ()), *timeline, *footer)
 
@@ -68,29 +72,29 @@ def build_frame(view: LiveView, progress_line: Block, *, width: int, height: int
 def list_offices(view: LiveView) -> list[OfficeRow]:
     """List the offices of every ledger, each with the role that it has in the timeline."""
     return [
-        OfficeRow(name, code, view.recorder.ledgers[name].find_state(code).replace("-", " "), status)
+        OfficeRow(name, code, view.recorder.ledgers[name].find_state(code), status)
         for name, ledger in view.ledgers.items()
         for code, status in ledger.offices.items()
     ]
 
 
 def _format_newest_rows(view: LiveView, width: int, height: int) -> list[Text]:
-    """Format the heading of the timeline and as many of its newest rows as fit; nothing if none does."""
+    """Format as many of the newest rows of the timeline as fit; nothing if none does."""
     rows = view.rows[-height:] if height > 0 else []
-    if not rows:
-        return []
-    blocks = [
-        _wrap(block, width)
-        for block in format_rows(view.recorder.ledger_offices, rows, view.language, view.recorder.scenario.clock)
-    ]
-    heading = [line for block in blocks[: -len(rows)] for line in block]
+    while rows:
+        lines = [line for block in _format_rows(view, rows, width) for line in _wrap(block, width)]
+        if len(lines) <= height:
+            return lines
+        surplus_count = len(rows) * (len(lines) - height) // len(lines)
+        rows = rows[max(1, surplus_count) :]
+    return []
 
-    lines: list[Text] = []
-    for block in reversed(blocks[-len(rows) :]):
-        if len(heading) + len(block) + len(lines) > height:
-            break
-        lines = block + lines
-    return heading + lines if lines else []
+
+def _format_rows(view: LiveView, rows: Sequence[TimelineRow], width: int) -> list[Block]:
+    clock = view.recorder.scenario.clock
+    if width < _MIN_WIDTH_FOR_COLUMNS:
+        return [format_row_as_line(row, view.language, clock) for row in rows]
+    return list(format_rows(view.recorder.ledger_offices, rows, view.language, clock))
 
 
 def _wrap(block: Block, width: int) -> list[Text]:

@@ -14,14 +14,15 @@ from rich.padding import Padding
 from rich.table import Table
 from rich.text import Text
 
+from ipchain.identity.keys import fingerprint
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
-from ipchain.node.keys.cards import fingerprint
 from ipchain.report.live.offices import LedgerStatus, OfficeStatus, SigningKey
+from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 
-say: Final = Section("terminal")
+say: Final = Section("run-nodes")
 
 _INDENT: Final = 2
 _GAP: Final = 2
@@ -30,9 +31,21 @@ _ROLE_WIDTH: Final = len("cut off")
 """Wide enough for the usual roles, so that the columns do not move when a role changes."""
 
 _FOLLOWS: Final = "follows"
-_ROLE_STYLES: Final = {"leads": "green", _FOLLOWS: "", "down": "bold red", "not a member": "dim"}
+_ROLE_STYLES: Final = {"leads": "cyan", _FOLLOWS: "", "down": "bold red", "not-a-member": "dim"}
 _KEY_COLUMNS: Final = ("key", "consensus key")
 _NUMBER_COLUMNS: Final = ("round", "height", "waiting")
+_HEADING_KEYS: Final = {
+    "ledger": "head-ledger",
+    "office": "head-node",
+    "name": "head-name",
+    "key": "head-live-key",
+    "consensus key": "head-consensus-key",
+    "role": "head-role",
+    "round": "head-round",
+    "height": "head-height",
+    "head": "head-head",
+    "waiting": "head-waiting",
+}
 
 
 class OfficeRow(NamedTuple):
@@ -63,15 +76,15 @@ _LAYOUTS: Final = (
 
 
 def build_table(
-    rows: Sequence[OfficeRow], ledgers: Mapping[str, LedgerStatus], *, width: int, height: int
+    rows: Sequence[OfficeRow], ledgers: Mapping[str, LedgerStatus], language: Language, *, width: int, height: int
 ) -> tuple[RenderableType, ...]:
     """Build a table of at most `height` lines, but at least two. If offices are left out, its last line counts them."""
     kept, omitted = _split_rows(rows, height)
-    headings = _find_headings(ledgers)
+    headings = _find_headings(ledgers, language)
 
-    fitting = (layout for layout in _LAYOUTS if _fits(_measure_columns(kept, headings, layout), width))
+    fitting = (layout for layout in _LAYOUTS if _fits(_measure_columns(kept, headings, layout, language), width))
     layout = next(fitting, _LAYOUTS[-1])
-    widths = _measure_columns(kept, headings, layout)
+    widths = _measure_columns(kept, headings, layout, language)
 
     table = Table(box=None, padding=(0, _GAP, 0, 0), pad_edge=False, header_style="dim")
     for column, column_width in widths.items():
@@ -80,16 +93,18 @@ def build_table(
             Text(headings[column]), width=column_width, no_wrap=True, justify="right" if is_number else "left"
         )
     for row in kept:
-        texts = _format_cells(row, layout.fingerprint_group_count)
+        texts = _format_cells(row, layout.fingerprint_group_count, language)
         role_style = _ROLE_STYLES.get(row.role, "yellow")
         table.add_row(*(Text(texts[column], role_style if column == "role" else "") for column in widths))
 
-    return (Padding.indent(table, _INDENT), *_describe_omitted(omitted))
+    return (Padding.indent(table, _INDENT), *_describe_omitted(omitted, language))
 
 
-def _measure_columns(rows: Sequence[OfficeRow], headings: Mapping[str, str], layout: _Layout) -> dict[str, int]:
+def _measure_columns(
+    rows: Sequence[OfficeRow], headings: Mapping[str, str], layout: _Layout, language: Language
+) -> dict[str, int]:
     """Return the width of each column that the layout keeps."""
-    lines = [headings, *(_format_cells(row, layout.fingerprint_group_count) for row in rows)]
+    lines = [headings, *(_format_cells(row, layout.fingerprint_group_count, language) for row in rows)]
     return {
         column: max(cell_len(line[column]) for line in lines)
         for column in headings
@@ -112,14 +127,15 @@ def _split_rows(rows: Sequence[OfficeRow], height: int) -> tuple[Sequence[Office
 
 def _rank(row: OfficeRow) -> tuple[bool, bool]:
     """Put leaders first, then offices in trouble."""
-    return row.role != "leads", row.role in (_FOLLOWS, "not a member")
+    return row.role != "leads", row.role in (_FOLLOWS, "not-a-member")
 
 
-def _find_headings(ledgers: Mapping[str, LedgerStatus]) -> dict[str, str]:
+def _find_headings(ledgers: Mapping[str, LedgerStatus], language: Language) -> dict[str, str]:
     """Return the heading of each column that this run needs."""
-    columns = ("ledger", "office", "name", *_KEY_COLUMNS, "role", "round", "height", "head", "waiting")
-    headings = {column: column for column in columns}
-    headings["round"] = "/".join(dict.fromkeys(ledger.round_label for ledger in ledgers.values()))
+    headings = {column: say(key).text(language) for column, key in _HEADING_KEYS.items()}
+    round_keys = (f"head-{ledger.round_label}" for ledger in ledgers.values())
+    round_words = (say(key if key in say else "head-round").text(language) for key in round_keys)
+    headings["round"] = "/".join(dict.fromkeys(round_words))
     if len(ledgers) == 1:
         del headings["ledger"]
     if not any(ledger.has_changed_consensus_key for ledger in ledgers.values()):
@@ -127,15 +143,16 @@ def _find_headings(ledgers: Mapping[str, LedgerStatus]) -> dict[str, str]:
     return headings
 
 
-def _format_cells(row: OfficeRow, key_groups: int) -> dict[str, str]:
+def _format_cells(row: OfficeRow, key_groups: int, language: Language) -> dict[str, str]:
     status = row.status
+    role = _name_role(row.role, language)
     return {
         "ledger": escape_controls(row.ledger),
         "office": escape_controls(row.code),
         "name": escape_controls(status.name),
-        "key": _format_key(status.keys[KeyRole.EVENT], key_groups),
-        "consensus key": _format_key(status.keys[KeyRole.CONSENSUS], key_groups),
-        "role": row.role.ljust(_ROLE_WIDTH),
+        "key": _format_key(status.keys[KeyRole.EVENT], key_groups, language),
+        "consensus key": _format_key(status.keys[KeyRole.CONSENSUS], key_groups, language),
+        "role": role + " " * (_ROLE_WIDTH - cell_len(role)),
         "round": status.format_round(),
         "height": str(status.height),
         "head": status.head_hash[:_HEAD_DIGITS] or "-".ljust(_HEAD_DIGITS),
@@ -143,14 +160,20 @@ def _format_cells(row: OfficeRow, key_groups: int) -> dict[str, str]:
     }
 
 
-def _format_key(key: SigningKey, groups: int) -> str:
-    return " ".join(fingerprint(key).split()[:groups]) if isinstance(key, bytes) else key
+def _format_key(key: SigningKey, groups: int, language: Language) -> str:
+    if isinstance(key, bytes):
+        return " ".join(fingerprint(key).split()[:groups])
+    return say(f"key-{key}").text(language)
 
 
-def _describe_omitted(omitted: Sequence[OfficeRow]) -> Iterator[Text]:
+def _name_role(role: str, language: Language) -> str:
+    return Section("timeline")(f"state-{role}").text(language)
+
+
+def _describe_omitted(omitted: Sequence[OfficeRow], language: Language) -> Iterator[Text]:
     if not omitted:
         return
-    counts_by_role = Counter(row.role for row in omitted)
+    counts_by_role = Counter(_name_role(row.role, language) for row in omitted)
     roles = ", ".join(f"{role}: {count}" for role, count in counts_by_role.items())
-    line = say("live-more-offices", count=len(omitted), roles=roles)
+    line = say("live-more-offices", count=len(omitted), roles=roles).text(language)
     yield Text(" " * _INDENT + line, "dim", no_wrap=True, overflow="ellipsis")

@@ -19,7 +19,7 @@ from ipchain.report.captions import caption_added_steps, caption_finished_step
 from ipchain.report.timeline.added_steps import group_added_steps
 from ipchain.report.timeline.condense import condense_timeline, merge_elections
 from ipchain.report.timeline.model import RowKind, Timeline, TimelineRow
-from ipchain.report.timeline.outcomes import describe_outcome
+from ipchain.report.timeline.outcomes import describe_outcome, find_outcome_code, find_outcome_detail
 from ipchain.report.timeline.recorder import TimelineEvent, TimelineRecorder
 from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
 from ipchain.scenario.sections.steps import Jump, Step, Vote
@@ -191,7 +191,16 @@ def _merge_agreements(happenings: list[TimelineEvent]) -> list[TimelineEvent]:
             merged.append(happening)
             continue
         clause = say("then-agree", recovery=previous.clause, delay=round_duration(delay_us), agreement=happening.clause)
-        merged[-1] = replace(previous, kind="agreement", clause=clause)
+        is_on_one_of_several_ledgers = happening.clause.key == "on-ledger"
+        merged[-1] = replace(
+            previous,
+            kind="agreement",
+            clause=clause,
+            event=previous.clause,
+            outcome="caught-up",
+            after_us=delay_us,
+            detail=happening.clause if is_on_one_of_several_ledgers else None,
+        )
     return merged
 
 
@@ -203,7 +212,8 @@ def _add_fault_periods(run: RunFacts, happenings: list[TimelineEvent]) -> list[T
         if happening.kind != "fault" or happening.subject not in periods:
             return happening
         clause = say("fault-with-period", fault=happening.clause, period=periods[happening.subject])
-        return replace(happening, clause=clause)
+        period = periods[happening.subject]
+        return replace(happening, clause=clause, event=happening.event or happening.clause, detail=period)
 
     return list(map(add_period, happenings))
 
@@ -216,7 +226,8 @@ def _mark_missed_faults(run: RunFacts, happenings: list[TimelineEvent]) -> list[
         is_missed = happening.kind == "fault" and happening.subject in missed_ids
         if not is_missed or happening.clause.key == "no-target":
             return happening
-        return replace(happening, clause=say("fault-missed", fault=happening.clause))
+        clause = say("fault-missed", fault=happening.clause)
+        return replace(happening, clause=clause, event=happening.clause, outcome="no-effect")
 
     return list(map(mark_if_missed, happenings))
 
@@ -238,12 +249,16 @@ def _make_row(
         latency_us = run.clock.measure(result.due_us, result.decided_us)
     outcome, notes = describe_outcome(run, step, line)
     caption = as_clause(caption_added_steps(run, added_steps) if added_steps else caption_finished_step(run, step))
+    outcome_code = find_outcome_code(run, step, line)
+    details = [find_outcome_detail(outcome, outcome_code)]
     requested_on = find_earlier_request_day(run, step)
     if requested_on:
+        details.append(say("request-received", day=format_date(requested_on)))
         if latency_us > NOTABLE_LATENCY_US:
             outcome = say("after-latency", latency=round_duration(latency_us), outcome=outcome)
         clause = say("after-request", step=caption, day=format_date(requested_on), outcome=outcome)
     elif days := find_waiting_days(run, step.id):
+        details.append(say("decided-on", day=format_date(days[1])))
         clause = say("late-step", step=caption, day=format_date(days[1]), outcome=outcome)
     elif latency_us > NOTABLE_LATENCY_US:
         clause = say("slow-step", step=caption, latency=round_duration(latency_us), outcome=outcome)
@@ -251,8 +266,18 @@ def _make_row(
         clause = say("step", step=caption, outcome=outcome)
 
     kind: RowKind = "recordal" if added_steps and tone != "refused" else "step"
+    finished = replace(
+        happening,
+        kind=kind,
+        clause=clause,
+        tone=tone,
+        event=caption,
+        outcome=outcome_code,
+        after_us=latency_us or None,
+        detail=join_clauses(details) if any(details) else None,
+    )
     return structs.replace(
-        replace(happening, kind=kind, clause=clause, tone=tone).to_row(),
+        finished.to_row(),
         notes=tuple(map(as_sentence, notes)),
         is_essential=step.id == asked_step,
         requested_on=requested_on,

@@ -1,4 +1,4 @@
-"""Lays a timeline out for the terminal and for Markdown."""
+"""Lays a timeline out for Markdown, with the columns, legend and footnotes that the terminal uses too."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -13,21 +13,16 @@ from ipchain.report.document.blocks import (
     BulletList,
     Code,
     Content,
-    HangingLine,
-    Paragraph,
     SentenceLines,
-    StyledText,
     Table,
 )
 from ipchain.report.document.terminal import Tone
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS, Seat, Timeline, TimelineRow
 from ipchain.report.timeline.wording import say
-from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import as_sentence, join_with_and
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Count
-from ipchain.sentences.visible_text import escape_controls
 
 MAX_OFFICE_COLUMNS: Final = 8
 """With more seats, the columns name the leader and count the offices in each state."""
@@ -36,7 +31,7 @@ STEP_TONES: Final[dict[str, Tone]] = {"done": "", "doubt": "doubt", "refused": "
 _OMITTED_KINDS: Final = ("step", "recordal", "fault", "election", "motion")
 
 
-class _Column(Struct, frozen=True):
+class StateColumn(Struct, frozen=True):
     """One column of states: its ledger, its heading, and a cell for each row."""
 
     ledger: str
@@ -45,53 +40,13 @@ class _Column(Struct, frozen=True):
 
     @property
     def width(self) -> int:
+        """The width of the widest cell, and at least that of two signs."""
         return max(2, len(self.heading), *map(len, self.cells))
-
-
-def format_for_terminal(timeline: Timeline, language: Language = ENGLISH, *, more: str = "") -> Iterator[Block]:
-    """Format the introduction, the rows and the count of what is left out. `more` says where to find that."""
-    for sentence in timeline.introduction:
-        yield HangingLine("", sentence.in_language(language))
-    yield from format_rows(timeline.seats, timeline.rows, language, timeline.clock)
-    if omitted := _describe_omitted(timeline, language):
-        yield HangingLine("  ", StyledText(f"{omitted} {more}".rstrip(), "faint"))
-
-
-def format_rows(
-    seats: Sequence[Seat], rows: Sequence[TimelineRow], language: Language = ENGLISH, clock: RunClock = CONTINUOUS
-) -> Iterator[Block]:
-    """Format a heading with the legend, and one line per row."""
-    columns = _make_columns(seats, rows)
-    groups = [list(group) for _, group in groupby(columns, key=attrgetter("ledger"))]
-    time_width = max((len(format_run_time(row.at_us, clock)) for row in rows), default=0)
-    margin = " " * (time_width + 4)
-
-    def join_cells(cells: Sequence[str]) -> str:
-        padded = iter(cell.ljust(column.width) for cell, column in zip(cells, columns, strict=True))
-        return " | ".join(" ".join(next(padded) for _ in group) for group in groups) + "  "
-
-    if seats[0].ledger:
-        widths = [sum(column.width + 1 for column in group) - 1 for group in groups]
-        names = (_fit(escape_controls(group[0].ledger), width) for group, width in zip(groups, widths, strict=True))
-        yield Paragraph(margin + " | ".join(names), "faint")
-    heading = join_cells([column.heading for column in columns])
-    yield HangingLine(
-        StyledText(margin + heading, "faint"), StyledText(_describe_signs(seats, rows, language), "faint")
-    )
-
-    numbers = _number_footnotes(rows, language)
-    for index, row in enumerate(rows):
-        time = StyledText(f"  {format_run_time(row.at_us, clock):>{time_width}}  ", "faint")
-        text = StyledText(row.text.in_language(language), STEP_TONES[row.tone])
-        marks = _mark_footnotes(row, numbers, language)
-        yield HangingLine(
-            (time, join_cells([column.cells[index] for column in columns])), (text, StyledText(marks, "faint"))
-        )
 
 
 def list_footnotes(rows: Sequence[TimelineRow], language: Language = ENGLISH) -> list[tuple[str, str]]:
     """List the mark and text of each footnote that these rows refer to."""
-    return [(f"[{number}]", text) for text, number in _number_footnotes(rows, language).items()]
+    return [(f"[{number}]", text) for text, number in number_footnotes(rows, language).items()]
 
 
 def format_for_markdown(timeline: Timeline, language: Language = ENGLISH) -> Iterator[Block]:
@@ -99,25 +54,28 @@ def format_for_markdown(timeline: Timeline, language: Language = ENGLISH) -> Ite
     yield SentenceLines([sentence.in_language(language) for sentence in timeline.introduction])
 
     rows = timeline.rows
-    columns = _make_columns(timeline.seats, rows)
-    numbers = _number_footnotes(rows, language)
+    columns = build_state_columns(timeline.seats, rows)
+    numbers = number_footnotes(rows, language)
     headings = (f"{column.heading} ({column.ledger})" if column.ledger else column.heading for column in columns)
     lines: list[Sequence[Content]] = []
     for index, row in enumerate(rows):
-        text = row.text.in_language(language) + _mark_footnotes(row, numbers, language)
+        text = row.text.in_language(language) + mark_footnotes(row, numbers, language)
         lines.append(
             (format_run_time(row.at_us, timeline.clock), *(Code(column.cells[index]) for column in columns), text)
         )
     yield Table((say("time").text(language), *headings, say("event").text(language)), lines)
 
-    yield SentenceLines((_describe_signs(timeline.seats, rows, language), _describe_omitted(timeline, language)))
+    yield SentenceLines(
+        (", ".join(list_sign_meanings(timeline.seats, rows, language)), describe_omitted(timeline, language))
+    )
     yield BulletList([f"{mark} {text}" for mark, text in list_footnotes(rows, language)])
 
 
-def _make_columns(seats: Sequence[Seat], rows: Sequence[TimelineRow]) -> list[_Column]:
+def build_state_columns(seats: Sequence[Seat], rows: Sequence[TimelineRow]) -> list[StateColumn]:
+    """Build a column for each seat. If there are many, name the leader and count the offices in each state instead."""
     states_by_row = [row.states.split() for row in rows]
     office_columns = [
-        _Column(seat.ledger, seat.office, [states[index] for states in states_by_row])
+        StateColumn(seat.ledger, seat.office, [states[index] for states in states_by_row])
         for index, seat in enumerate(seats)
     ]
     if len(seats) <= MAX_OFFICE_COLUMNS:
@@ -129,7 +87,7 @@ def _make_columns(seats: Sequence[Seat], rows: Sequence[TimelineRow]) -> list[_C
     return columns
 
 
-def _count_states(ledger: str, office_columns: Sequence[_Column]) -> list[_Column]:
+def _count_states(ledger: str, office_columns: Sequence[StateColumn]) -> list[StateColumn]:
     """Make a column that names the leader, and one that counts the offices for each other state that occurs.
 
     Every office appears exactly once: a leader that is cut off, for example, is named as `EM(x)` and is not counted.
@@ -146,8 +104,8 @@ def _count_states(ledger: str, office_columns: Sequence[_Column]) -> list[_Colum
     occurring.discard(LEADS)
     counted = (sign for sign in SIGNS.values() if sign in occurring)
     return [
-        _Column(ledger, LEADS, leaders),
-        *(_Column(ledger, sign, [str(count[sign]) for count in counts]) for sign in counted),
+        StateColumn(ledger, LEADS, leaders),
+        *(StateColumn(ledger, sign, [str(count[sign]) for count in counts]) for sign in counted),
     ]
 
 
@@ -156,15 +114,17 @@ def _name_leader(office: str, signs: str) -> str:
     return f"{office}({other_sign})" if other_sign else office
 
 
-def _describe_signs(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: Language) -> str:
+def list_sign_meanings(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: Language) -> list[str]:
     """Explain the signs that occur."""
-    used = {LEADS, FOLLOWS}.union(*(row.states for row in rows))
+    used = {sign for row in rows for sign in row.states}
+    if len(seats) > MAX_OFFICE_COLUMNS:
+        used |= {LEADS, FOLLOWS}  # these two always have a column
     prefix = "state" if len(seats) <= MAX_OFFICE_COLUMNS else "count"
     meanings = {sign: say(f"{prefix}-{state}").text(language) for state, sign in SIGNS.items() if sign in used}
-    return ", ".join(f"{sign} {meaning}" for sign, meaning in meanings.items())
+    return [f"{sign} {meaning}" for sign, meaning in meanings.items()]
 
 
-def _describe_omitted(timeline: Timeline, language: Language) -> str:
+def describe_omitted(timeline: Timeline, language: Language) -> str:
     """Count what the timeline leaves out; empty if it is complete."""
     omitted = timeline.omitted
     counts = [say(f"omitted-{kind}", count=Count(count)) for kind, count in omitted.items() if kind in _OMITTED_KINDS]
@@ -173,14 +133,12 @@ def _describe_omitted(timeline: Timeline, language: Language) -> str:
     return as_sentence(say("omitted", counts=join_with_and(counts))).in_language(language) if counts else ""
 
 
-def _number_footnotes(rows: Sequence[TimelineRow], language: Language) -> dict[str, int]:
+def number_footnotes(rows: Sequence[TimelineRow], language: Language) -> dict[str, int]:
+    """Number the distinct footnotes of these rows, by their text."""
     texts = dict.fromkeys(note.in_language(language) for row in rows for note in row.notes)
     return {text: number for number, text in enumerate(texts, 1)}
 
 
-def _mark_footnotes(row: TimelineRow, numbers: dict[str, int], language: Language) -> str:
+def mark_footnotes(row: TimelineRow, numbers: dict[str, int], language: Language) -> str:
+    """Format the marks of the footnotes of one row."""
     return "".join(f" [{numbers[note.in_language(language)]}]" for note in row.notes)
-
-
-def _fit(text: str, width: int) -> str:
-    return text.ljust(width) if len(text) <= width else text[: width - 1] + "~"

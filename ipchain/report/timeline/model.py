@@ -7,6 +7,7 @@ from msgspec import Meta, Struct
 
 from ipchain.answers.model import Tone
 from ipchain.run_clock import CONTINUOUS, RunClock
+from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 
 RowKind = Literal[
@@ -61,6 +62,19 @@ class TimelineRow(Struct, frozen=True, kw_only=True, omit_defaults=True):
     count: Annotated[int, Meta(description="how many events the row stands for; 0 for the first leader")] = 1
     is_essential: Annotated[bool, Meta(description="it stays when the timeline is shortened")] = False
     requested_on: Annotated[date | None, Meta(description="the day of a request for recordal, if earlier")] = None
+    event: Annotated[LocalizedText | None, Meta(description="the text without the fields below; else absent")] = None
+    outcome: Annotated[
+        str, Meta(description="as in 'steps', or waiting, undecided, lost, caught-up or no-effect; else absent")
+    ] = ""
+    after_us: Annotated[int | None, Meta(description="time from the submission or the recovery to the outcome")] = None
+    detail: Annotated[LocalizedText | None, Meta(description="what qualifies the outcome, such as a reason")] = None
+    jumped_to: Annotated[date | None, Meta(description="the legal date after a jump of the calendar")] = None
+
+    def format_event(self, language: Language) -> str:
+        """Say what happened, without the outcome and without a full stop."""
+        return (
+            (self.event or self.text).in_language(language).removesuffix(".").removesuffix("\N{IDEOGRAPHIC FULL STOP}")
+        )
 
 
 class Timeline(Struct, frozen=True, kw_only=True):

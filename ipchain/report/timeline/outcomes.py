@@ -4,10 +4,12 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.answers.assumed import find_unmarked_clause, mark_as_assumed
+from ipchain.answers.recordal_requests import is_unsent
 from ipchain.answers.refusals import describe_refusal_reason
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.report.timeline.wording import say
+from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences import clauses
 from ipchain.sentences.clauses import (
@@ -19,6 +21,12 @@ from ipchain.sentences.sentence import Section, Sentence, iter_clauses
 
 _PARTS_OF_A_RULE: Final = ("rule", "first-day", "last-day", "right-last-day")
 
+_BARE_OUTCOMES: Final = frozenset({"confirmed", "outcome", "line-entered", "line-ended", "line-open"})
+_ACCEPTANCES: Final = frozenset({"line-accepted-by", "line-accepted-by-all"})
+_REASON_ARGUMENTS: Final = {"line-refused": "code", "not-forwarded": "reason", "not-entered": "reason"}
+_WRAPPED_ARGUMENTS: Final = {"unverified": "what", "marked": "what", "line-as-of": "clause"}
+"""The clauses that qualify another clause, with the argument that holds it."""
+
 
 def describe_outcome(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentence, list[Sentence]]:
     """Split the line into what happened on the ledger, and footnotes on its legal effect and the rule behind it."""
@@ -26,6 +34,37 @@ def describe_outcome(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentenc
         outcome, notes = _split_line(run, step, unmarked_line)
         return mark_as_assumed(outcome), [mark_as_assumed(note) if makes_legal_claim(note) else note for note in notes]
     return _split_line(run, step, line)
+
+
+def find_outcome_code(run: RunFacts, step: Step, line: Sentence) -> str:
+    """Return the outcome that a row shows in one word. `line` is the answer's line on the step."""
+    keys = {clause.key for clause in iter_clauses(line)}
+    if not keys.isdisjoint({"line-lost", "line-taken-back"}):
+        return "lost"
+    if not keys.isdisjoint({"line-entered", "line-status"}):
+        return "final"
+    if is_unsent(run, step):
+        return name_unsent_outcome(run.scenario)
+    return run.step_results[step.id].outcome or "undecided"
+
+
+def find_outcome_detail(clause: Sentence, outcome: str) -> Sentence | None:
+    """Return what a clause on an outcome adds to the outcome's own word; None if it adds nothing."""
+    if clause.key in _BARE_OUTCOMES or (clause.key in _ACCEPTANCES and outcome == "accepted"):
+        return None
+    if clause.key in _REASON_ARGUMENTS:
+        return _get_clause(clause.arguments[_REASON_ARGUMENTS[clause.key]])
+    if clause.key == "line-status":
+        return say("now-state", state=clause.arguments["state"])
+
+    if clause.key in _WRAPPED_ARGUMENTS:
+        name = _WRAPPED_ARGUMENTS[clause.key]
+        detail = find_outcome_detail(_get_clause(clause.arguments[name]), outcome)
+        return detail and Section(clause.section)(clause.key, **{**clause.arguments, name: detail})
+    if clause.key == "clauses":
+        details = [detail for part in _list_clauses(clause) if (detail := find_outcome_detail(part, outcome))]
+        return join_clauses(details) if details else None
+    return clause
 
 
 def _split_line(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentence, list[Sentence]]:

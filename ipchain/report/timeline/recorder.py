@@ -16,6 +16,7 @@ from ipchain.report.timeline import wording
 from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
 from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
+from ipchain.report.timeline.outcomes import find_outcome_detail
 from ipchain.report.timeline.process_changes import ProcessChange, ProcessChanges
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.completing.captions import format_added_steps_caption
@@ -66,7 +67,10 @@ _ROW_OF_TENURE: Final[dict[TenureCause, RowKind]] = {
 
 @dataclass(slots=True)
 class TimelineEvent:
-    """A row of the timeline whose sentence is not yet translated. `states` is set when its moment is over."""
+    """A row of the timeline whose sentence is not yet translated. `states` is set when its moment is over.
+
+    `event` and the fields after it are the parts of `clause`, as in `TimelineRow`.
+    """
 
     at_us: Micros
     kind: RowKind
@@ -75,6 +79,11 @@ class TimelineEvent:
     subject: str = ""
     states: str = ""
     count: int = 1
+    event: Sentence | None = None
+    outcome: str = ""
+    after_us: Micros | None = None
+    detail: Sentence | None = None
+    jumped_to: date | None = None
 
     def to_row(self) -> TimelineRow:
         """Write the sentence in every language."""
@@ -86,6 +95,11 @@ class TimelineEvent:
             tone=self.tone,
             subject=self.subject,
             count=self.count,
+            event=None if self.event is None else as_sentence(self.event),
+            outcome=self.outcome,
+            after_us=self.after_us,
+            detail=None if self.detail is None else self.detail.localize(),
+            jumped_to=self.jumped_to,
         )
 
 
@@ -206,6 +220,9 @@ class TimelineRecorder:
     def _note(self, kind: RowKind, clause: Sentence, tone: Tone = "done", subject: str = "") -> None:
         self.add(self._now, kind, clause, tone, subject)
 
+    def _note_event(self, happening: TimelineEvent) -> None:
+        self._pending[happening.kind, happening.subject, happening.clause] = happening
+
     def _is_first_report(self, *key: Hashable) -> bool:
         """Every office reports a decision, and every ledger a fault. Only the first report makes a row."""
         is_first = key not in self._reported
@@ -214,43 +231,68 @@ class TimelineRecorder:
 
     def _note_submission(self, step_id: str) -> None:
         if step_id in self._steps and self._is_first_report("request", step_id):
-            clause = say("step", step=self.caption(self._steps[step_id]), outcome=say("waiting"))
-            self._note("request", clause, "open", step_id)
+            caption = self.caption(self._steps[step_id])
+            clause = say("step", step=caption, outcome=say("waiting"))
+            self._note_event(
+                TimelineEvent(self._now, "request", clause, "open", step_id, event=caption, outcome="waiting")
+            )
 
     def _note_step(self, event: StepDecided) -> None:
         step = self._steps.get(event.step)
         if step is None or not self._is_first_report("step", step.id):
             return
         if event.outcome == name_unsent_outcome(self.scenario):
-            self._note("step", self._describe_unsent_step(step), "open", step.id)
-            return
+            self._note_unsent_step(step, event.outcome)
+        elif step.id in self._legal_dates:
+            self._note_jump(step)
+        else:
+            self._note_decided_step(step, event)
+
+    def _note_decided_step(self, step: Step, event: StepDecided) -> None:
         has_failed = event.outcome in _FAILED_OUTCOMES
-        clause = self._describe_jump(step) if step.id in self._legal_dates else self._describe_step(step, event)
-        self._note("step", clause, "refused" if has_failed else "done", step.id)
-
-    def _describe_step(self, step: Step, event: StepDecided) -> Sentence:
         outcome = say("confirmed") if event.outcome == "final" else say("outcome", outcome=event.outcome)
-        if event.outcome in _FAILED_OUTCOMES and event.reason:
+        if has_failed and event.reason:
             outcome = say("line-refused", outcome=event.outcome, code=describe_reason_code(event.reason, step.verb))
-
         ballot_outcomes = dict(event.by_office) if isinstance(step.act, Vote) else {}
         outcome = add_uncounted_ballots(outcome, event.outcome, ballot_outcomes, self.names)
-        return say("step", step=self.caption(step, ballot_outcomes), outcome=outcome)
 
-    def _describe_unsent_step(self, step: Step) -> Sentence:
-        """Describe a step that `recordal` added, and that the driver drops because the first office refused."""
-        caption = self.names.build_localized_text(partial(format_added_steps_caption, (step,), is_sent=False))
+        caption = self.caption(step, ballot_outcomes)
+        submission = self.submissions.get(step.id)
+        happening = TimelineEvent(
+            self._now,
+            "step",
+            say("step", step=caption, outcome=outcome),
+            "refused" if has_failed else "done",
+            step.id,
+            event=caption,
+            outcome=event.outcome,
+            after_us=None if submission is None else self.scenario.clock.measure(submission.at_us, self._now),
+            detail=find_outcome_detail(outcome, event.outcome),
+        )
+        self._note_event(happening)
+
+    def _note_unsent_step(self, step: Step, outcome: str) -> None:
+        """Report a step that `recordal` added, and that the driver drops because the first office refused."""
+        caption = as_clause(
+            self.names.build_localized_text(partial(format_added_steps_caption, (step,), is_sent=False))
+        )
         first_office = self.names.office(self._steps[step.repeats].office)
-        outcome = describe_unsent(self.scenario, first_office, is_refused=True)
-        return say("step", step=as_clause(caption), outcome=outcome)
+        reason = describe_unsent(self.scenario, first_office, is_refused=True)
+        clause = say("step", step=caption, outcome=reason)
+        detail = find_outcome_detail(reason, outcome)
+        self._note_event(
+            TimelineEvent(self._now, "step", clause, "open", step.id, event=caption, outcome=outcome, detail=detail)
+        )
 
-    def _describe_jump(self, step: Step) -> Sentence:
+    def _note_jump(self, step: Step) -> None:
         """Give the caption of a calendar jump, and the new legal date unless the caption ends with it."""
         caption = self.caption(step)
-        day = format_date(self._legal_dates[step.id])
-        if caption.endswith(f" {day}"):
-            return caption
-        return say("step", step=caption, outcome=say("legal-date", day=day))
+        day = self._legal_dates[step.id]
+        if caption.endswith(f" {format_date(day)}"):
+            self._note("step", caption, subject=step.id)
+            return
+        clause = say("step", step=caption, outcome=say("legal-date", day=format_date(day)))
+        self._note_event(TimelineEvent(self._now, "step", clause, subject=step.id, event=caption, jumped_to=day))
 
     def _note_fault(self, event: FaultBegan) -> None:
         fault = self._faults.get(event.fault)

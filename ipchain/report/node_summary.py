@@ -1,0 +1,93 @@
+"""The entry of each node in `summary.json`: its key, its messages, and how its ledger compares with the others."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Annotated, Final, Literal
+
+from msgspec import Meta, Struct
+
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.identity.keys import fingerprint
+from ipchain.identity.purposes import KeyRole
+from ipchain.names import OfficeId
+from ipchain.office.messages import BlockRecord
+from ipchain.report.live.offices import LedgerStatus
+from ipchain.sentences.localized import LocalizedText
+from ipchain.trace import BlockCommitted, FaultBegan, KeyChanged, OfficeStarted, Sent, Trace
+from ipchain.trace.packed_messages import PackedMessages
+
+_KEY_EVENTS: Final = (KeyChanged, FaultBegan, BlockCommitted, OfficeStarted)
+
+Chain = Sequence[BlockRecord]
+
+
+class NodeResult(Struct, frozen=True, kw_only=True):
+    """One office on one ledger at the end of the run."""
+
+    ledger: Annotated[str, Meta(description="empty for one ledger")]
+    office: str
+    name: LocalizedText
+    key_status: Literal["ed25519", "ideal", "lost", "revoked"]
+    key_fingerprint: Annotated[str, Meta(description="of the Ed25519 key that signs its entries; else empty")]
+    messages_sent: Annotated[int, Meta(description="once per receiver; without those of skipped time")]
+    height: int
+    head: Annotated[str, Meta(description="hash of its newest block; empty if it has none")]
+    blocks_behind: Annotated[int, Meta(description="compared with the longest honest copy")]
+    differs: Annotated[bool, Meta(description="an honest copy has another block at one of its heights")]
+    is_byzantine: bool
+
+
+def summarise_nodes(run: RunFacts) -> tuple[NodeResult, ...]:
+    """Summarise the nodes of all ledgers, in the order of the timeline's seats."""
+    return tuple(node for ledger in run.ledgers.values() or (run,) for node in _summarise_ledger_nodes(ledger))
+
+
+def _summarise_ledger_nodes(ledger: RunFacts) -> Iterator[NodeResult]:
+    chains = {office: ledger.result.ledgers.get(office, ()) for office in ledger.profiles}
+    honest_chains_by_head = {_get_head(chains[office]): chains[office] for office in ledger.honest_offices}
+    longest_height = max(map(len, honest_chains_by_head.values()), default=0)
+    message_counts = _count_messages_by_sender(ledger.trace)
+    statuses = _follow_keys(ledger).offices
+
+    for office, chain in chains.items():
+        key = statuses[office].keys[KeyRole.EVENT]
+        yield NodeResult(
+            ledger=ledger.scenario.ledger,
+            office=office,
+            name=ledger.names.office(office).localize(),
+            key_status="ed25519" if isinstance(key, bytes) else key,
+            key_fingerprint=fingerprint(key) if isinstance(key, bytes) else "",
+            messages_sent=message_counts.get(office, 0),
+            height=len(chain),
+            head=_get_head(chain),
+            blocks_behind=max(0, longest_height - len(chain)),
+            differs=any(_are_in_conflict(chain, other) for other in honest_chains_by_head.values()),
+            is_byzantine=office in ledger.byzantine_offices,
+        )
+
+
+def _get_head(chain: Chain) -> str:
+    return chain[-1].header.digest.hex() if chain else ""
+
+
+def _are_in_conflict(first: Chain, second: Chain) -> bool:
+    """Return whether neither chain begins with the other. A header commits to all blocks before it."""
+    shared_height = min(len(first), len(second))
+    return shared_height > 0 and first[shared_height - 1].header != second[shared_height - 1].header
+
+
+def _count_messages_by_sender(trace: Trace) -> Mapping[OfficeId, int]:
+    counts: Counter[OfficeId] = Counter()
+    for _, event in trace.only(Sent, PackedMessages):
+        if type(event) is Sent:
+            counts[event.sender] += len(event.receivers)
+        elif type(event) is PackedMessages:
+            counts.update(dict(event.copies_by_sender))
+    return counts
+
+
+def _follow_keys(ledger: RunFacts) -> LedgerStatus:
+    status = LedgerStatus(ledger.scenario, ledger.result.signatures)
+    for _, event in ledger.trace.only(*_KEY_EVENTS):
+        status.observe(event)
+    return status

@@ -1,0 +1,73 @@
+"""Formats the notices of a single run for the terminal: whatever limits its results, or went wrong with the ledger."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from ipchain.answers.bottlenecks import describe_bottlenecks
+from ipchain.answers.model import split_sentences
+from ipchain.report.data.run import RunData
+from ipchain.report.document.blocks import Block, HangingLine, StyledText
+from ipchain.report.document.terminal import Tone
+from ipchain.report.markdown import describe_differences, describe_lateness
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.sentences.clauses import as_sentence
+from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND
+from ipchain.sentences.sentence import Section
+
+_say: Final = Section("run-view")
+
+
+def format_ledger_failure(run: PrintableRun) -> Iterator[Block]:
+    """Say how the ledger split, broke or stalled. This comes before any answer, which could be taken for a pass."""
+    answer = run.summary.answer
+    if answer is None:
+        return
+    failure_texts, _ = split_sentences(answer)
+    tone = "doubt" if answer.register == "whole" else "bad"
+    yield from (HangingLine("  ", StyledText(text.in_language(run.language), tone)) for text in failure_texts)
+
+
+def format_run_notices(run: PrintableRun) -> Iterator[Block]:
+    """Format what limits the results, and how the folder relates to an earlier one."""
+    for text in dict.fromkeys(_list_limits(run)):
+        yield _format_notice(text, "doubt")
+
+    summary = run.summary
+    language = run.language
+    if summary.live is not None:
+        yield _format_notice(describe_lateness(summary.live, language), "doubt" if summary.live.was_late else "faint")
+    if run.outcome in ("replaced", "edited"):
+        yield _format_notice(_say("replaced-run", folder=run.folder).text(language), "faint")
+    elif run.outcome == "beside" and summary.differs is not None:
+        difference = describe_differences(summary.differs.what, language)
+        yield _format_notice(_say("beside-run", folder=summary.differs.folder, what=difference).text(language), "faint")
+
+
+def _format_notice(text: str, tone: Tone) -> HangingLine:
+    return HangingLine("  ", StyledText(text, tone))
+
+
+def _list_limits(run: PrintableRun) -> Iterator[str]:
+    summary = run.summary
+    language = run.language
+    if summary.ended != "completed":
+        yield _say(f"run-{summary.ended}").text(language)
+
+    failure_texts, caveats = split_sentences(summary.answer) if summary.answer else ((), ())
+    yield from (caveat.in_language(language) for caveat in caveats)
+    if summary.bottlenecks:
+        saturation = describe_bottlenecks(summary.bottlenecks)
+        if not any(saturation.lower() in text.en.lower() for text in (*failure_texts, *caveats)):
+            yield as_sentence(saturation).in_language(language)
+
+    for caution in (BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND):
+        if caution in summary.cautions:
+            yield caution.text(language)
+    yield from _translate_notices(run)
+
+
+def _translate_notices(run: PrintableRun) -> Iterator[str]:
+    """Yield the notices of the summary, which has them in English only, as the report's pages word them."""
+    pages = (run.data,) if isinstance(run.data, RunData) else run.ledger_data.values()
+    translations = {notice.en: notice.in_language(run.language) for page in pages for notice in page.head.notices}
+    yield from (translations.get(notice, notice) for notice in run.summary.notices)

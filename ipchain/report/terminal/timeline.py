@@ -1,0 +1,197 @@
+"""Formats a timeline for the terminal: the time, the state of each office, the event, its outcome, and the wait."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from itertools import groupby
+from operator import attrgetter
+from typing import Final
+
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    HangingLine,
+    Paragraph,
+    StackedLines,
+    StyledText,
+    TerminalColumn,
+    TerminalTable,
+)
+from ipchain.report.document.terminal import Tone, count_columns
+from ipchain.report.timeline.condense import condense_timeline
+from ipchain.report.timeline.layout import (
+    StateColumn,
+    build_state_columns,
+    describe_omitted,
+    list_footnotes,
+    list_sign_meanings,
+    mark_footnotes,
+    number_footnotes,
+)
+from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS, RowKind, Seat, Timeline, TimelineRow
+from ipchain.run_clock import CONTINUOUS, RunClock
+from ipchain.sentences.catalogue import Language
+from ipchain.sentences.moments import format_run_time, format_wait
+from ipchain.sentences.sentence import Section
+from ipchain.sentences.visible_text import escape_controls
+
+_say: Final = Section("run-timeline")
+
+MAX_ROWS: Final = 20
+
+MAX_STATES_WIDTH: Final = 27
+"""Wider columns of states, as with many ledgers, would leave no room for the events. They are left out."""
+
+_SIGN_TONES: Final[dict[str, Tone]] = {
+    LEADS: "accent",
+    FOLLOWS: "faint",
+    SIGNS["down"]: "bad",
+    SIGNS["byzantine"]: "bad",
+}
+_EVENT_TONES: Final[dict[RowKind, Tone]] = {
+    "election": "accent",
+    "reelection": "accent",
+    "fault": "bad",
+    "outage": "bad",
+    "fork": "bad",
+    "attack": "doubt",
+    "evidence": "doubt",
+    "view-wait": "doubt",
+}
+_BAD_OUTCOMES: Final = frozenset({"refused", "invalid", "outdated", "lost"})
+_DOUBTFUL_OUTCOMES: Final = frozenset({"partly", "rejected", "lapsed", "no-effect"})
+
+
+def format_timeline(timeline: Timeline, language: Language, *, verbose: int = 0) -> Iterator[Block]:
+    """Format the table and count the rows that it leaves out. `verbose` adds these rows, and footnotes on the law."""
+    if not verbose:
+        timeline = condense_timeline(timeline, MAX_ROWS)
+    yield from format_rows(timeline.seats, timeline.rows, language, timeline.clock, with_footnotes=bool(verbose))
+    if omitted := describe_omitted(timeline, language):
+        text = omitted if verbose else _say("more-rows", omitted=omitted).text(language)
+        yield HangingLine("  ", StyledText(text, "faint"))
+    if verbose:
+        for mark, text in list_footnotes(timeline.rows, language):
+            yield HangingLine(StyledText(f"  {mark} ", "faint"), text)
+
+
+def format_rows(
+    seats: Sequence[Seat],
+    rows: Sequence[TimelineRow],
+    language: Language,
+    clock: RunClock = CONTINUOUS,
+    *,
+    with_footnotes: bool = False,
+) -> Iterator[Block]:
+    """Format these rows as a table. The legend heads the events. In a dated run, each day begins with its date."""
+    state_columns = build_state_columns(seats, rows)
+    groups = [list(group) for _, group in groupby(state_columns, key=attrgetter("ledger"))]
+    if sum(map(_measure_group, groups)) + len(" | ") * (len(groups) - 1) > MAX_STATES_WIDTH:
+        groups = []
+    footnote_numbers = number_footnotes(rows, language) if with_footnotes else {}
+    times = [_format_time(row, clock) for row in rows]
+
+    table_rows: list[Sequence[Content]] = []
+    previous_day = None
+    for index, row in enumerate(rows):
+        day = clock.to_datetime(row.at_us).date() if clock.is_dated else None
+        if day and day != previous_day:
+            table_rows.append([StyledText(_format_day(day, language), "strong")])
+            previous_day = day
+        states = [_format_states(groups, index)] if groups else []
+        marks = mark_footnotes(row, footnote_numbers, language) if with_footnotes else ""
+        event = _format_event(row, language, marks)
+        table_rows.append([StyledText(times[index], "faint"), *states, event, *_format_outcome(row, language)])
+
+    time_heading = _say("head-time").text(language)
+    columns = [TerminalColumn(time_heading, "right", wraps=False)]
+    if groups:
+        legend = "  ".join(list_sign_meanings(seats, rows, language))
+        columns += [TerminalColumn(_format_state_headings(groups), wraps=False), TerminalColumn(legend)]
+    else:
+        columns.append(TerminalColumn(_say("head-event").text(language)))
+    if any(row.outcome for row in rows):
+        columns.append(TerminalColumn(_say("head-outcome").text(language)))
+        columns.append(TerminalColumn(_say("head-after").text(language), "right", wraps=False))
+
+    if groups and seats[0].ledger:
+        time_width = max(map(count_columns, (time_heading, *times)))
+        names = (_fit(escape_controls(group[0].ledger), _measure_group(group)) for group in groups)
+        yield Paragraph(" " * (time_width + 4) + " | ".join(names), "faint")
+    yield TerminalTable(columns, table_rows)
+
+
+def format_row_as_line(row: TimelineRow, language: Language, clock: RunClock = CONTINUOUS) -> HangingLine:
+    """Format a row without the states, for a log that cannot wait for the other rows."""
+    text: list[Content] = [row.format_event(language)]
+    for cell in filter(None, _format_outcome(row, language)):
+        text += (" · ", cell)
+    if row.detail:
+        text += (" · ", row.detail.in_language(language))
+    return HangingLine(StyledText(f"  {format_run_time(row.at_us, clock)}  ", "faint"), tuple(text))
+
+
+def _format_time(row: TimelineRow, clock: RunClock) -> str:
+    return f"{clock.to_datetime(row.at_us):%H:%M}" if clock.is_dated else format_run_time(row.at_us)
+
+
+def _format_day(day: date, language: Language, key: str = "day") -> str:
+    return _say(key, day=day.day, month=day.month, year=day.year).text(language)
+
+
+def _measure_group(group: Sequence[StateColumn]) -> int:
+    return sum(column.width + 1 for column in group) - 1
+
+
+def _format_state_headings(groups: Sequence[Sequence[StateColumn]]) -> str:
+    return " | ".join(" ".join(column.heading.ljust(column.width) for column in group) for group in groups)
+
+
+def _format_states(groups: Sequence[Sequence[StateColumn]], index: int) -> Content:
+    pieces: list[Content] = []
+    for group in groups:
+        pieces.append(StyledText(" | ", "faint") if pieces else "")
+        for column in group:
+            cell = column.cells[index]
+            is_counted = column.heading in SIGNS.values()
+            tone = "" if is_counted else _SIGN_TONES.get(cell, "doubt")
+            pieces.append(("" if column is group[0] else " ", StyledText(cell.ljust(column.width), tone)))
+    return tuple(pieces)
+
+
+def _format_event(row: TimelineRow, language: Language, footnote_marks: str) -> Content:
+    event = (
+        StyledText(row.format_event(language), _EVENT_TONES.get(row.kind, "")),
+        StyledText(footnote_marks, "faint"),
+    )
+    if row.detail is None:
+        return event
+    detail = StyledText(row.detail.in_language(language), "faint" if row.tone == "done" else "doubt")
+    return StackedLines([event, HangingLine("  ", detail)])
+
+
+def _format_outcome(row: TimelineRow, language: Language) -> list[Content]:
+    """Format the cells of the outcome and the wait. Without them, the event may use their room."""
+    if row.jumped_to:
+        return [StyledText(_format_day(row.jumped_to, language, "now"), "faint")]
+    if not row.outcome:
+        return []
+    own_key = f"outcome-{row.outcome}"
+    word = _say(own_key) if own_key in _say else _say("outcome", outcome=row.outcome)
+    wait = "" if row.after_us is None else format_wait(row.after_us, language)
+    return [StyledText(word.text(language), _choose_outcome_tone(row)), wait]
+
+
+def _choose_outcome_tone(row: TimelineRow) -> Tone:
+    if row.outcome in _BAD_OUTCOMES:
+        return "bad"
+    has_caveat = row.tone != "done" and row.detail is not None
+    return "doubt" if row.outcome in _DOUBTFUL_OUTCOMES or row.tone == "open" or has_caveat else "good"
+
+
+def _fit(text: str, width: int) -> str:
+    """Pad the text to this many columns, or shorten it and end it with a tilde."""
+    if count_columns(text) > width:
+        while count_columns(text) >= width:
+            text = text[:-1]
+        text += "~"
+    return text + " " * (width - count_columns(text))

@@ -1,0 +1,107 @@
+"""Formats the last lines of a single run for the terminal: the disclaimer, the verdict, and how to reproduce it."""
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import Final
+
+from ipchain.answers.model import list_reported_answers
+from ipchain.report.alerts import find_run_alerts
+from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
+from ipchain.report.folder import PAGE
+from ipchain.report.markdown import format_verdict
+from ipchain.report.summary import ASSUMED_LAW_NOTE, TERRITORIAL_NOTE, Summary
+from ipchain.report.terminal.checks import choose_verdict_tone
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
+from ipchain.sentences.catalogue import get_template
+from ipchain.sentences.moments import describe_run_length, format_wall_time
+from ipchain.sentences.sentence import Section, Sentence, translate
+
+_say: Final = Section("run-view")
+
+LABEL_WIDTH: Final = len("NOT TESTED")
+"""The width of the verdict, and of the labels of the commands below it."""
+
+
+def format_footer(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
+    """Format the version and the disclaimer. `verbose` adds the wall time and the cautions about the protocol."""
+    summary = run.summary
+    language = run.language
+    space = get_template(language, "language", "space")
+    if verbose:
+        extent = describe_run_length(summary.ended_at_us, summary.duration_us, summary.clock)
+        duration = _say("ran", extent=extent, took=format_wall_time(run.took_us))
+        yield HangingLine("  ", StyledText(" ".join((duration.text(language), *summary.cautions)), "faint"))
+
+    sentences = [_say("simulated" if summary.live is None else "live")]
+    sentences += (note for note in (ASSUMED_LAW_NOTE, TERRITORIAL_NOTE) if note in summary.note)
+    if _states_law(summary, verbose=verbose):
+        sentences.append(_say("law-unchecked"))
+    if "raft" in summary.model.split("+") and not verbose:
+        sentences.append(_say("raft-trusts"))
+    disclaimer = space.join(sentence.text(language) for sentence in sentences)
+    yield HangingLine("  ", StyledText(f"ipchain {summary.made_from.ipchain} · {disclaimer}", "faint"))
+
+
+def format_verdict_lines(run: PrintableRun, exit_code: int) -> Iterator[Block]:
+    """Format the verdict, which ends in the report's path, and a command that can be pasted with its comment."""
+    summary = run.summary
+    for remark in _list_verdict_remarks(summary):
+        yield HangingLine("  ", StyledText(translate(remark, run.language), "doubt"))
+
+    verdict = StyledText(f"  {format_verdict(summary):<{LABEL_WIDTH}} ", choose_verdict_tone(summary))
+    tally = _count_checks(summary).text(run.language)
+    yield Paragraph((verdict, tally, " · ", StyledText(str(run.folder / PAGE), "accent")))
+    yield Paragraph((StyledText("  Reproduce: ", "faint"), run.reproduce, StyledText(f"  # exit {exit_code}", "faint")))
+
+
+def _states_law(summary: Summary, *, verbose: int) -> bool:
+    """Return whether an answer, a measure, a refusal or a footnote rests on the law in the office files."""
+    questions = list_reported_answers(summary.answer) if summary.answer else ()
+    if summary.effects or any(question.kind in LEGAL_QUESTION_KINDS for question in questions):
+        return True
+    rows = summary.timeline.rows if summary.timeline else ()
+    return any(row.notes and (verbose or row.tone == "refused") for row in rows)
+
+
+def _count_checks(summary: Summary) -> Sentence:
+    """Count the checks that have the run's verdict, and then the others.
+
+    These are the expectations, unless the scenario has none or only a built-in invariant explains the verdict.
+    """
+    expectations = [check for check in summary.checks if not check.built_in]
+    deciding_verdict = summary.verdict if summary.verdict != "nothing-to-judge" else "holds"
+    if summary.has_failed and summary.verdict != "does-not-hold":
+        deciding_verdict = "holds"  # the line begins with the state of the ledger, not with the verdict
+
+    checks = expectations
+    noun = "expectations"
+    is_explained = deciding_verdict == "holds" or any(check.verdict == deciding_verdict for check in expectations)
+    if not expectations or not is_explained:
+        checks = [check for check in summary.checks if check.built_in and not check.is_idle]
+        noun = "invariants"
+    if not checks:
+        return _say("no-check")
+
+    counts = Counter(check.verdict for check in checks)
+    if not counts[deciding_verdict]:
+        deciding_verdict = "holds"  # a run that ended early is not tested, whatever its checks found
+    key = f"{noun}-hold" if deciding_verdict == "holds" else noun
+    tally = _say(key, count=counts.pop(deciding_verdict, 0), total=len(checks))
+    others = tuple(
+        _say(f"count-{verdict}", count=counts[verdict])
+        for verdict in ("does-not-hold", "not-tested", "holds")
+        if counts[verdict]
+    )
+    if not others:
+        return tally
+    return _say("with-optional" if summary.verdict == "holds" else "with-others", tally=tally, others=others)
+
+
+def _list_verdict_remarks(summary: Summary) -> Iterator[object]:
+    """Say what the tally cannot: whether a failure of the ledger was expected, and which checks were set aside."""
+    if summary.has_failed and summary.verdict != "does-not-hold":
+        is_unexpected = any(alert.id == "register" for alert in find_run_alerts(summary))
+        yield _say("failure-unexpected" if is_unexpected else "failure-expected")
+    if summary.setup is not None:
+        yield from summary.setup.expectation_remarks
