@@ -4,7 +4,9 @@ A few requests with a legal or political effect get a column for each topic. Oth
 ledger, and the other topics follow.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from typing import Final, NamedTuple
 
 from ipchain.metrics.metric import has_too_few_samples
@@ -249,13 +251,6 @@ def _format_tile(tile: MeasureTile, language: Language) -> Content:
 
 def _format_effects(effects: TransactionEffects, language: Language) -> Content:
     """Say where the transactions of one verb are effective: `assignment effective in EM, not GB`."""
-    doubtful_offices = {*effects.ineffective_in, *effects.unknown_in}
-    offices_by_key = {
-        "effective-in": [office for office in effects.effective_in if office not in doubtful_offices],
-        "partly-in": [office for office in effects.effective_in if office in doubtful_offices],
-        "not-in": [office for office in effects.ineffective_in if office not in effects.effective_in],
-        "unknown-in": list(effects.unknown_in),
-    }
     if effects.act:
         subject = effects.act.in_language(language)
     else:
@@ -263,18 +258,31 @@ def _format_effects(effects: TransactionEffects, language: Language) -> Content:
         subject = _say(f"{effects.verb}-{number}", count=Count(effects.transactions)).text(language)
 
     comma = Section("language")("comma").text(language)
+    space = Section("language")("space").text(language)
     pieces: list[Content] = []
-    for key, offices in offices_by_key.items():
-        if not offices:
-            continue
-        clause = _say("not" if key == "not-in" and pieces else key, offices=_name_offices(offices))
-        pieces += (
-            comma if pieces else Section("language")("space").text(language),
-            StyledText(clause.text(language), "" if key == "effective-in" else "doubt"),
-        )
+    for key, offices in _group_offices(effects).items():
+        is_brief = key == "not-in" and bool(pieces)
+        clause = _say("not" if is_brief else key, offices=_name_offices(offices)).text(language)
+        pieces += (comma if pieces else space, StyledText(clause, "" if key == "effective-in" else "doubt"))
     if effects.max_days:
         pieces += (comma, _say("within-days", count=Count(effects.max_days)).text(language))
     return subject, *pieces
+
+
+def _group_offices(effects: TransactionEffects) -> dict[str, list[str]]:
+    """Group the offices by the key of their result. Where the results are mixed, each holds only for some."""
+    offices_by_result = {
+        "effective-in": effects.effective_in,
+        "not-in": effects.ineffective_in,
+        "unknown-in": effects.unknown_in,
+    }
+    result_counts = Counter(chain.from_iterable(offices_by_result.values()))
+    groups = {}
+    for key, offices in offices_by_result.items():
+        groups[key] = [office for office in offices if result_counts[office] == 1]
+    for key, offices in offices_by_result.items():
+        groups[f"some-{key}"] = [office for office in offices if result_counts[office] > 1]
+    return {key: offices for key, offices in groups.items() if offices}
 
 
 def _name_offices(offices: Sequence[str]) -> Sentence:

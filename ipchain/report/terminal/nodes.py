@@ -31,30 +31,28 @@ def format_nodes(summary: Summary, language: Language, *, verbose: int) -> Itera
     is_lower_bound = sum(node.messages_sent for node in nodes) < sum(summary.messages.values())
 
     rows: list[list[Content]] = []
+    previous_ledger = ""
     for index in listed_indices:
         node = nodes[index]
+        if node.ledger != previous_ledger:
+            rows.append([StyledText(_say("ledger", name=node.ledger).text(language), "faint")])
+            previous_ledger = node.ledger
         name = (StyledText(node.office, "strong"), " ", node.name.in_language(language))
         messages = _format_message_count(node.messages_sent, is_lower_bound=is_lower_bound)
-        rows.append(
-            [node.ledger, name, _format_key(node, language), messages, _format_copy(node, states[index], language)]
-        )
+        rows.append([name, _format_key(node, language), messages, _format_copy(node, states[index], language)])
     if others := [node for index, node in enumerate(nodes) if index not in listed_indices]:
-        name = StyledText(_say("others", count=len(others)).text(language), "faint")
+        count = _say("others-of-all" if summary.ledgers else "others", count=len(others)).text(language)
         messages = _format_message_count(sum(node.messages_sent for node in others), is_lower_bound=is_lower_bound)
-        rows.append(["", name, "", messages, _format_other_copies(others, language)])
+        rows.append([StyledText(count, "faint"), "", messages, _format_other_copies(others, language)])
 
     key_heading = "head-key" if summary.made_from.signatures == "ed25519" else "head-signatures"
     columns = [
-        TerminalColumn(_say("head-ledger").text(language)),
         TerminalColumn(_say("head-node").text(language)),
         TerminalColumn(_say(key_heading).text(language), wraps=False),
         TerminalColumn(_say("head-messages").text(language), "right"),
         TerminalColumn(_say("head-copy").text(language)),
     ]
-    if summary.ledgers:
-        yield TerminalTable(columns, rows, key_columns=2)
-    else:
-        yield TerminalTable(columns[1:], [row[1:] for row in rows], gap=3)
+    yield TerminalTable(columns, rows, gap=3)
 
 
 def _list_final_states(summary: Summary) -> list[str]:

@@ -60,9 +60,10 @@ def _list_limits(run: PrintableRun) -> Iterator[str]:
         if not any(saturation.lower() in text.en.lower() for text in (*failure_texts, *caveats)):
             yield as_sentence(saturation).in_language(language)
 
-    for caution in (BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND):
-        if caution in summary.cautions:
-            yield caution.text(language)
+    if BEYOND_FAULT_BOUND in summary.cautions:
+        yield _say("beyond-fault-bound").text(language)
+    if BEYOND_LINK_BOUND in summary.cautions:
+        yield _say("beyond-link-bound").text(language)
     yield from _translate_notices(run)
 
 

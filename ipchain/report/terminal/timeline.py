@@ -11,7 +11,6 @@ from ipchain.report.document.blocks import (
     Content,
     HangingLine,
     Paragraph,
-    StackedLines,
     StyledText,
     TerminalColumn,
     TerminalTable,
@@ -58,7 +57,7 @@ _EVENT_TONES: Final[dict[RowKind, Tone]] = {
     "view-wait": "doubt",
 }
 _BAD_OUTCOMES: Final = frozenset({"refused", "invalid", "outdated", "lost"})
-_DOUBTFUL_OUTCOMES: Final = frozenset({"partly", "rejected", "lapsed", "no-effect"})
+_DOUBTFUL_OUTCOMES: Final = frozenset({"partly", "rejected", "lapsed", "no-effect", "evidence"})
 
 
 def format_timeline(timeline: Timeline, language: Language, *, verbose: int = 0) -> Iterator[Block]:
@@ -101,6 +100,9 @@ def format_rows(
         marks = mark_footnotes(row, footnote_numbers, language) if with_footnotes else ""
         event = _format_event(row, language, marks)
         table_rows.append([StyledText(times[index], "faint"), *states, event, *_format_outcome(row, language)])
+        if row.detail is not None:
+            detail = StyledText(row.detail.in_language(language), "faint" if row.tone == "done" else "doubt")
+            table_rows.append(["", *("" for _ in states), HangingLine("  ", detail)])
 
     time_heading = _say("head-time").text(language)
     columns = [TerminalColumn(time_heading, "right", wraps=False)]
@@ -159,14 +161,8 @@ def _format_states(groups: Sequence[Sequence[StateColumn]], index: int) -> Conte
 
 
 def _format_event(row: TimelineRow, language: Language, footnote_marks: str) -> Content:
-    event = (
-        StyledText(row.format_event(language), _EVENT_TONES.get(row.kind, "")),
-        StyledText(footnote_marks, "faint"),
-    )
-    if row.detail is None:
-        return event
-    detail = StyledText(row.detail.in_language(language), "faint" if row.tone == "done" else "doubt")
-    return StackedLines([event, HangingLine("  ", detail)])
+    tone = "" if row.outcome == "no-effect" else _EVENT_TONES.get(row.kind, "")
+    return StyledText(row.format_event(language), tone), StyledText(footnote_marks, "faint")
 
 
 def _format_outcome(row: TimelineRow, language: Language) -> list[Content]:

@@ -258,7 +258,8 @@ def _make_row(
             outcome = say("after-latency", latency=round_duration(latency_us), outcome=outcome)
         clause = say("after-request", step=caption, day=format_date(requested_on), outcome=outcome)
     elif days := find_waiting_days(run, step.id):
-        details.append(say("decided-on", day=format_date(days[1])))
+        if tone != "refused":  # the reason for a late refusal has the day
+            details.append(say("decided-on", day=format_date(days[1])))
         clause = say("late-step", step=caption, day=format_date(days[1]), outcome=outcome)
     elif latency_us > NOTABLE_LATENCY_US:
         clause = say("slow-step", step=caption, latency=round_duration(latency_us), outcome=outcome)
