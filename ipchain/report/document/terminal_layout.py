@@ -51,8 +51,12 @@ _MAX_SPREAD_WIDTH: Final = 120
 
 _CLOSING_PUNCTUATION: Final = r"[\u3001\u3002\u201d\u300b\uff09\uff0c\uff1a\uff1b\uff1f]*"
 _CHINESE_CHARACTER: Final = rf"[\u201c\u300a\uff08]?[\u3400-\u9fff]{_CLOSING_PUNCTUATION}"
-_UNIT: Final = rf" (?:%|m?s|min|h|[kMG]i?B)(?!\w)[^ \u3400-\u9fff]*| ?(?:毫秒|秒|分钟|小时|天){_CLOSING_PUNCTUATION}"
-_OTHER_WORD: Final = rf"(?:§+ |(?:Art|s|r)\. )?[^ \u3400-\u9fff]+(?:(?<=\d)(?:{_UNIT}))?"
+_UNIT: Final = (
+    rf" (?:%|m?s|min|h|[kMG]i?B)(?!\w|\. \d)[^ \u3400-\u9fff]*| ?(?:毫秒|秒|分钟|小时|天){_CLOSING_PUNCTUATION}"
+)
+_PREFIX: Final = r"§+ |(?:Arts?|ss?|rr?)\. |Rule (?=\d)|\d\d? (?=(?:Jan|Feb|Mar|Apr|May|Ju[nl]|Aug|Sep|Oct|Nov|Dec))"
+"""The marker of a provision, or the day of a date."""
+_OTHER_WORD: Final = rf"(?:{_PREFIX})?[^ \u3400-\u9fff]+(?:(?<=\d)(?:{_UNIT}))?"
 _PATH: Final = r"[^ ]*[A-Za-z.][/\\][^ ]*"
 _WORD: Final = re.compile(rf"(?<![^ ]){_PATH}|{_CHINESE_CHARACTER}|{_OTHER_WORD}")
 """What wrapping keeps together: a path, a word, a number with its unit, or a character with its punctuation."""
