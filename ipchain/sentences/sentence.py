@@ -33,6 +33,9 @@ OBSERVED: Final = "observed"
 
 _LIST_FORMATS: Final = {"s": "semicolon", "comma": "comma", "and": "comma", "also": "clause-comma"}
 
+_CHINESE_PAIR: Final = re.compile(r"[\u201c\u201d\u3001-\u9fff\uff01-\uff1f]{2}")
+"""Two Chinese characters or punctuation marks."""
+
 _Escape = Callable[[object], str]
 """Turns a piece of a sentence into the text of the output: `str` for plain text."""
 
@@ -220,8 +223,21 @@ def _fill_template(template_text: str, facts: Mapping[str, object], language: La
     for name, spec, following_text in placeholders:
         if name not in facts:
             raise InvariantViolation("sentences.fact-given", template=template_text, fact=name)
-        filled += format_argument(facts[name], spec or "", language, escape) + escape(following_text)
+        argument = format_argument(facts[name], spec or "", language, escape)
+        if language == ENGLISH:
+            filled += argument + escape(following_text)
+            continue
+        # A template spaces a name in case it is in Latin script. Chinese characters take no space between them.
+        if filled.endswith(" ") and _are_chinese(filled[-2:-1], argument[:1]):
+            filled = filled[:-1]
+        filled += argument
+        is_space_stray = following_text.startswith(" ") and _are_chinese(filled[-1:], following_text[1:2])
+        filled += escape(following_text[1:] if is_space_stray else following_text)
     return filled
+
+
+def _are_chinese(left: str, right: str) -> bool:
+    return _CHINESE_PAIR.fullmatch(left + right) is not None
 
 
 @lru_cache(maxsize=4096)
