@@ -60,7 +60,8 @@ class LawQuestion(Struct, frozen=True, kw_only=True):
     is_open: Annotated[bool, Meta(description="true if the replies are examples, as for a period or an amount")]
 
 
-Caveat = Literal["assumed", "inferred", "unverified", "unmodelled"]
+Caveat = Literal["assumed", "date-assumed", "inferred", "unverified", "unmodelled"]
+"""What limits a value. `assumed` is about the law, and `date-assumed` about the day of a recordal."""
 
 
 class JurisdictionAnswer(Struct, frozen=True, kw_only=True):

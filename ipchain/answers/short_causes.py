@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ipchain.answers.model import JurisdictionAnswer, JurisdictionTable, QuestionReply
 from ipchain.answers.short_grounds import case_clause
-from ipchain.sentences.clauses import join_clauses, join_with_and, make_literal_clause
+from ipchain.sentences.clauses import join_clauses, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.sentence import Sentence
 
 
@@ -34,12 +34,19 @@ def _list_row_keys(table: JurisdictionTable) -> list[tuple[object, ...]]:
 
 
 def _compare_rows(old_row: JurisdictionAnswer, new_row: JurisdictionAnswer, *, is_owner: bool) -> Iterator[Sentence]:
-    if (old_row.value, old_row.details) != (new_row.value, new_row.details):
+    has_other_value = (old_row.value, old_row.details) != (new_row.value, new_row.details)
+    has_other_record = is_owner and old_row.record != new_row.record
+    is_alike = has_other_value and has_other_record and new_row.record == new_row.value
+    if has_other_value:
         value = make_literal_clause(new_row.value)
         if new_row.caveats:
             caveats = case_clause("caveats", caveats=tuple(map(case_clause, new_row.caveats)))
             value = case_clause("with-caveats", what=value, caveats=caveats)
-        yield case_clause("in-law", owners=value) if is_owner else value
+        if is_alike:
+            value = question_clause("owner-alike", owners=value)
+        elif is_owner:
+            value = case_clause("in-law", owners=value)
+        yield value
         yield from map(make_literal_clause, new_row.details)
-    if is_owner and new_row.record and old_row.record != new_row.record:
+    if has_other_record and not is_alike:
         yield case_clause("on-ledger", owners=new_row.record)

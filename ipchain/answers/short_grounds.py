@@ -1,11 +1,12 @@
 """States the ground of an office's ruling in a few words, with its citation and caveats, for a row of a table."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
+from functools import reduce
 from typing import Final, NamedTuple
 
 from ipchain.answers import effects
 from ipchain.answers.effect_sources import cite_effect, find_treaty_article
-from ipchain.answers.grounds import cite_sources, describe_dates, state_rule
+from ipchain.answers.grounds import add_unverified_rules, cite_sources, describe_dates, state_rule
 from ipchain.answers.missing_law import name_point_of_law
 from ipchain.answers.model import Caveat
 from ipchain.answers.scope import describe_limit
@@ -83,9 +84,10 @@ def _state_reason(run: RunFacts, row: EffectShown) -> Sentence:
     return as_clause(_ROW_TEXTS(row.reason, **facts))
 
 
-def explain_rule(grounds: Grounds, *, is_of_act: bool, other_grounds: Iterable[Grounds] = ()) -> ShortGround:
-    """Give a rule with its decisive dates. The value also relies on `other_grounds`, which are not cited."""
-    text = join_clauses((state_rule(grounds), *describe_dates(grounds, is_time_limit_of_act=is_of_act)))
+def explain_rule(grounds: Grounds, *, is_of_act: bool, other_grounds: Sequence[Grounds] = ()) -> ShortGround:
+    """Give a rule, with its dates if they limit an act. Of `other_grounds`, only unverified rules are named."""
+    dates = describe_dates(grounds, is_time_limit_of_act=True) if is_of_act else []
+    text = reduce(add_unverified_rules, other_grounds, join_clauses((state_rule(grounds), *dates)))
     citation = cite_sources(grounds)
     confidences = {fact.confidence for used in (grounds, *other_grounds) for fact in used.stated_facts}
 

@@ -74,18 +74,23 @@ def _select_notes(
 ) -> list[Sentence]:
     """Select the main grounds among those that the table lacks, and every assumption that it does not name."""
     stated_keys = set(_KEYS_STATED_BY_ROWS)
+    if question.kind != "legal_effect":
+        stated_keys.add("fact-decides")
     if rivals:
         stated_keys |= _KEYS_STATED_BY_RIVALS
     if any(rival.is_receipt_assumed for rival in rivals):
         stated_keys.add("recordal-from-request")
 
     grounds = []
+    delayed_requests: set[object] = set()
     for ground in reply.grounds:
         clauses = list(iter_clauses(ground))
         is_ruling = any("effects" in clause.arguments for clause in clauses)
         is_stated = ground in stated_grounds or any(clause.key in stated_keys for clause in clauses)
-        if not is_ruling and not is_stated:
+        requests = {clause.arguments["request"] for clause in clauses if "request" in clause.arguments}
+        if not is_ruling and not is_stated and delayed_requests.isdisjoint(requests):
             grounds.append(ground)
+            delayed_requests |= requests
 
     main_positions = choose_main_grounds(question, replace(reply, grounds=tuple(grounds)))
     return [
@@ -99,12 +104,16 @@ def _mark_assumptions(
     run: RunFacts, question: Question, reply: QuestionReply, rows: Sequence[JurisdictionAnswer]
 ) -> Iterator[JurisdictionAnswer]:
     """Mark the rows on which an assumed fact of law bears, or an assumption on the days of a recordal."""
-    offices = {office for ground in reply.grounds for office in _list_assuming_offices(ground)}
-    if run.scenario.is_law_assumed:
-        offices.update(fact.office for fact in select_relevant_facts(run, question))
+    offices_with_assumed_day = {office for ground in reply.grounds for office in _list_assuming_offices(ground)}
+    assumed_facts = select_relevant_facts(run, question) if run.scenario.is_law_assumed else []
+    offices_with_assumed_law = {fact.office for fact in assumed_facts}
     for row in rows:
-        is_unmarked = row.office in offices and "assumed" not in row.caveats
-        yield replace(row, caveats=("assumed", *row.caveats)) if is_unmarked else row
+        caveats = row.caveats
+        if row.office in offices_with_assumed_day:
+            caveats = ("date-assumed", *caveats)
+        if row.office in offices_with_assumed_law and "assumed" not in caveats:
+            caveats = ("assumed", *caveats)
+        yield replace(row, caveats=caveats)
 
 
 def _list_assuming_offices(ground: Sentence) -> list[object]:

@@ -24,6 +24,7 @@ from ipchain.answers.short_grounds import (
     explain_unknown_law,
 )
 from ipchain.answers.unverified import owner_is_unverified
+from ipchain.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights.legal_effect import FLAWS, INTERNATIONAL_BUREAU
@@ -169,8 +170,9 @@ def _describe_recordal(run: RunFacts, effect: EffectShown) -> Sentence:
         return case_clause("not-yet")
     if not effect.entered_on:
         return case_clause("refused" if run.get_step_or_entry_outcome(effect.act) == "refused" else "no")
-    if effect.recorded_at == effect.office:
-        return case_clause("yes")
+    if effect.route == "own":
+        # An entry on another ledger is this office's own only once it has recognised it.
+        return case_clause("no" if effect.reason in REASONS_FOR_LACK_OF_RECORDAL else "yes")
     return case_clause("recorded-at", office=run.names.office(effect.recorded_at))
 
 
@@ -264,7 +266,8 @@ def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners
     elif row.has_effect != "yes":
         key = "ground-passed-unrecorded" if row.reason == "not-against-others-without-entry" else "ground-passed"
         ground = ground._replace(text=case_clause(key, rule=ground.text))
-    if owner_is_unverified(run, office, right.id) and "unverified" not in ground.caveats:
+    is_undone = effects.is_assignment_undone(run, run.steps[row.act])
+    if not is_undone and owner_is_unverified(run, office, right.id) and "unverified" not in ground.caveats:
         return ground._replace(caveats=(*ground.caveats, "unverified"))
     return ground
 
@@ -315,6 +318,9 @@ def _build_status_row(run: RunFacts, right: Right, part: RegisterPart, *, is_div
     value, *details = split_answer(answer)
     if answer.key == "only-classes":
         value, *details = split_answer(on_rights.decide_in_force(run, right, part)[2])
+    if status["is"] == "yes" and status["day"]:
+        value = case_clause("yes")
+        details.insert(0, case_clause("until", day=format_short_date(date.fromisoformat(status["day"]))))
     if part.office == EPO and status["is"] == "yes":
         details.append(scope.scope_clause("national-upkeep"))
 

@@ -148,7 +148,7 @@ def _format_law_questions(answered: Asked, language: Language) -> Iterator[Block
         offices = join_with_and(make_literal_clause(question.office_name) for question in questions)
         heading = question_clause("law-question", offices=offices, question=first.question)
         yield format_labelled_text(label, heading.text(language))
-        yield from (format_labelled_text("", text) for text in _format_replies(first, language))
+        yield from _format_replies(first, language)
         label = ""
 
     if answered.assume_yaml:
@@ -157,13 +157,15 @@ def _format_law_questions(answered: Asked, language: Language) -> Iterator[Block
         yield from map(Paragraph, answered.assume_yaml.splitlines())
 
 
-def _format_replies(question: LawQuestion, language: Language) -> Iterator[str]:
+def _format_replies(question: LawQuestion, language: Language) -> Iterator[Block]:
+    indent = " " * (_LABEL_WIDTH + 6)
     if question.is_open:
-        yield f"  {question_clause('such-as', values=tuple(reply.value for reply in question.replies)).text(language)}"
+        examples = question_clause("such-as", values=tuple(reply.value for reply in question.replies))
+        yield HangingLine(indent, examples.text(language))
         return
     width = max(len(reply.value) for reply in question.replies)
     for reply in question.replies:
-        yield f"  {reply.value:<{width}}  {reply.text.in_language(language)}"
+        yield HangingLine(f"{indent}{reply.value:<{width}}  ", reply.text.in_language(language))
 
 
 def format_remarks(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:

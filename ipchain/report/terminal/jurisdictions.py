@@ -20,24 +20,38 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.document.terminal import BLANK
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import join_with_and, make_literal_clause
+from ipchain.sentences.clauses import make_literal_clause
+from ipchain.sentences.sentence import Sentence
 
 _RANK_TONES: Final = {"prevails": "good", "unknown": "doubt"}
 
 
 def format_jurisdiction_table(table: JurisdictionTable, language: Language) -> Iterator[Block]:
     """Format the rows of an answer, and any rival assignments with their footnotes."""
+    rows = _merge_equal_rows(table.rows)
     record_heading = "head-on-ledger" if table.subject == "owner" else "head-recorded"
     cells = {
-        "head-jurisdiction": [_format_place(row, language) for row in table.rows],
-        f"head-{table.subject}": [_format_value(table, row, language) for row in table.rows],
-        record_heading: [row.record.in_language(language) if row.record else "" for row in table.rows],
-        "head-ground": [_format_ground(row, language) for row in table.rows],
+        "head-jurisdiction": [_format_place(row, language) for row in rows],
+        f"head-{table.subject}": [_format_value(table, row, language) for row in rows],
+        record_heading: [row.record.in_language(language) if row.record else "" for row in rows],
+        "head-ground": [_format_ground(row, language) for row in rows],
     }
     yield _build_table(cells, language)
     if table.rivals:
         yield BLANK
         yield from _format_rivals(table, language)
+
+
+def _merge_equal_rows(rows: Sequence[JurisdictionAnswer]) -> list[JurisdictionAnswer]:
+    """Merge the rows that differ only in their jurisdiction."""
+    places_by_row: dict[JurisdictionAnswer, list[Sentence]] = {}
+    for row in rows:
+        common_part = replace(row, office="", place=rows[0].place)
+        places_by_row.setdefault(common_part, []).append(make_literal_clause(row.place))
+    return [
+        replace(row, place=case_clause("places", places=tuple(places)).localize())
+        for row, places in places_by_row.items()
+    ]
 
 
 def _build_table(cells: dict[str, list[Content]], language: Language, gap: int = 2) -> TerminalTable:
@@ -83,7 +97,7 @@ def _format_rivals(table: JurisdictionTable, language: Language) -> Iterator[Blo
     places: list[Content] = []
     for contest, offices in offices_by_contest.items():
         rivals += contest
-        names = join_with_and(places_by_office[office] for office in offices).text(language)
+        names = case_clause("places", places=tuple(places_by_office[office] for office in offices)).text(language)
         places += [names if len(places_by_office) > 1 else "", *[""] * (len(contest) - 1)]
 
     footnoted_rivals = [rival for rival in rivals if rival.is_receipt_assumed]
