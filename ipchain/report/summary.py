@@ -31,6 +31,7 @@ from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros
 from ipchain.plugins.plugin import Plugin
 from ipchain.report.captions import caption_finished_step
+from ipchain.report.case_facts import CaseFacts, gather_case_facts
 from ipchain.report.costs import describe_costs
 from ipchain.report.effect_summary import TransactionEffects, summarise_effects
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
@@ -266,6 +267,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     setup: Annotated[RunSetup | None, Meta(description="null before version 0.6.0")] = None
     nodes: Annotated[tuple[NodeResult, ...], Meta(description="each office on each ledger; since version 0.6.0")] = ()
     effects: Annotated[tuple[TransactionEffects, ...], Meta(description="by verb; since version 0.6.0")] = ()
+    case_facts: Annotated[CaseFacts | None, Meta(description="the steps by legal date; since version 0.6.0")] = None
 
     @property
     def clock(self) -> RunClock:
@@ -439,6 +441,7 @@ def summarise(
         setup=summarise_setup(run),
         nodes=summarise_nodes(run),
         effects=tuple(summarise_effects(run)),
+        case_facts=gather_case_facts(run, draft.step_outcomes),
     )
 
 
