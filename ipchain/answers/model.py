@@ -60,8 +60,12 @@ class LawQuestion(Struct, frozen=True, kw_only=True):
     is_open: Annotated[bool, Meta(description="true if the replies are examples, as for a period or an amount")]
 
 
-Caveat = Literal["assumed", "date-assumed", "inferred", "unverified", "unmodelled"]
-"""What limits a value. `assumed` is about the law, and `date-assumed` about the day of a recordal."""
+Caveat = Literal["assumed", "date-assumed", "inferred", "unverified", "unmodelled", "forked"]
+"""What limits a value.
+
+`assumed` is about the law, and `date-assumed` about the day of a recordal. A `forked` value follows one of several
+copies of the ledger that disagree on the right.
+"""
 
 
 class JurisdictionAnswer(Struct, frozen=True, kw_only=True):

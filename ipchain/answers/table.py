@@ -14,6 +14,7 @@ from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.model import JurisdictionAnswer, JurisdictionTable, QuestionReply, RivalAssignment
 from ipchain.answers.owners_in_law import list_assignment_effects
 from ipchain.answers.rivals import list_rival_assignments
+from ipchain.answers.short_grounds import case_clause
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.scenario.sections.questions import Question
@@ -49,7 +50,7 @@ def tabulate_answer(run: RunFacts, question: Question, reply: QuestionReply) -> 
 
     rivals = tuple(_list_rivals(run, question, reply, table))
     notes = _select_notes(question, reply, stated_grounds, rivals)
-    rows = tuple(_mark_assumptions(run, question, reply, table.rows))
+    rows = tuple(_mark_fork(run, row) for row in _mark_assumptions(run, question, reply, table.rows))
     return replace(table, rows=rows, rivals=rivals, notes=tuple(map(as_sentence, notes)))
 
 
@@ -114,6 +115,14 @@ def _mark_assumptions(
         if row.office in offices_with_assumed_law and "assumed" not in caveats:
             caveats = ("assumed", *caveats)
         yield replace(row, caveats=caveats)
+
+
+def _mark_fork(run: RunFacts, row: JurisdictionAnswer) -> JurisdictionAnswer:
+    """Mark a value that follows one copy of a forked ledger, unless it says itself that it is contested."""
+    steps = run.list_steps_on(row.right.partition("/")[0])
+    is_forked = any(run.step_flaws.get(step.id) == "ledgers-differ" for step in steps)
+    is_contested = row.value == case_clause("contested").localize()
+    return replace(row, caveats=(*row.caveats, "forked")) if is_forked and not is_contested else row
 
 
 def _list_assuming_offices(ground: Sentence) -> list[object]:

@@ -297,12 +297,14 @@ def _get_assignee(run: RunFacts, row: EffectShown) -> str:
 
 
 def list_status_rows(run: RunFacts, question: Question, reply: QuestionReply) -> Iterator[JurisdictionAnswer]:
-    """Yield for each office whether the right is in force there. Each division has a row of its own."""
+    """Yield for each office whether the right is in force there. Divisions have rows only if their status differs."""
     parts_by_office = on_rights.group_parts_by_office(run, question.right)
     for office, status in reply.value.items():
         parts = parts_by_office.get(office) or on_rights.group_parts_by_office(run, question.right, office).get(office)
         if parts and (status["is"] != "unknown" or status["classes"]):
-            yield from (_build_status_row(run, right, part, is_divided=len(parts) > 1) for right, part in parts)
+            is_divided = len({on_rights.describe_part_status(run, right, part)[1] for right, part in parts}) > 1
+            for right, part in parts if is_divided else parts[:1]:
+                yield _build_status_row(run, right, part, is_divided=is_divided)
         elif status["is"] == "unknown":
             limit = scope.find_limits(run, question).get(office)
             missing_facts = tuple(fact for fact in reply.missing_facts if fact[0] == office)
