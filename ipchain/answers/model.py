@@ -8,6 +8,7 @@ from typing import Annotated, Any, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.vote_model import VoteCount
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
@@ -81,6 +82,8 @@ class QuestionReply(Struct, frozen=True):
     few_samples: int = 0
     """The number of samples, if the value is a percentile of so few that it is their maximum."""
     not_bound: dict[str, list[str]] = {}
+    samples: int = 0
+    vote: VoteCount | None = None
 
 
 class Cause(Struct, frozen=True, kw_only=True):
@@ -199,6 +202,12 @@ class Asked(Struct, frozen=True, kw_only=True):
         tuple[LocalizedText, ...], Meta(description="an answer that differs between jurisdictions, as a list")
     ] = ()
     """The answer as one sentence for each group of jurisdictions; empty if it is the same for all."""
+    brief: Annotated[LocalizedText | None, Meta(description="the answer without its subject")] = None
+    """The answer without its subject, such as `Yes` or `1.2 s`; `None` in a run of a release before 0.6.0."""
+    samples: Annotated[int, Meta(description="of a statistic of a metric: its samples; otherwise 0")] = 0
+    """The number of samples behind a statistic of a metric; otherwise 0."""
+    vote: Annotated[VoteCount | None, Meta(description="of a question on a motion: ballots and rule")] = None
+    """The ballots on the motion that the question names, and the rule that applied to it; otherwise `None`."""
 
     def __str__(self) -> str:
         return self.text()

@@ -36,18 +36,16 @@ from ipchain.answers.model import QuestionReply, TopicStatement
 from ipchain.answers.refusals import describe_refusal_reason
 from ipchain.answers.steps import describe_refused_load, describe_step
 from ipchain.answers.unverified import refusal_is_unverified
+from ipchain.answers.vote_counts import count_votes, describe_blocking_grounds
 from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.experiment.facts.records import Motion
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.governance.game import build_blocking_game
 from ipchain.metrics.metric import PERCENTILES, MetricReading, has_too_few_samples
 from ipchain.metrics.ordinary_latency import LONG_WAIT_US
 from ipchain.metrics.outcome_metrics import describe_effective_targets
 from ipchain.metrics.requests import WAIT_ENDS
 from ipchain.names import HOUR
 from ipchain.rights.acts import get_act_kind
-from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.change_names import describe_event, name_step
 from ipchain.scenario.completing.requirements import describe_limited_metric
@@ -331,29 +329,17 @@ def answer_decision(run: RunFacts, question: Question) -> QuestionReply:
     step = run.steps[question.proposal]
     ledger = run.find_ledger(step)
     question_text = question_clause("decision", motion=_name_motion(run, step))
-    motion = ledger.motions.get(step.id)
-    if motion is None:
+    vote = count_votes(ledger, step)
+    if vote is None:
         return _reply_without_motion(run, step, question_text)
 
-    value = motion.decided.outcome if motion.decided else "open"
+    value = vote.outcome
     grounds = _list_clauses(members.describe_motion(ledger, step))
     vote_ids = (related.id for related in run.list_steps_referring_to(step.id) if isinstance(related.act, Vote))
     answer = question_clause(f"motion-{value}")
-    if decided_on := _find_day_of_decision(run, motion):
-        answer = question_clause(f"motion-{value}-on", day=format_date(decided_on))
-    return QuestionReply(question_text, value, answer, grounds, (step.id, *vote_ids))
-
-
-def _find_day_of_decision(run: RunFacts, motion: Motion) -> date | None:
-    """Find the day of the deciding ballot or of the deadline. None if the motion is open, or votes have no dates."""
-    if motion.decided is None or motion.decided_us is None:
-        return None
-    if run.scenario.clock.is_dated:
-        return run.scenario.clock.ledger_time_to_datetime(motion.decided.decided_at).date()
-    voting_days = find_voting_days(run.scenario)
-    if not voting_days.jumps:
-        return None
-    return voting_days.find_day(motion.decided.decided_at, motion.decided_us, run.calendar.date_at(motion.decided_us))
+    if vote.decided_on:
+        answer = question_clause(f"motion-{value}-on", day=format_date(vote.decided_on))
+    return QuestionReply(question_text, value, answer, grounds, (step.id, *vote_ids), vote=vote)
 
 
 def answer_power(run: RunFacts, question: Question) -> QuestionReply:
@@ -364,21 +350,20 @@ def answer_power(run: RunFacts, question: Question) -> QuestionReply:
     step = run.steps[question.proposal]
     ledger = run.find_ledger(step)
     question_text = question_clause("power", motion=_name_motion(run, step))
-    motion = ledger.motions.get(step.id)
-    if motion is None or not isinstance(step.act, Propose):
+    vote = count_votes(ledger, step)
+    if vote is None:
         return _reply_without_motion(run, step, question_text)
 
-    grounds = _list_clauses(members.describe_motion(ledger, step))
-    game = build_blocking_game(members.find_electorate(ledger, step.act, motion.opened))
-    veto_players = game.veto_players
-    fewest_to_block = game.smallest_blocking_size
+    fewest_to_block = vote.blocking_groups[0].size
+    blockers = {office for group in vote.blocking_groups for office in group.offices if group.size == 1}
+    veto_players = [voter.office for voter in vote.voters if voter.office in blockers]
     if veto_players:
         answer = question_clause("block-alone", offices=run.names.offices(veto_players), count=len(veto_players))
     else:
         answer = question_clause("block-together", count=fewest_to_block)
-    return QuestionReply(
-        question_text, {"alone": list(veto_players), "fewest": fewest_to_block}, answer, grounds, (step.id,)
-    )
+    value = {"alone": veto_players, "fewest": fewest_to_block}
+    grounds = tuple(describe_blocking_grounds(run, vote))
+    return QuestionReply(question_text, value, answer, grounds, (step.id,), vote=vote)
 
 
 def _describe_purpose(run: RunFacts, proposal_id: str) -> LocalizedText:
@@ -510,6 +495,7 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
         tuple(grounds),
         is_lower_bound=reading.is_lower_bound,
         few_samples=few_samples,
+        samples=0 if ALL_METRICS[check.metric].is_single_value else sample_count,
     )
 
 

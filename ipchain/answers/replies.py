@@ -16,6 +16,7 @@ from ipchain.answers.missing_subjects import explain_missing_subject
 from ipchain.answers.model import Asked, Cause, QuestionReply
 from ipchain.answers.recordal_requests import explain_recordal_requests
 from ipchain.answers.scope import explain_scope
+from ipchain.answers.short import format_heading
 from ipchain.answers.statements import split_by_place, state_answer, state_question
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
@@ -92,4 +93,7 @@ def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Caus
         is_lower_bound=reply.is_lower_bound,
         not_bound=reply.not_bound,
         parts=tuple(map(as_sentence, split_by_place(statement))),
+        brief=format_heading(reply.answer),
+        samples=reply.samples,
+        vote=reply.vote,
     )

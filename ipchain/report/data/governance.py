@@ -12,6 +12,8 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import asdict
 
+from ipchain.answers.vote_counts import count_votes
+from ipchain.answers.vote_model import VoteCount
 from ipchain.experiment.facts.records import Motion
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.constitution import Constitution, DecisionKind, build_electorate
@@ -84,6 +86,7 @@ class MotionData(Struct, frozen=True, kw_only=True, omit_defaults=True):
     opened_on: date | None = None
     closes_on: date | None = None
     decided_on: date | None = None
+    count: Annotated[VoteCount | None, Meta(description="absent for a generated motion")] = None
 
 
 class RefusedMotion(Struct, frozen=True, kw_only=True):
@@ -250,6 +253,7 @@ def _convert_motion(run: RunFacts, motion: Motion) -> MotionData:
         opened_on=opened_on,
         closes_on=closes_on,
         decided_on=decided_on,
+        count=count_votes(run, run.steps[opening.motion]) if opening.motion in run.steps else None,
     )
 
 

@@ -1,15 +1,271 @@
-"""Formats the votes of a run for the terminal: the ballots on each motion, its outcome, and who can block it."""
+"""Formats the ballots of a run for the terminal: a table for each motion, or a row if there are many."""
 
-from ipchain.answers.model import Asked
-from ipchain.report.document.blocks import Block
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import Final, NamedTuple, get_args
+
+from ipchain.answers.vote_model import BallotState, VoteCount, Voter
+from ipchain.report.data.run import RunData
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    HangingLine,
+    StackedLines,
+    StyledText,
+    TerminalColumn,
+    TerminalTable,
+)
+from ipchain.report.document.terminal import BLANK
 from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.vote_results import OUTCOME_TONES, format_decision, name_chamber, name_voters, say
+from ipchain.sentences.amounts import format_whole_percentage, translate_units
+from ipchain.sentences.catalogue import Language
+from ipchain.sentences.sentence import Count
+
+_MAX_FULL_MOTIONS: Final = 3
+_MAX_MOTION_ROWS: Final = 12
+_MAX_OFFICE_ROWS: Final = 12
+_MAX_BAR_WIDTH: Final = 28
+_BALLOTS: Final[tuple[BallotState, ...]] = get_args(BallotState)
+_BALLOT_TONES: Final = {
+    "yes": "good",
+    "no": "bad",
+    "abstain": "",
+    "refused": "doubt",
+    "pending": "doubt",
+    "absent": "faint",
+}
+
+
+class _Motion(NamedTuple):
+    """A motion that a step proposed. `context` tells it from the others: its ledger and its id, where needed."""
+
+    step: str
+    vote: VoteCount
+    context: str
 
 
 def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
-    """Format the ballots on each motion, with a blank line after each table."""
-    return []
+    """Format the ballots on each motion, with a blank line after each table.
+
+    Of many motions, only those that a question names get a table, unless `verbose`. Generated motions are counted.
+    """
+    ledgers = {"": run.data} if isinstance(run.data, RunData) else dict(run.ledger_data)
+    motions = _list_motions(run, ledgers)
+    answer = run.summary.answer
+    questions = answer.questions if answer and not answer.statements else ()
+    asked_ids = {question.slots.get("proposal") for question in questions}
+    answered_ids = {question.slots.get("proposal") for question in questions if question.kind == "decision"}
+
+    blocks: list[Block] = []
+    if len(motions) > _MAX_FULL_MOTIONS and not verbose:
+        blocks += (*_format_overview(motions, run.language), BLANK)
+        motions = [motion for motion in motions if motion.step in asked_ids]
+    for motion in motions:
+        blocks += _format_motion(motion, run.language, verbose=verbose)
+        if motion.step not in answered_ids:
+            blocks += format_decision(motion.vote, run.language, is_answer=False)
+        blocks.append(BLANK)
+
+    for ledger, data in ledgers.items():
+        outcomes = Counter(motion.outcome or "open" for motion in data.governance.motions if motion.count is None)
+        if outcomes:
+            blocks += (*_format_generated_motions(outcomes, ledger, run.language), BLANK)
+    return blocks
 
 
-def format_vote_answer(run: PrintableRun, question: Asked) -> list[Block]:
-    """Format the values that answer a question on a motion, without the question. Empty if it has no such values."""
-    return []
+def _list_motions(run: PrintableRun, ledgers: dict[str, RunData]) -> list[_Motion]:
+    """List the motions that steps proposed, in the order of the steps."""
+    votes = {
+        motion.name: (ledger, motion.count)
+        for ledger, data in ledgers.items()
+        for motion in data.governance.motions
+        if motion.count
+    }
+    purposes = Counter((ledger, vote.purpose) for ledger, vote in votes.values())
+    step_ids = [step.step for step in run.summary.answer.steps] if run.summary.answer else list(votes)
+
+    motions = []
+    for step_id in filter(votes.__contains__, step_ids):
+        ledger, vote = votes[step_id]
+        context = f" · {say('ledger', ledger=ledger).text(run.language)}" if ledger else ""
+        if purposes[ledger, vote.purpose] > 1:
+            context += f" · {step_id}"
+        motions.append(_Motion(step_id, vote, context))
+    return motions
+
+
+# ---- one motion ------------------------------------------------------------------------------------
+
+
+def _format_motion(motion: _Motion, language: Language, *, verbose: int) -> Iterator[Block]:
+    vote = motion.vote
+    heading = say("proposes", office=vote.proposer, purpose=vote.purpose).text(language)
+    yield HangingLine("", (StyledText(heading, "strong"), StyledText(motion.context, "faint")))
+
+    entitled_voters = [voter for voter in vote.voters if any(voter.votes) or voter.has_veto]
+    positions = [
+        position
+        for position, chamber in enumerate(vote.chambers)
+        if not chamber.sole_voter and any(voter.votes[position] != 1 for voter in entitled_voters)
+    ]
+    if positions:
+        yield _tabulate_weighted_votes(vote, entitled_voters, positions, language, verbose=verbose)
+    else:
+        yield _tabulate_equal_votes(vote, entitled_voters, language, verbose=verbose)
+
+    voters_by_refusal: dict[tuple[str, str], list[Voter]] = {}
+    for voter in vote.voters:
+        if voter.refusal:
+            key = "ballot-refused-for" if voter.ballot == "refused" else "other-ballot-refused-for"
+            voters_by_refusal.setdefault((key, voter.refusal.in_language(language)), []).append(voter)
+    for (key, reason), voters in voters_by_refusal.items():
+        refusal = say(key, offices=name_voters(voters), count=len(voters), reason=reason)
+        yield HangingLine("  ", StyledText(refusal.text(language), "doubt"))
+
+
+def _tabulate_equal_votes(
+    vote: VoteCount, voters: Sequence[Voter], language: Language, *, verbose: int
+) -> TerminalTable:
+    """Group the offices by their ballots."""
+    rows: list[list[Content]] = []
+    for ballot in _BALLOTS:
+        group = [voter for voter in voters if voter.ballot == ballot]
+        if not group:
+            continue
+        group.sort(key=lambda voter: not _list_roles(vote, voter, language))
+        listed = group if verbose or len(group) <= _MAX_OFFICE_ROWS else group[: _MAX_OFFICE_ROWS - 2]
+        names = say("names", names=tuple(_name_with_roles(vote, voter, language) for voter in listed))
+        if len(listed) < len(group):
+            names = say("names-and-more", names=names, count=len(group) - len(listed))
+        rows.append([_format_ballot(ballot, language), f"{len(group):,}", names.text(language)])
+
+    columns = [
+        TerminalColumn(say("head-ballot").text(language), wraps=False),
+        TerminalColumn(say("head-votes").text(language), "right", wraps=False),
+        TerminalColumn(say("head-offices").text(language)),
+    ]
+    return TerminalTable(columns, rows, gap=3)
+
+
+def _tabulate_weighted_votes(
+    vote: VoteCount, voters: Sequence[Voter], positions: Sequence[int], language: Language, *, verbose: int
+) -> TerminalTable:
+    """Give each office its votes and share in these chambers. Of many, the lightest are summed by ballot."""
+    heaviest_first = sorted(voters, key=lambda voter: [-voter.votes[position] for position in positions])
+    row_count = len(voters) if verbose or len(voters) <= _MAX_OFFICE_ROWS else _MAX_OFFICE_ROWS - 2
+    groups = [[voter] for voter in heaviest_first[:row_count]]
+    others: dict[BallotState, list[Voter]] = {ballot: [] for ballot in _BALLOTS}
+    for voter in heaviest_first[row_count:]:
+        if _list_roles(vote, voter, language):
+            groups.append([voter])
+        else:
+            others[voter.ballot].append(voter)
+    groups += filter(None, others.values())
+
+    columns = [
+        TerminalColumn(say("head-office").text(language)),
+        TerminalColumn(say("head-ballot").text(language), wraps=False),
+    ]
+    rows: list[list[Content]] = []
+    for group in groups:
+        name = _name_with_roles(vote, group[0], language)
+        label = name if len(group) == 1 else say("other-offices", count=len(group)).text(language)
+        rows.append([label, _format_ballot(group[0].ballot, language)])
+
+    for position in positions:
+        chamber = vote.chambers[position]
+        heading = say("head-votes").text(language)
+        if len(vote.chambers) > 1:
+            heading = name_chamber(chamber, language).upper()
+        columns.append(TerminalColumn(heading, "right"))
+        columns.append(TerminalColumn(say("head-share").text(language), "right", wraps=False))
+        for row, group in zip(rows, groups, strict=True):
+            votes = sum(voter.votes[position] for voter in group)
+            row.extend((f"{votes:,}", _format_share(votes, chamber.total, language)))
+
+    first_position = positions[0]
+    if len(positions) == 1 and len({voter.votes[first_position] for voter in voters} - {0}) > 1:
+        totals = [sum(voter.votes[first_position] for voter in group) for group in groups]
+        max_width = _MAX_BAR_WIDTH if len(vote.chambers) == 1 else _MAX_BAR_WIDTH // 2
+        if any(voter.ballot not in {"yes", "no"} or voter.has_veto for voter in voters):
+            max_width = min(max_width, 20)  # the labels are longer
+        columns.append(TerminalColumn(wraps=False))
+        for row, group, votes in zip(rows, groups, totals, strict=True):
+            bar = "\N{BLACK SQUARE}" * round(max_width * votes / max(totals))
+            row.append(StyledText(bar, _BALLOT_TONES[group[0].ballot]))
+    return TerminalTable(columns, rows, gap=3)
+
+
+def _list_roles(vote: VoteCount, voter: Voter, language: Language) -> list[str]:
+    """List what gives an office more say than its votes: a veto, or a chamber of its own."""
+    roles = [name_chamber(chamber, language) for chamber in vote.chambers if chamber.sole_voter == voter.office]
+    return [*roles, say("veto").text(language)] if voter.has_veto else roles
+
+
+def _name_with_roles(vote: VoteCount, voter: Voter, language: Language) -> str:
+    roles = _list_roles(vote, voter, language)
+    if not roles:
+        return voter.name.in_language(language)
+    return say("with-roles", office=voter.name, roles=tuple(roles)).text(language)
+
+
+def _format_ballot(ballot: BallotState, language: Language) -> StyledText:
+    return StyledText(say(f"ballot-{ballot}").text(language), _BALLOT_TONES[ballot])
+
+
+def _format_share(votes: int, total: int, language: Language) -> str:
+    if not votes:
+        return "-"
+    return translate_units("<1 %" if 100 * votes < total else format_whole_percentage(votes / total), language)
+
+
+# ---- many motions ----------------------------------------------------------------------------------
+
+
+def _format_overview(motions: Sequence[_Motion], language: Language) -> Iterator[Block]:
+    """Give each motion a row with its votes and outcome. Of too many, the last are only counted."""
+    heading = say("motions", count=len(motions)).text(language)
+    yield HangingLine("", (StyledText(heading, "strong"), StyledText(say("more-ballots").text(language), "faint")))
+
+    listed = motions if len(motions) <= _MAX_MOTION_ROWS else motions[: _MAX_MOTION_ROWS - 2]
+    rows: list[list[Content]] = []
+    for motion in listed:
+        vote = motion.vote
+        proposal = say("proposes", office=vote.proposer, purpose=vote.purpose).text(language)
+        counts = [(chamber.yes, chamber.no, chamber.needed) for chamber in vote.chambers]
+        cells = [StackedLines([f"{votes:,}" for votes in column]) for column in zip(*counts, strict=True)]
+        rows.append([(proposal, StyledText(motion.context, "faint")), *cells, _format_outcome(vote, language)])
+
+    columns = [
+        TerminalColumn(say("head-motion").text(language)),
+        *(TerminalColumn(say(f"head-{key}").text(language), "right", wraps=False) for key in ("yes", "no", "needed")),
+        TerminalColumn(say("head-outcome").text(language)),
+    ]
+    yield TerminalTable(columns, rows)
+    if any(len(motion.vote.chambers) > 1 for motion in listed):
+        yield HangingLine("  ", StyledText(say("line-per-chamber").text(language), "faint"))
+    if outcomes := Counter(motion.vote.outcome for motion in motions[len(listed) :]):
+        counts_by_outcome = tuple(say(f"count-{outcome}", count=Count(count)) for outcome, count in outcomes.items())
+        yield HangingLine("  ", say("more-motions", count=outcomes.total(), outcomes=counts_by_outcome).text(language))
+
+
+def _format_outcome(vote: VoteCount, language: Language) -> StackedLines:
+    """Format the outcome, with what the numbers of votes do not show."""
+    lines: list[Content] = [StyledText(say(vote.outcome).text(language), OUTCOME_TONES[vote.outcome])]
+    participants = sum(voter.ballot in {"yes", "no", "abstain"} for voter in vote.voters)
+    if vetoes := [voter for voter in vote.voters if voter.has_veto and voter.ballot == "no"]:
+        lines.append(say("vetoed-by", offices=name_voters(vetoes)).text(language))
+    elif participants < vote.quorum:
+        lines.append(say("no-quorum").text(language))
+    if vote.note:
+        lines.append(vote.note.in_language(language))
+    return StackedLines(lines)
+
+
+def _format_generated_motions(outcomes: Counter[str], ledger: str, language: Language) -> Iterator[Block]:
+    heading = say("generated-motions", count=Count(outcomes.total())).text(language)
+    context = f" · {say('ledger', ledger=ledger).text(language)}" if ledger else ""
+    yield HangingLine("", (StyledText(heading, "strong"), StyledText(context, "faint")))
+    columns = [TerminalColumn(say(outcome).text(language).upper(), wraps=False) for outcome in OUTCOME_TONES]
+    yield TerminalTable(columns, [[f"{outcomes[outcome]:,}" for outcome in OUTCOME_TONES]], gap=3)

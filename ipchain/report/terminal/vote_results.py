@@ -1,0 +1,153 @@
+"""Formats the result of a vote for the terminal: its outcome against each requirement, and who can block it."""
+
+from collections.abc import Iterable, Iterator
+from fractions import Fraction
+from typing import Final, NamedTuple
+
+from ipchain.answers.vote_model import BlockingGroup, ChamberVotes, VoteCount, Voter
+from ipchain.report.document.blocks import Block, Content, HangingLine, StyledText, TerminalColumn, TerminalTable
+from ipchain.sentences.catalogue import Language
+from ipchain.sentences.clauses import format_date, join_with_and, make_literal_clause
+from ipchain.sentences.majorities import describe_majority
+from ipchain.sentences.sentence import Count, Section, Sentence
+
+say: Final = Section("votes")
+
+OUTCOME_TONES: Final = {"adopted": "good", "rejected": "doubt", "lapsed": "doubt", "open": "doubt"}
+
+
+class _Requirement(NamedTuple):
+    """One condition for adoption: what the motion got, and what it needed."""
+
+    is_met: bool
+    observed: Sentence
+    needed: Content
+
+
+def name_voters(voters: Iterable[Voter]) -> Sentence:
+    """Name the offices as a list."""
+    return join_with_and(make_literal_clause(voter.name) for voter in voters)
+
+
+def name_chamber(chamber: ChamberVotes, language: Language) -> str:
+    """Name a chamber of a built-in model in this language. Any other keeps the name that its author gave it."""
+    key = f"chamber-{chamber.name}"
+    return say(key).text(language) if key in say else chamber.name
+
+
+def format_decision(vote: VoteCount, language: Language, *, is_answer: bool) -> Iterator[Block]:
+    """Format the outcome beside each requirement, the unmet ones first. An answer begins with Yes or No."""
+    requirements = sorted(_list_requirements(vote, language), key=lambda requirement: requirement.is_met)
+    rows: list[list[Content]] = [
+        ["", requirement.observed.text(language), requirement.needed] for requirement in requirements
+    ]
+    if vote.outcome in {"lapsed", "open"}:
+        missing_count = vote.entitled - _count_participants(vote)
+        if missing_count:
+            rows.append(["", say(f"missing-{vote.outcome}", count=missing_count, total=vote.entitled).text(language)])
+
+    outcome = say(f"answer-{vote.outcome}" if is_answer else f"result-{vote.outcome}")
+    rows[0][0] = StyledText(outcome.text(language), OUTCOME_TONES[vote.outcome])
+    if vote.decided_on:
+        rows.append(["", say("decided-on", day=format_date(vote.decided_on)).text(language)])
+    yield TerminalTable([TerminalColumn(wraps=False), TerminalColumn(), TerminalColumn()], rows, gap=3)
+    if vote.note:
+        yield HangingLine("  ", StyledText(vote.note.in_language(language), "doubt"))
+
+
+def _count_participants(vote: VoteCount) -> int:
+    return sum(voter.ballot in {"yes", "no", "abstain"} for voter in vote.voters)
+
+
+def _list_requirements(vote: VoteCount, language: Language) -> Iterator[_Requirement]:
+    """Yield the requirements in the order in which a tally applies them."""
+    if vetoes := [voter for voter in vote.voters if voter.has_veto and voter.ballot == "no"]:
+        yield _Requirement(False, say("vetoed-by", offices=name_voters(vetoes)), say("veto-rejects").text(language))
+    if vote.quorum:
+        participants = _count_participants(vote)
+        needed = _format_needed(say("needed", count=vote.quorum), say("quorum"), language)
+        yield _Requirement(participants >= vote.quorum, say("took-part", count=participants), needed)
+
+    for chamber in vote.chambers:
+        is_met = chamber.yes >= chamber.needed
+        if chamber.sole_voter:
+            voter = next(voter for voter in vote.voters if voter.office == chamber.sole_voter)
+            observed = say("consents" if is_met else "does-not-consent", office=voter.name)
+            needed = _format_needed(say("consent-needed"), name_chamber(chamber, language), language)
+        else:
+            observed = _add_chamber(say("in-favour", count=Count(chamber.yes)), chamber, vote, language)
+            needed = _format_majority(chamber, language)
+        yield _Requirement(is_met, observed, needed)
+
+
+def _format_majority(chamber: ChamberVotes, language: Language) -> Content:
+    quota = Fraction(*chamber.quota)
+    base = chamber.total if chamber.quota_of == "all" else chamber.yes + chamber.no
+    if not base:
+        majority = describe_majority(quota, chamber.quota_of, more_than=chamber.more_than)
+        return say("majority-needed", majority=majority).text(language)
+
+    key = "more-than" if chamber.more_than else "share"
+    rule = say(f"{'unanimity' if quota == 1 else key}-of-{chamber.quota_of}", quota=str(quota), count=Count(base))
+    return _format_needed(say("needed", count=Count(chamber.needed)), rule, language)
+
+
+def _format_needed(needed: Sentence, rule: Sentence | str, language: Language) -> Content:
+    return needed.text(language), StyledText(say("rule", rule=rule).text(language), "faint")
+
+
+def _add_chamber(clause: Sentence, chamber: ChamberVotes, vote: VoteCount, language: Language) -> Sentence:
+    """Name the chamber, unless it is the only one with several offices."""
+    if sum(not other.sole_voter for other in vote.chambers) == 1:
+        return clause
+    return say("in-chamber", chamber=name_chamber(chamber, language), clause=clause)
+
+
+# ---- who can block ---------------------------------------------------------------------------------
+
+
+def format_blockers(vote: VoteCount, language: Language) -> Iterator[Block]:
+    """Format each way in which the fewest offices can block the motion."""
+    rows: list[list[Content]] = []
+    if vote.blocking_groups[0].size > 1:
+        rows.append([StyledText(say("nobody-alone").text(language), "strong")])
+    for group in vote.blocking_groups:
+        blockers = StyledText(_name_blockers(vote, group).text(language), "doubt")
+        rows.append([blockers, *_describe_means(vote, group, language)])
+    yield TerminalTable([TerminalColumn(), TerminalColumn(), TerminalColumn()], rows, gap=3)
+
+    chambers = (vote.chambers[group.chamber] for group in vote.blocking_groups if group.chamber is not None)
+    if any(chamber.quota_of == "cast" and Fraction(*chamber.quota) < 1 for chamber in chambers):
+        yield HangingLine("  ", StyledText(say("if-others-vote").text(language), "faint"))
+
+
+def _name_blockers(vote: VoteCount, group: BlockingGroup) -> Sentence:
+    if len(group.offices) == vote.entitled > group.size:
+        return say("any-office") if group.size == 1 else say("any-offices", count=group.size)
+
+    voters = {voter.office: voter for voter in vote.voters}
+    offices = name_voters(voters[office] for office in group.offices)
+    if group.size == 1:
+        return say("alone", offices=offices, count=len(group.offices))
+    # Lighter offices may block together with the heaviest, so these are not the only groups of their size.
+    key = "such-as" if len(group.offices) == group.size else "such-as-any"
+    return say(key, offices=offices, count=group.size)
+
+
+def _describe_means(vote: VoteCount, group: BlockingGroup, language: Language) -> list[Content]:
+    if group.means == "veto":
+        return [say("by-veto").text(language), ""]
+    if group.chamber is None:
+        quorum = say("must-take-part", count=vote.quorum, total=vote.entitled)
+        return [say("by-absence").text(language), quorum.text(language)]
+
+    chamber = vote.chambers[group.chamber]
+    if chamber.sole_voter:
+        return [name_chamber(chamber, language), say("consent-needed").text(language)]
+    blockers = set(group.offices)
+    weights = {voter.votes[group.chamber] for voter in vote.voters if voter.office in blockers}
+    is_exact = len(weights) == 1 or len(group.offices) == group.size
+    held = say("held" if is_exact else "held-at-least", count=Count(group.held))
+    needed = say("needed-to-block", count=Count(group.needed)).text(language)
+    total = StyledText(say("rule", rule=say("of-total", total=Count(chamber.total))).text(language), "faint")
+    return [_add_chamber(held, chamber, vote, language).text(language), (needed, total)]
