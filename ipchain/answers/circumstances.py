@@ -11,18 +11,12 @@ from ipchain.sentences.clauses import answer_clause, format_period
 from ipchain.sentences.sentence import Sentence
 
 
-def describe_active_fault(
-    run: RunFacts, at_us: Micros, office: OfficeId | None, *, is_named: bool = False
-) -> Sentence | None:
-    """Describe the first fault that affected the office at this time, or return None if there was none.
-
-    An `office` of None means any office. `is_named` says that the sentence already names the office, so that the
-    clause can call it `it`.
-    """
+def describe_active_fault(run: RunFacts, at_us: Micros, office: OfficeId | None) -> Sentence | None:
+    """Describe the first fault that affected the office (any, if None) at this time. None if there was none."""
     for span in run.faults:
         is_affected = office is None or office in span.affected_offices or isinstance(span.fault.what, Broker)
         if is_affected and span.from_us <= at_us < span.until_us:
-            return describe_fault_span(run, span, is_named=is_named and span.affected_offices == (office,))
+            return describe_fault_span(run, span)
     return None
 
 
@@ -72,7 +66,7 @@ def describe_fault_period(run: RunFacts, span: FaultSpan) -> Sentence | None:
     return format_period(first_day, last_day) if first_day < last_day else None
 
 
-def describe_fault_span(run: RunFacts, span: FaultSpan, *, is_named: bool = False) -> Sentence:
+def describe_fault_span(run: RunFacts, span: FaultSpan) -> Sentence:
     """Describe a fault by what it did to the offices, or by its kind if it has no simple description."""
     fault = span.fault
     details = fault.what
@@ -81,8 +75,8 @@ def describe_fault_span(run: RunFacts, span: FaultSpan, *, is_named: bool = Fals
 
     state = _find_simple_state(fault)
     if span.affected_offices and state:
-        key = f"while-own-{state}" if is_named else f"while-{state}"
-        return answer_clause(key, offices=run.names.offices(span.affected_offices), count=len(span.affected_offices))
+        offices = run.names.offices(span.affected_offices)
+        return answer_clause(f"while-{state}", offices=offices, count=len(span.affected_offices))
     return answer_clause("while-fault", fault=name_fault(fault, run.names))
 
 

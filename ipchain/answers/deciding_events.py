@@ -51,8 +51,7 @@ def _describe_dealing(run: RunFacts, step: Step, mentioned: set[Sentence]) -> Se
 
 def _describe_fault(run: RunFacts, span: FaultSpan, mentioned: set[Sentence]) -> Sentence | None:
     circumstance = describe_fault_span(run, span)
-    names_its_office = any(run.names.office(office) in mentioned for office in span.affected_offices)
-    if circumstance in mentioned or (names_its_office and describe_fault_span(run, span, is_named=True) in mentioned):
+    if circumstance in mentioned:
         return None
 
     details = span.fault.what

@@ -30,6 +30,7 @@ class QuestionLayout(Struct, frozen=True):
     but_for_results: Texts
     immaterial_changes: Texts
     parts: Texts = ()
+    grounds_label: str = "label-because"
 
     @property
     def running_text(self) -> Texts:
@@ -39,7 +40,7 @@ class QuestionLayout(Struct, frozen=True):
     def lines(self) -> list[tuple[LocalizedText, Texts]]:
         """List the sections that are not empty, each with its label."""
         sections = {
-            "label-because": self.main_grounds,
+            self.grounds_label: self.main_grounds,
             "label-but-for": self.but_for_results,
             "label-same": self.immaterial_changes,
         }
@@ -115,4 +116,6 @@ def lay_out_question(answered: Asked, caveat: Texts = (), minor_notes: Texts = (
         but_for_results=tuple(cause.said for cause in causes if cause not in immaterial),
         immaterial_changes=tuple(cause.said for cause in immaterial),
         parts=answered.parts,
+        # The grounds of a metric say what it counts, not what caused its value.
+        grounds_label="label-basis" if answered.kind == "metric" else "label-because",
     )

@@ -204,8 +204,8 @@ class Asked(Struct, frozen=True, kw_only=True):
     """The answer as one sentence for each group of jurisdictions; empty if it is the same for all."""
     brief: Annotated[LocalizedText | None, Meta(description="the answer without its subject")] = None
     """The answer without its subject, such as `Yes` or `1.2 s`; `None` in a run of a release before 0.6.0."""
-    samples: Annotated[int, Meta(description="of a statistic of a metric: its samples; otherwise 0")] = 0
-    """The number of samples behind a statistic of a metric; otherwise 0."""
+    samples: Annotated[int, Meta(description="of a percentile: its samples; otherwise 0")] = 0
+    """The number of samples behind a percentile; otherwise 0."""
     vote: Annotated[VoteCount | None, Meta(description="of a question on a motion: ballots and rule")] = None
     """The ballots on the motion that the question names, and the rule that applied to it; otherwise `None`."""
 

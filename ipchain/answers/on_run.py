@@ -81,11 +81,6 @@ UNREFUSED_SUFFIX: Final = "-unrefused"
 _RAISED_BY_WAITS: Final = frozenset({*WAIT_ENDS, "downtime", "time_without_leader"})
 """The durations that leave out the days of a jump during which a request waited."""
 
-_EXPLAINED_BY_DELAYS: Final = frozenset(
-    {"technical_pass_rate", "divergence", "staleness", "deadlines_met", "disagreement_time"}
-)
-"""The interoperability metrics that a fault or a late upgrade can explain."""
-
 
 # ---- how a step ended ------------------------------------------------------------------------------
 
@@ -422,13 +417,10 @@ def answer_always(run: RunFacts, question: Question) -> QuestionReply:
     if verdict.finding is finding_if_violated:
         return QuestionReply(question_text, "no", question_clause("no"), (as_clause(verdict.observed),))
 
-    grounds: list[Sentence] = []
-    if not run.ledgers and not run.fork:
-        grounds += _list_clauses(faults.describe_lost_votes(run))
-        grounds += _list_clauses(
-            faults.describe_durability(run) if guarantee == "nothing-lost" else faults.describe_agreed_ledger(run)
-        )
-    return QuestionReply(question_text, "yes", question_clause("yes"), tuple(grounds))
+    if run.ledgers or run.fork:
+        return QuestionReply(question_text, "yes", question_clause("yes"))
+    ground = faults.describe_durability(run) if guarantee == "nothing-lost" else faults.describe_agreed_ledger(run)
+    return QuestionReply(question_text, "yes", question_clause("yes"), (ground,))
 
 
 def _find_verdict(run: RunFacts, guarantee: str) -> Verdict | None:
@@ -481,7 +473,7 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
     grounds = [
         *effective_targets,
         *exchanges.describe_basis(run, expectation),
-        *filter(None, _explain_metric(run, check)),
+        *filter(None, _describe_metric_basis(run, check)),
     ]
     few_samples = sample_count if has_too_few_samples(check.stat, sample_count) else 0
     if is_percentile and 1 < sample_count < _FEW_SAMPLES:
@@ -495,7 +487,7 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
         tuple(grounds),
         is_lower_bound=reading.is_lower_bound,
         few_samples=few_samples,
-        samples=0 if ALL_METRICS[check.metric].is_single_value else sample_count,
+        samples=sample_count if is_percentile else 0,
     )
 
 
@@ -592,12 +584,12 @@ def _describe_left_out_offices(run: RunFacts, fault_id: str) -> Sentence | None:
     return question_clause("requests-left-out", offices=offices) if offices else None
 
 
-def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
-    """Yield the events of the run that explain the metric's value, with None for each that does not apply."""
+def _describe_metric_basis(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
+    """Yield what the metric counts or leaves out, with None for each that does not apply. No clause gives a cause."""
     definition = ALL_METRICS[check.metric]
-    if definition.is_whole_run and check.metric not in _EXPLAINED_BY_DELAYS:
+    if definition.is_whole_run:
         return
-    if check.except_hit_by:  # the impact of the faults would describe requests that the value does not count
+    if check.except_hit_by:
         yield _describe_left_out_offices(run, check.except_hit_by)
         return
     witness = run.scenario.witness
@@ -622,10 +614,3 @@ def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
         yield from (clause for clause in describe_refused_load(run) if clause.key == "load-renewals-late")
     if definition.prerequisite == "motions":
         yield from _list_clauses(members.describe_motion_load(run))
-    elif late_upgrades := settings.describe_late_upgrades(run):
-        yield late_upgrades.main_clause
-        if check.metric == "time_to_final":
-            yield settings.describe_wait_for_upgrade(run, check.at_office or "")
-        yield late_upgrades.extra_clause
-    if run.faults:
-        yield faults.describe_fault_impact(run, check.at_office or "")

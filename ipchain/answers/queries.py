@@ -6,7 +6,6 @@ An office responds from its own copy of the ledger, which may lack entries that 
 from collections.abc import Iterator
 from datetime import date
 
-from ipchain.answers.circumstances import describe_active_fault
 from ipchain.answers.holder_names import name_holder
 from ipchain.answers.model import Tone, TopicStatement
 from ipchain.answers.owners import describe_owners, format_shares
@@ -87,8 +86,6 @@ def build_query_statement(run: RunFacts, step: Step) -> TopicStatement | None:
         summary = answer_clause("reply-verify-goods", reply=response, party=party, goods=subject_act.goods, **facts)
     else:
         summary = answer_clause(f"reply-{step.verb}", reply=response, **facts)
-    if circumstance := describe_active_fault(run, result.decided_us or 0, office, is_named=isinstance(step.act, Query)):
-        summary = answer_clause("with-circumstance", circumstance=circumstance, clause=summary)
 
     detail = _describe_retroactive_end(run, subject_step) if result.reason == "right-ended" else None
     if detail is None and tone == "doubt":
@@ -99,15 +96,13 @@ def build_query_statement(run: RunFacts, step: Step) -> TopicStatement | None:
 
 
 def describe_response_source(run: RunFacts, step: Step) -> Sentence | None:
-    """Describe from which copy of the ledger a query was answered, and during which fault. None if it was not."""
+    """Describe from which copy of the ledger a query was answered. None if it was not."""
     result = run.step_results[step.id]
     if not isinstance(step.act, Query) or result.outcome != "answered":
         return None
 
     key = "from-latest" if step.act.latest else "from-own-copy"
-    clause = question_clause(key, office=run.names.office(step.office))
-    circumstance = describe_active_fault(run, result.decided_us or 0, step.office, is_named=True)
-    return answer_clause("with-circumstance", circumstance=circumstance, clause=clause) if circumstance else clause
+    return question_clause(key, office=run.names.office(step.office))
 
 
 def format_response_as_data(run: RunFacts, step: Step) -> dict[str, object] | None:

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 
 from ipchain.answers.deposits import describe_deposit
-from ipchain.answers.faults import name_step_with_fault
 from ipchain.answers.grounds import (
     cite_sources,
     describe_grounds,
@@ -118,7 +117,7 @@ def find_refusing_offices(run: RunFacts, step: Step) -> dict[OfficeId, str]:
 
 def describe_refusal(run: RunFacts, step: Step) -> Sentence:
     """Describe who refused a step, in whole or in part, and why."""
-    act = name_step_with_fault(run, step.id)
+    act = run.names.act(step)
     code_by_office = find_refusing_offices(run, step)
     if not code_by_office:
         return answer_clause(

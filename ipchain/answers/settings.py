@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from ipchain.answers.circumstances import measure_calendar_time
 from ipchain.answers.failures import find_violated_guarantees
-from ipchain.answers.faults import describe_progress_since, name_step_with_fault
+from ipchain.answers.faults import describe_progress_since
 from ipchain.answers.model import TopicStatement
 from ipchain.checkers.governance.settings import SettingsByBlock
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -201,22 +201,6 @@ def describe_late_upgrades(run: RunFacts) -> TopicStatement | None:
     return TopicStatement("fault", summary, _describe_catch_up(run, stops), source, at_us=stops[0].since_us)
 
 
-def describe_wait_for_upgrade(run: RunFacts, office: str) -> Sentence | None:
-    """Say how long before its office's upgrade the slowest request came. None if that office was not stopped then.
-
-    An empty `office` means the requests at all offices.
-    """
-    requests = (request for request in run.requests.values() if office in {"", request.office})
-    slowest = max(requests, key=run.measure_wait, default=None)
-    if slowest is None:
-        return None
-    for stop in _list_schema_stops(run):
-        if stop.event.office == slowest.office and stop.until_us and stop.since_us <= slowest.due_us < stop.until_us:
-            wait_us = round_duration(measure_calendar_time(run, slowest.due_us, stop.until_us))
-            return answer_clause("late-request", office=run.names.office(slowest.office), time=wait_us)
-    return None
-
-
 def _describe_missed_entries(run: RunFacts, stop: _SchemaStop) -> Sentence:
     until_us = run.end_us if stop.until_us is None else stop.until_us
     event = stop.event
@@ -316,7 +300,7 @@ def _describe_missing_endorsements(run: RunFacts, step: Step) -> TopicStatement 
     previously_required_count, _ = settings.get_required_signatures(act, rule_height - 1)
     met_only_previous_rule = previously_required_count <= signature_count < required_count
 
-    facts = {"act": name_step_with_fault(run, step.id), "signed": signature_count, "needed": required_count}
+    facts = {"act": run.names.act(step), "signed": signature_count, "needed": required_count}
     detail = None
     if rule_height and met_only_previous_rule and not step.by_thief:
         summary = answer_clause("endorsed-too-early", **facts)

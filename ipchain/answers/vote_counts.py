@@ -135,7 +135,7 @@ def find_smallest_blocking_groups(electorate: Electorate) -> tuple[BlockingGroup
 
 
 def _find_blocking_votes(electorate: Electorate, position: int) -> BlockingGroup:
-    """Find the fewest offices that block in a chamber, and extend them by the next heaviest while any so many do."""
+    """Find the offices that block alone in a chamber. If none does, find a smallest group, or all if any will do."""
     chamber = electorate.chambers[position]
     needed = chamber.total - electorate.count_needed_votes(chamber, chamber.total) + 1
     heaviest_first = sorted(chamber.weights, key=lambda member: -member[1])
@@ -146,6 +146,8 @@ def _find_blocking_votes(electorate: Electorate, position: int) -> BlockingGroup
         return running_totals[end] - running_totals[end - size]
 
     end = max(end for end in range(size, len(running_totals)) if sum_lightest(end) >= needed)
+    if size > 1 and end < len(heaviest_first):  # not all groups of that size block: give one as an example
+        end = size
     offices = tuple(office for office, _ in heaviest_first[:end])
     return BlockingGroup(
         means="votes", chamber=position, offices=offices, size=size, held=sum_lightest(end), needed=needed

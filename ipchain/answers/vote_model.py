@@ -61,3 +61,13 @@ class VoteCount(Struct, frozen=True, kw_only=True):
     quorum: Annotated[int, Meta(description="the number of offices that must take part; 0: no quorum")]
     blocking_groups: Annotated[tuple[BlockingGroup, ...], Meta(description="the smallest, if all others vote yes")]
     note: Annotated[LocalizedText | None, Meta(description="such as why an adopted motion had no effect")]
+
+    @property
+    def participant_count(self) -> int:
+        """The number of offices whose ballot was counted, abstentions included."""
+        return sum(voter.ballot in {"yes", "no", "abstain"} for voter in self.voters)
+
+    @property
+    def vetoing_voters(self) -> tuple[Voter, ...]:
+        """The offices with a veto that voted no."""
+        return tuple(voter for voter in self.voters if voter.has_veto and voter.ballot == "no")

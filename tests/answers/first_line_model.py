@@ -60,7 +60,7 @@ def value(fact):
         return value(fact.arguments[tag_of(fact) or "text"])
     if fact.key.startswith("while-"):
         return fact.key.rpartition("-")[2], value(fact.arguments["offices"])
-    inner = {"list": "items", "asked-while": "act", "spaced": "clause"}.get(fact.key)
+    inner = {"list": "items", "spaced": "clause"}.get(fact.key)
     return value(fact.arguments[inner]) if inner else day_of(fact) if fact.key == "date" else fact
 
 
@@ -193,10 +193,6 @@ def within(time):
     return lambda fact: time <= fact < time + unit_of(time)
 
 
-def under_fault(run, office, *moments):
-    return lambda fact: office in fact[1] and any(fact in run.hit(moment) for moment in moments)
-
-
 def because(codes):
     """The general text of one of these reasons, or a sentence with names, whose own rule judges those."""
 
@@ -215,25 +211,11 @@ def as_of(run, _said):
     yield {"day": run.model.day}
 
 
-@rule("while-partition", "while-own-partition", "while-crash", "while-own-crash")
+@rule("while-partition", "while-crash")
 def fault(run, _said):
     """The clause around it tests the kind and the moment."""
     for began in run.of("FaultBegan"):
         yield from ({"offices": offices, "count": len(offices)} for _, offices in run.hit(began.at))
-
-
-@rule("asked-while")
-def asked_while(run, _said):
-    for name, one in run.asked.items():
-        yield {"act": name, "circumstance": under_fault(run, one.office, one.due)}
-
-
-@rule("with-circumstance")
-def answered_while(run, said):
-    office = value(said["clause"].arguments["office"])
-    for step in run.steps.values():
-        if step.verb in {"query", "verify"} and step.act.at_office == office:
-            yield {"circumstance": under_fault(run, office, run.decided[step.id].at)}
 
 
 @rule("step-waited")
@@ -255,33 +237,11 @@ def entered(run, said):
         yield {"act": step.id, "office": step.act.at_office, "waited": about(run.waits[step.id])}
 
 
-@rule("slowest")
-def slowest(run, _said):
-    name = max(run.waits, key=run.waits.get)
-    yield {"office": run.asked[name].office, "waited": about(run.waits[name])}
-
-
-@rule("slowest-while")
-def slowest_under_fault(run, said):
-    name = max((name for name in run.waits if run.asked[name].office == said["office"]), key=run.waits.get)
-    circumstance = under_fault(run, said["office"], run.asked[name].due)
-    yield {"office": said["office"], "waited": about(run.waits[name]), "circumstance": circumstance}
-
-
 @rule("waited-for-refounding")
 def waited_for_refounding(run, said):
     for refounding in run.firsts("Refounded", "step"):
         if run.asked[said["act"]].due < refounding.at <= run.decided[said["act"]].at:
             yield {"offices": set(refounding.members)}
-
-
-@rule("late-request")
-def waited_for_upgrade(run, said):
-    name = max((name for name in run.waits if run.asked[name].office == said["office"]), key=run.waits.get)
-    submitted = run.asked[name].due
-    if run.of("SchemaUnread", office=said["office"])[0].at <= submitted:
-        upgraded = next(event.at for event in run.of("OfficeUpgraded", office=said["office"]) if event.at > submitted)
-        yield {"office": said["office"], "time": about(upgraded - submitted)}
 
 
 @rule("overtaken")
@@ -291,36 +251,6 @@ def overtaken(run, said):
     offices = [one.office for one in first if one and one.due > own.due]
     if own.office not in offices:
         yield {"office": own.office, "count": len(offices)}
-
-
-@rule("fell-behind")
-def fell_behind(run, _said):
-    final = [one for one in run.firsts("BlockCommitted", "height") if one.entries]
-    for office in run.ledgers:
-        had = {one.height: one.at for one in reversed(run.of("BlockCommitted", office=office))}
-        if all(one.height in had for one in final):
-            lag, since = max((had[one.height] - one.at, one.at) for one in final)
-            yield {
-                "office": office,
-                "lag": about(lag),
-                "circumstance": under_fault(run, office, since, since + lag // 2),
-            }
-
-
-@rule("nobody-led")
-def nobody_led(run, _said):
-    chosen = run.of("LeaderChosen")
-    for end in (*run.of("OfficeStopped"), *run.of("SteppedDown")):
-        if [one.office for one in chosen if one.place < end.place][-1:] == [end.office]:
-            yield from ({"length": about(one.at - end.at)} for one in [x for x in chosen if x.place > end.place][:1])
-
-
-@rule("too-few-validators")
-def too_few_validators(run, said):
-    stopped = {event.office for event in run.of("OfficeStopped")}
-    if said["offices"] <= stopped:
-        for facts in nobody_led(run, said):
-            yield {**facts, "offices": said["offices"], "count": len(said["offices"])}
 
 
 @rule("import-done", "import-unreadable")

@@ -194,26 +194,6 @@ def test_a_refused_move_or_recognition_cites_the_law_of_the_receiver(law, steps,
     assert citation in ipchain.run(ipchain.load_text(story)).answer.steps[-1].became.en
 
 
-@pytest.mark.parametrize(("crashed", "is_quorum_lost"), [("[EM, GB]", True), ("[EM, KR]", False)])
-def test_a_wait_is_blamed_on_the_quorum_only_if_too_many_validators_were_down(crashed, is_quorum_lost):
-    text = f"""\
-ipchain: 1
-title: How long does a filing wait?
-duration: 40 s
-offices: [EM, GB, JP, KR]
-consensus: {{model: raft, first_leader: EM, validators: [EM, GB, JP]}}
-parties: {{ann: {{name: Ann, home: JP}}}}
-steps: [{{at: 5010 ms, register: {{right: mark, kind: trade-mark, at_office: JP, owner: ann, nice_classes: [9]}}}}]
-faults: [{{at: 5 s, for: 20 s, crash: {crashed}}}]
-ask: {{metric: time_to_final}}
-"""
-    (question,) = ipchain.run(ipchain.load_text(text)).answer.questions
-    grounds = " ".join(list_grounds(question))
-    no_quorum = pattern("answer.too-few-validators", count=2, offices="EUIPO and UKIPO")
-    assert bool(no_quorum.search(grounds)) == is_quorum_lost
-    assert is_quorum_lost or pattern("answer.nobody-led").search(grounds)
-
-
 def test_a_refused_designation_has_the_reason_of_the_designated_office():
     (statement,) = run_case("periods/ca-madrid-refusal-in-time").answer.statements
     refusal = pattern(

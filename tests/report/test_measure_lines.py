@@ -89,6 +89,7 @@ def test_a_ledger_that_only_refused_says_why_it_has_no_latency():
         ("{quota: 100 %}", "a motion needs 4 of 4 votes; each office can block"),
         ("{quota: 1/2, veto: [JP]}", "a motion needs 2 of 4 votes; JPO can block"),
         ("{quota: 1/2, quota_of: cast}", "a motion needs 1/2 of the votes cast; 3 offices can block"),
+        ("{quota: 100 %, quota_of: cast}", "a motion needs all votes cast; each office can block"),
         (
             "{model: weighted, weights: {EM: 5, GB: 3, JP: 1, US: 1}, quota: 80 %}",
             "a motion needs 8 of 10 weighted votes; EUIPO and UKIPO can each block",

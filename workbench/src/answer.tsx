@@ -156,10 +156,12 @@ function Grounds({ story, answer }: { story: Story; answer: Answer }) {
   const hasMore = collapsedGrounds.length > 0 || [...unknown, ...remarks].some(isCollapsed) || traceHash !== "";
   const hasText = grounds.length + caveats.length + explanations.length > 0;
   if (!hasMore && !hasText) return null;
+  // The grounds of a metric say what it counts, not what caused its value.
+  const groundsLabel = answer.questions[0]?.kind === "metric" ? say("basis") : say("because");
   return (
     <div class="because">
       <dt>
-        {hasText && say(grounds.length > 0 ? "because" : "remarks")}{" "}
+        {hasText && (grounds.length > 0 ? groundsLabel : say("remarks"))}{" "}
         {hasMore && (
           <button
             class="link"

@@ -165,10 +165,12 @@ def _name_decision(decision: str, say: SectionLocalizer) -> str:
 
 def _describe_quota(rule: RuleData, say: SectionLocalizer) -> str:
     """Describe the majority that a rule requires, and its quorum if it has one."""
-    key = f"quota-more-of-{rule.quota_of}" if rule.more_than else f"quota-of-{rule.quota_of}"
     if rule.quota == (1, 1):
-        key = f"quota-unanimity-of-{rule.quota_of}"
-    majority = say(key, quota="{}/{}".format(*rule.quota))
+        majority = say(f"quota-unanimity-of-{rule.quota_of}")
+    else:
+        key = f"quota-more-of-{rule.quota_of}" if rule.more_than else f"quota-of-{rule.quota_of}"
+        majority = say(key, quota="{}/{}".format(*rule.quota))
+
     if rule.present == (1, 1):
         return say("quota-all-present", quota=majority)
     has_quorum = rule.present[0] != 0

@@ -5,7 +5,15 @@ from fractions import Fraction
 from typing import Final, NamedTuple
 
 from ipchain.answers.vote_model import BlockingGroup, ChamberVotes, VoteCount, Voter
-from ipchain.report.document.blocks import Block, Content, HangingLine, StyledText, TerminalColumn, TerminalTable
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    HangingLine,
+    StackedLines,
+    StyledText,
+    TerminalColumn,
+    TerminalTable,
+)
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import format_date, join_with_and, make_literal_clause
 from ipchain.sentences.majorities import describe_majority
@@ -42,7 +50,7 @@ def format_decision(vote: VoteCount, language: Language, *, is_answer: bool) -> 
         ["", requirement.observed.text(language), requirement.needed] for requirement in requirements
     ]
     if vote.outcome in {"lapsed", "open"}:
-        missing_count = vote.entitled - _count_participants(vote)
+        missing_count = vote.entitled - vote.participant_count
         if missing_count:
             rows.append(["", say(f"missing-{vote.outcome}", count=missing_count, total=vote.entitled).text(language)])
 
@@ -55,16 +63,12 @@ def format_decision(vote: VoteCount, language: Language, *, is_answer: bool) -> 
         yield HangingLine("  ", StyledText(vote.note.in_language(language), "doubt"))
 
 
-def _count_participants(vote: VoteCount) -> int:
-    return sum(voter.ballot in {"yes", "no", "abstain"} for voter in vote.voters)
-
-
 def _list_requirements(vote: VoteCount, language: Language) -> Iterator[_Requirement]:
     """Yield the requirements in the order in which a tally applies them."""
-    if vetoes := [voter for voter in vote.voters if voter.has_veto and voter.ballot == "no"]:
+    if vetoes := vote.vetoing_voters:
         yield _Requirement(False, say("vetoed-by", offices=name_voters(vetoes)), say("veto-rejects").text(language))
     if vote.quorum:
-        participants = _count_participants(vote)
+        participants = vote.participant_count
         needed = _format_needed(say("needed", count=vote.quorum), say("quorum"), language)
         yield _Requirement(participants >= vote.quorum, say("took-part", count=participants), needed)
 
@@ -76,11 +80,11 @@ def _list_requirements(vote: VoteCount, language: Language) -> Iterator[_Require
             needed = _format_needed(say("consent-needed"), name_chamber(chamber, language), language)
         else:
             observed = _add_chamber(say("in-favour", count=Count(chamber.yes)), chamber, vote, language)
-            needed = _format_majority(chamber, language)
+            needed = _format_majority(chamber, language, is_stacked=_has_several_chambers(vote))
         yield _Requirement(is_met, observed, needed)
 
 
-def _format_majority(chamber: ChamberVotes, language: Language) -> Content:
+def _format_majority(chamber: ChamberVotes, language: Language, *, is_stacked: bool) -> Content:
     quota = Fraction(*chamber.quota)
     base = chamber.total if chamber.quota_of == "all" else chamber.yes + chamber.no
     if not base:
@@ -89,16 +93,23 @@ def _format_majority(chamber: ChamberVotes, language: Language) -> Content:
 
     key = "more-than" if chamber.more_than else "share"
     rule = say(f"{'unanimity' if quota == 1 else key}-of-{chamber.quota_of}", quota=str(quota), count=Count(base))
-    return _format_needed(say("needed", count=Count(chamber.needed)), rule, language)
+    needed = say("needed", count=Count(chamber.needed))
+    if is_stacked:
+        return StackedLines([needed.text(language), StyledText(rule.text(language), "faint")])
+    return _format_needed(needed, rule, language)
 
 
 def _format_needed(needed: Sentence, rule: Sentence | str, language: Language) -> Content:
     return needed.text(language), StyledText(say("rule", rule=rule).text(language), "faint")
 
 
+def _has_several_chambers(vote: VoteCount) -> bool:
+    """Return whether votes must be told apart by chamber. A lead office or chair is named instead."""
+    return sum(not chamber.sole_voter for chamber in vote.chambers) > 1
+
+
 def _add_chamber(clause: Sentence, chamber: ChamberVotes, vote: VoteCount, language: Language) -> Sentence:
-    """Name the chamber, unless it is the only one with several offices."""
-    if sum(not other.sole_voter for other in vote.chambers) == 1:
+    if not _has_several_chambers(vote):
         return clause
     return say("in-chamber", chamber=name_chamber(chamber, language), clause=clause)
 
@@ -126,12 +137,10 @@ def _name_blockers(vote: VoteCount, group: BlockingGroup) -> Sentence:
         return say("any-office") if group.size == 1 else say("any-offices", count=group.size)
 
     voters = {voter.office: voter for voter in vote.voters}
-    offices = name_voters(voters[office] for office in group.offices)
     if group.size == 1:
-        return say("alone", offices=offices, count=len(group.offices))
-    # Lighter offices may block together with the heaviest, so these are not the only groups of their size.
-    key = "such-as" if len(group.offices) == group.size else "such-as-any"
-    return say(key, offices=offices, count=group.size)
+        return say("alone", offices=name_voters(voters[office] for office in group.offices), count=len(group.offices))
+    # Lighter offices may block together with the heaviest, so this need not be the only group of its size.
+    return say("such-as", offices=name_voters(voters[office] for office in group.offices), count=group.size)
 
 
 def _describe_means(vote: VoteCount, group: BlockingGroup, language: Language) -> list[Content]:
@@ -149,5 +158,4 @@ def _describe_means(vote: VoteCount, group: BlockingGroup, language: Language) -
     is_exact = len(weights) == 1 or len(group.offices) == group.size
     held = say("held" if is_exact else "held-at-least", count=Count(group.held))
     needed = say("needed-to-block", count=Count(group.needed)).text(language)
-    total = StyledText(say("rule", rule=say("of-total", total=Count(chamber.total))).text(language), "faint")
-    return [_add_chamber(held, chamber, vote, language).text(language), (needed, total)]
+    return [_add_chamber(held, chamber, vote, language).text(language), needed]

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple, get_args
 
-from ipchain.answers.vote_model import BallotState, VoteCount, Voter
+from ipchain.answers.vote_model import BallotState, ChamberVotes, VoteCount, Voter
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
     Block,
@@ -233,8 +233,7 @@ def _format_overview(motions: Sequence[_Motion], language: Language) -> Iterator
     for motion in listed:
         vote = motion.vote
         proposal = say("proposes", office=vote.proposer, purpose=vote.purpose).text(language)
-        counts = [(chamber.yes, chamber.no, chamber.needed) for chamber in vote.chambers]
-        cells = [StackedLines([f"{votes:,}" for votes in column]) for column in zip(*counts, strict=True)]
+        cells = [StackedLines(column) for column in zip(*map(_format_counts, vote.chambers), strict=True)]
         rows.append([(proposal, StyledText(motion.context, "faint")), *cells, _format_outcome(vote, language)])
 
     columns = [
@@ -250,13 +249,18 @@ def _format_overview(motions: Sequence[_Motion], language: Language) -> Iterator
         yield HangingLine("  ", say("more-motions", count=outcomes.total(), outcomes=counts_by_outcome).text(language))
 
 
+def _format_counts(chamber: ChamberVotes) -> tuple[str, str, str]:
+    """Format the yes, no and needed votes. A share of no votes cast is no number."""
+    has_base = chamber.quota_of == "all" or chamber.yes + chamber.no > 0
+    return f"{chamber.yes:,}", f"{chamber.no:,}", f"{chamber.needed:,}" if has_base else "-"
+
+
 def _format_outcome(vote: VoteCount, language: Language) -> StackedLines:
     """Format the outcome, with what the numbers of votes do not show."""
     lines: list[Content] = [StyledText(say(vote.outcome).text(language), OUTCOME_TONES[vote.outcome])]
-    participants = sum(voter.ballot in {"yes", "no", "abstain"} for voter in vote.voters)
-    if vetoes := [voter for voter in vote.voters if voter.has_veto and voter.ballot == "no"]:
+    if vetoes := vote.vetoing_voters:
         lines.append(say("vetoed-by", offices=name_voters(vetoes)).text(language))
-    elif participants < vote.quorum:
+    elif vote.participant_count < vote.quorum:
         lines.append(say("no-quorum").text(language))
     if vote.note:
         lines.append(vote.note.in_language(language))

@@ -164,7 +164,7 @@ def _describe_setting_change(change: CounterfactualChange) -> Sentence:
     if change.key == "governance" and (equal_votes := _EQUAL_VOTES.fullmatch(change.value)):
         return _say("equal-votes-with-quota", quota=equal_votes[1].strip())
     if change.key == "governance.quota":
-        return _say("quota", quota=change.value)
+        return _say("quota", quota="100 %" if change.value == "1" else change.value)
 
     setting = change.key.removesuffix(".model").replace(".", "-")
     specific_key = f"set-{setting}-{change.value}"
