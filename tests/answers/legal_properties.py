@@ -14,7 +14,7 @@ from drawn_stories import on_two_ledgers, played, questions_on, story_of, until
 from legal_model import Model, claims, contradicted
 from msgspec import structs
 
-from ipchain.answers import compose, on_rights, on_run, queries, replies
+from ipchain.answers import compose, on_rights, on_run, queries, replies, vote_counts
 from ipchain.answers.compose import build_answer, build_draft
 from ipchain.answers.items import describe_items
 from ipchain.answers.replies import reply_to
@@ -273,9 +273,8 @@ def _holders(run, question, read=on_run.answer_confidential):
         return read(run, question)
 
 
-def _one_more(electorate, game_of=on_run.build_blocking_game):
-    found = game_of(electorate)
-    return SimpleNamespace(veto_players=found.veto_players[1:], smallest_blocking_size=found.smallest_blocking_size + 1)
+def _one_more(electorate, find=vote_counts.find_smallest_blocking_groups):
+    return tuple(structs.replace(group, size=group.size + 1) for group in find(electorate))
 
 
 def _twice(law, right, accounts=LegalState.list_accounts):
@@ -307,7 +306,7 @@ WRONG_ANSWERS = {
     "outcome": _answering("outcome", ("yes", "yes"), "no"),
     "confidential": lambda: patch.dict(replies._READERS, confidential=_holders),
     "decision": _answering("decision", ("rejected", "motion-rejected"), "lapsed"),
-    "power": lambda: patch.object(on_run, "build_blocking_game", _one_more),
+    "power": lambda: patch.object(vote_counts, "find_smallest_blocking_groups", _one_more),
     "always": _answering("always", ("unknown", "unknown"), "yes"),
     "metric": _reading("metric", _of_all),
     "noticed": _answering("noticed", ("no", "noticed-no"), "stands"),
