@@ -18,6 +18,7 @@ from ipchain.answers.recordal_requests import explain_recordal_requests
 from ipchain.answers.scope import explain_scope
 from ipchain.answers.short import format_heading
 from ipchain.answers.statements import split_by_place, state_answer, state_question
+from ipchain.answers.table import tabulate_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
 from ipchain.sentences.clauses import as_sentence
@@ -57,7 +58,8 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
         reply = add_assumptions(run, question, reply)
     if law_questions := tuple(list_law_questions(run, reply.missing_facts)):
         reply = replace(reply, law_questions=law_questions, assume_yaml=format_assume_yaml(run, law_questions))
-    return replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
+    reply = replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
+    return replace(reply, table=tabulate_answer(run_on_day, question, reply))
 
 
 def _add_dating_rules(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
@@ -96,4 +98,5 @@ def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Caus
         brief=format_heading(reply.answer),
         samples=reply.samples,
         vote=reply.vote,
+        table=reply.table,
     )
