@@ -13,9 +13,13 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.names import Micros
+from ipchain.names import DAY, Micros
 
 MICROSECOND: Final = timedelta(microseconds=1)
+
+UNIX_EPOCH: Final = date(1970, 1, 1)
+MAX_SCENARIO_TIME_US: Final[Micros] = 10_000 * DAY
+"""A greater ledger time is that of a deployed ledger, and counts from `UNIX_EPOCH`."""
 
 
 class SimulatedWindow(Struct, frozen=True):

@@ -45,6 +45,7 @@ def _choose_agreement_key(run: RunFacts) -> str:
         return "one-ledger-honest"
     decisions = (motion.enacted for motion in run.motions.values() if motion.enacted and not motion.enacted.obstacle)
     have_members_changed = any(decision.kind in {"admit-office", "expel-office"} for decision in decisions)
+    have_members_changed |= any(name in run.enacted_decisions for name in run.notices)
     return "one-ledger-members" if have_members_changed else "one-ledger"
 
 

@@ -2,8 +2,9 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from fractions import Fraction
-from functools import partial
+from functools import partial, reduce
 
 from ipchain.answers.effects import is_assignment_undone
 from ipchain.answers.faults import describe_progress_since
@@ -13,6 +14,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.amendment import amend_constitution, refound_constitution
 from ipchain.governance.constitution import build_electorate
 from ipchain.governance.electorate import Electorate
+from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import KIND_OF
 from ipchain.identity.purposes import KeyRole
 from ipchain.metrics.motions import build_voting_records
@@ -20,7 +22,14 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.completing.captions import describe_motion as purpose_of
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.steps import Propose, RotateKey, Step
-from ipchain.sentences.clauses import answer_clause, describe_reason_code, join_clauses, join_with_and, round_duration
+from ipchain.sentences.clauses import (
+    answer_clause,
+    describe_reason_code,
+    format_date,
+    join_clauses,
+    join_with_and,
+    round_duration,
+)
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted, KeyChanged, MotionOpened, Refounded
 
@@ -63,20 +72,26 @@ def describe_motion_load(run: RunFacts) -> TopicStatement | None:
 
 
 def describe_membership_changes(run: RunFacts, motion: str = "") -> TopicStatement | None:
-    """Say who joined and who left. Return None unless there were several changes, including `motion` if it is given."""
+    """Say who joined and who left. Return None unless there were several changes or a withdrawal.
+
+    The changes must include `motion` if it is given.
+    """
     changes = [
         (enacted_us, decision)
         for enacted_us, decision in _list_enacted_decisions(run)
         if decision.kind in ("admit-office", "expel-office")
     ]
     motion_ids = [decision.motion for _, decision in changes]
-    if len(changes) < 2 or (motion and motion not in motion_ids):
+    is_notable = len(changes) > 1 or not run.notices.keys().isdisjoint(motion_ids)
+    if not is_notable or (motion and motion not in motion_ids):
         return None
 
     offices_mentioned: set[str] = set()
     clauses = []
     for _, decision in changes:
-        if decision.kind == "expel-office":
+        if decision.motion in run.notices:
+            key = "member-withdrew"
+        elif decision.kind == "expel-office":
             key = "member-expelled"
         elif decision.concerns in offices_mentioned:
             key = "member-returned"
@@ -86,7 +101,9 @@ def describe_membership_changes(run: RunFacts, motion: str = "") -> TopicStateme
         clauses.append(answer_clause(key, office=run.names.office(decision.concerns)))
 
     last_change_us, last_decision = changes[-1]
-    summary = answer_clause("members", changes=join_with_and(clauses))
+    summary = join_with_and(clauses)
+    if run.notices.keys().isdisjoint(motion_ids):
+        summary = answer_clause("members", changes=summary)
     source = f"DecisionEnacted of {', '.join(motion_ids)}"
     return TopicStatement(
         "motion", summary, describe_progress_since(run, last_change_us), source, last_decision.motion, last_change_us
@@ -94,7 +111,7 @@ def describe_membership_changes(run: RunFacts, motion: str = "") -> TopicStateme
 
 
 def list_former_members(run: RunFacts) -> list[str]:
-    """List the offices that were expelled, and not admitted again."""
+    """List the offices that were expelled or withdrew, and were not admitted again."""
     changes = (decision for _, decision in _list_enacted_decisions(run))
     last_changes = {
         change.concerns: change.kind for change in changes if change.kind in {"admit-office", "expel-office"}
@@ -126,11 +143,13 @@ def describe_motion(run: RunFacts, step: Step) -> TopicStatement | None:
     ballots = motion.choices
     outcome = motion.decided.outcome if motion.decided else "open"
     electorate = find_electorate(run, act, motion.opened)
+    with suppress(GovernanceError):  # the motion lapsed, because a chamber had no votes left
+        electorate = reduce(Electorate.remove_member, motion.leavers, electorate)
     summary = answer_clause(
         f"motion-{outcome}",
         purpose=run.names.build_localized_text(partial(purpose_of, act.content)),
         count=sum(choice == "yes" for choice in ballots.values()),
-        offices=len(motion.opened.entitled),
+        offices=sum(office not in motion.leavers for office, _ in motion.opened.entitled),
         votes=join_clauses(_describe_tally(electorate, ballots)),
     )
 
@@ -144,43 +163,49 @@ def describe_motion(run: RunFacts, step: Step) -> TopicStatement | None:
         detail = answer_clause("motion-block-passed", block=motion.requested_height, height=motion.enacted.height)
     elif motion.enacted and run.find_ledger(step).is_future_height(motion.requested_height):
         detail = answer_clause("motion-block-ahead", block=motion.requested_height)
-    if wrong_clock := describe_wrong_clock(run, motion):
-        detail = wrong_clock if detail is None else join_clauses((detail, wrong_clock))
+    elif motion.is_scheduled and act.in_force_from:
+        key = "motion-in-force-on" if motion.enacted else "motion-not-yet-in-force"
+        detail = answer_clause(key, day=format_date(act.in_force_from))
+
+    recount = answer_clause("motion-recounted", offices=run.names.offices(motion.leavers)) if motion.leavers else None
+    for remark in filter(None, (recount, describe_wrong_clock(run, motion))):
+        detail = remark if detail is None else join_clauses((detail, remark))
 
     source = f"BallotTaken and MotionDecided of {step.id}"
     return TopicStatement("motion", summary, detail, source, step.id, motion.decided_us)
 
 
 def _list_enacted_decisions(run: RunFacts) -> list[tuple[int, DecisionEnacted]]:
-    """List the decisions that came into force, each with its time, in the order of the ledger."""
-    decisions = [
-        (motion.enacted_us or 0, motion.enacted)
-        for motion in run.motions.values()
-        if motion.enacted and not motion.enacted.obstacle
+    """List the ledger's own decisions that came into force, each with its time, in the order of the ledger."""
+    return [
+        (enacted_us, decision)
+        for name, (enacted_us, decision) in run.enacted_decisions.items()
+        if not decision.obstacle and (name in run.motions or name in run.notices)
     ]
-    return sorted(decisions, key=lambda timed_decision: timed_decision[1].height)
 
 
 def find_electorate(run: RunFacts, act: Propose, opened: MotionOpened) -> Electorate:
     """Find who votes on a motion and by which rule, under the constitution in force when it was opened."""
     changes: dict[str, tuple[Height, DecisionEnacted | Refounded]] = {
-        decision.motion: (decision.height, decision) for _, decision in _list_enacted_decisions(run)
+        step_id: (decision.height, decision)
+        for step_id, (_, decision) in run.enacted_decisions.items()
+        if not decision.obstacle
     }
     for at_us, refounding in run.list_events(Refounded):
         if refounding.office == opened.proposer and at_us <= opened.opened_at:
             changes[refounding.step] = (refounding.last_block + 1, refounding)
     heights = {step_id: height for step_id, (height, _) in changes.items()}
 
+    contents = {step.id: step.decision for step in run.scenario.whole.steps}
     constitution = run.scenario.governance.constitution
     for step_id in sorted(heights, key=heights.__getitem__):
         height, change = changes[step_id]
         if height > opened.height:
             break
-        proposal = run.steps[step_id].act if step_id in run.steps else None
         if isinstance(change, Refounded):
             constitution = refound_constitution(constitution, change.members)
-        elif isinstance(proposal, Propose):
-            constitution = amend_constitution(constitution, proposal.content)
+        elif content := contents.get(step_id):
+            constitution = amend_constitution(constitution, content)
     return build_electorate(constitution, KIND_OF[type(act.content)], opened.opened_at)
 
 

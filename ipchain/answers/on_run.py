@@ -348,12 +348,14 @@ def _find_day_of_decision(run: RunFacts, motion: Motion) -> date | None:
     """Find the day of the deciding ballot or of the deadline. None if the motion is open, or votes have no dates."""
     if motion.decided is None or motion.decided_us is None:
         return None
+    # A period that ends at midnight ends on its last day.
+    decided_at = min(motion.decided.decided_at, motion.opened.closes_at - 1)
     if run.scenario.clock.is_dated:
-        return run.scenario.clock.ledger_time_to_datetime(motion.decided.decided_at).date()
+        return run.scenario.clock.ledger_time_to_datetime(decided_at).date()
     voting_days = find_voting_days(run.scenario)
     if not voting_days.jumps:
         return None
-    return voting_days.find_day(motion.decided.decided_at, motion.decided_us, run.calendar.date_at(motion.decided_us))
+    return voting_days.find_day(decided_at, motion.decided_us, run.calendar.date_at(motion.decided_us))
 
 
 def answer_power(run: RunFacts, question: Question) -> QuestionReply:

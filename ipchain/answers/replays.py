@@ -437,7 +437,7 @@ def _is_settled_by_steps(scenario: Scenario, question: Question) -> bool:
         return False
     if any(fault.component == "disk" for fault in scenario.faults):
         return False
-    if any(step.verb in {"propose", "refound"} for step in scenario.steps):
+    if any(step.verb in {"propose", "withdraw", "refound"} for step in scenario.steps):
         return False
     return question.kind in _SETTLED_BY_STEPS and scenario.duration_us < DAY
 

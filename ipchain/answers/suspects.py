@@ -18,7 +18,7 @@ from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Query, Step, Vote
 
-_LEDGER_WIDE_VERBS: Final = frozenset({"vote", "refound", "upgrade"})
+_LEDGER_WIDE_VERBS: Final = frozenset({"vote", "withdraw", "refound", "upgrade"})
 """These steps can decide the answer on any right."""
 _EQUAL_VOTES: Final = "one-office-one-vote"
 

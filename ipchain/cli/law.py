@@ -112,7 +112,7 @@ async def _propose(
         raise UsageError(f"{office} is no member, so it cannot propose")
     if status.motion is None or status.motion.status != "open":
         name = status.free_name
-        proposal = Motion(name, Upgrade(f"law {law_text}"), VOTING_PERIOD_DAYS * DAY)
+        proposal = Motion(name, Upgrade(f"law {law_text}"), max(VOTING_PERIOD_DAYS * DAY, status.min_period_us))
         status = await _submit(client, proposal, lambda motion: motion.name == name)
 
     assert status.motion is not None

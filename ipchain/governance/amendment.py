@@ -9,7 +9,7 @@ Adoption is decided in `voting_record`, and the height from which the new consti
 
 from collections.abc import Callable
 from dataclasses import replace
-from functools import reduce
+from functools import partial, reduce
 from typing import assert_never, cast
 
 from ipchain.governance.constitution import (
@@ -23,11 +23,15 @@ from ipchain.governance.constitution import (
     RotatingChair,
     TwoChamber,
     Weighted,
+    get_chamber_weights,
+    list_stated_keys,
 )
-from ipchain.governance.electorate import Rule, Weights, votes
+from ipchain.governance.electorate import Rule, Weights, remove_office, remove_votes, votes
 from ipchain.governance.errors import GovernanceError, NotAmendable, UnknownKeyword
 from ipchain.governance.motions import (
     AdmitOffice,
+    AdmitWithVotes,
+    AmendRule,
     ChangeRules,
     ChangeWeight,
     Content,
@@ -51,6 +55,10 @@ def amend_constitution(constitution: Constitution, content: Content) -> Constitu
             return _change_weight(constitution, content)
         case ChangeRules():
             return _change_rule(constitution, content)
+        case AmendRule():
+            return _amend_rule(constitution, content)
+        case AdmitWithVotes():
+            return _admit_with_votes(constitution, content)
         case AdmitOffice(office):
             return _admit_office(constitution, office)
         case ExpelOffice(office):
@@ -95,6 +103,17 @@ def _admit_office(constitution: Constitution, office: OfficeId) -> Constitution:
     return replace(constitution, members=(*old_members, office), observers=observers, model=model)
 
 
+def _admit_with_votes(constitution: Constitution, admission: AdmitWithVotes) -> Constitution:
+    """Make an observer a member with the stated votes. A ledger that follows the decision may lack their chambers."""
+    if admission.office not in constitution.observers:
+        return constitution
+    constitution = _admit_office(constitution, admission.office)
+    for chamber, weight in admission.votes:
+        if chamber in get_chamber_weights(constitution.model):
+            constitution = _change_weight(constitution, ChangeWeight(admission.office, weight, chamber))
+    return constitution
+
+
 def _expel_office(constitution: Constitution, office: OfficeId) -> Constitution:
     """Make a member an observer, and remove its votes, its turn as chair and its veto.
 
@@ -103,21 +122,18 @@ def _expel_office(constitution: Constitution, office: OfficeId) -> Constitution:
     if office not in constitution.members:
         return constitution
 
-    def remove_weight(weights: Weights) -> Weights:
-        return tuple((voter, weight) for voter, weight in weights if voter != office)
+    def remove_veto(rule: Rule) -> Rule:
+        return replace(rule, veto=remove_office(rule.veto, office))
 
-    def remove_office(offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
-        return tuple(code for code in offices if code != office)
-
-    model = _map_weights(constitution.model, remove_weight)
+    model = _map_weights(constitution.model, partial(remove_votes, office=office))
     if isinstance(model, RotatingChair):
-        model = replace(model, order=remove_office(model.order))
+        model = replace(model, order=remove_office(model.order, office))
     return replace(
         constitution,
-        members=remove_office(constitution.members),
+        members=remove_office(constitution.members, office),
         model=model,
-        default=replace(constitution.default, veto=remove_office(constitution.default.veto)),
-        rules=tuple((kind, replace(rule, veto=remove_office(rule.veto))) for kind, rule in constitution.rules),
+        default=remove_veto(constitution.default),
+        rules=tuple((kind, remove_veto(rule)) for kind, rule in constitution.rules),
         observers=(*constitution.observers, office),
     )
 
@@ -160,14 +176,43 @@ def _change_weight(constitution: Constitution, change: ChangeWeight) -> Constitu
 
 
 def _change_rule(constitution: Constitution, change: ChangeRules) -> Constitution:
+    """Replace a whole rule. No other rule follows it."""
     rule = change.build_rule()
     if not change.decision:
         return replace(constitution, default=rule)
-    if change.decision not in KINDS:
-        raise UnknownKeyword("kind of decision", change.decision, tuple(KINDS))
-    rules = {**dict(constitution.rules), cast("DecisionKind", change.decision): rule}
-    return replace(constitution, rules=tuple(sorted(rules.items(), key=_get_kind)))
+    return _set_rule(constitution, _parse_kind(change.decision), rule, Rule.__struct_fields__)
 
 
-def _get_kind(rule: tuple[DecisionKind, Rule]) -> str:
-    return rule[0]
+def _amend_rule(constitution: Constitution, amendment: AmendRule) -> Constitution:
+    """Change the named values of a rule. Those of the default rule reach each kind that does not state them."""
+    changes = amendment.changes
+    if not changes:
+        raise NotAmendable("named value", MODEL_NAMES[type(constitution.model)])
+    if amendment.decision:
+        kind = _parse_kind(amendment.decision)
+        if amendment.notice_us is not None:
+            raise NotAmendable("notice period", kind)
+        rule = replace(constitution.rule_for(kind), **changes)
+        return _set_rule(constitution, kind, rule, (*constitution.get_stated_keys(kind), *changes))
+
+    rules = []
+    for kind, rule in constitution.rules:
+        stated_keys = constitution.get_stated_keys(kind)
+        inherited = {name: value for name, value in changes.items() if name not in stated_keys}
+        rules.append((kind, replace(rule, **inherited)))
+    return replace(constitution, default=replace(constitution.default, **changes), rules=tuple(rules))
+
+
+def _set_rule(constitution: Constitution, kind: DecisionKind, rule: Rule, stated: tuple[str, ...]) -> Constitution:
+    """Give a kind of decision this rule, of which it states these attributes."""
+    rules = {**dict(constitution.rules), kind: rule}
+    stated_keys = {**dict(constitution.stated_keys), kind: list_stated_keys(stated)}
+    if stated_keys[kind] == Rule.__struct_fields__:
+        del stated_keys[kind]
+    return replace(constitution, rules=tuple(sorted(rules.items())), stated_keys=tuple(sorted(stated_keys.items())))
+
+
+def _parse_kind(decision: str) -> DecisionKind:
+    if decision not in KINDS:
+        raise UnknownKeyword("kind of decision", decision, tuple(KINDS))
+    return cast("DecisionKind", decision)

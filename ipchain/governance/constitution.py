@@ -10,7 +10,7 @@ for the chair.
 Ballots are counted in `tally`, amendments applied in `amendment`, and voting power is computed in `power`.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from types import MappingProxyType
 from typing import Final, Literal, assert_never
 
@@ -131,6 +131,9 @@ class Constitution(Struct, frozen=True):
     `observers` take part without a vote: they read the ledger, and can be admitted. `non_validators` never order
     the ledger, whether they are members now or are admitted later.
 
+    `rules` are complete. `stated_keys` names the attributes of its rule that a kind of decision states itself; the
+    others follow an amendment of the default rule. A kind that is not listed there states all.
+
     Raises a GovernanceError for a rule that the members cannot meet, or that names a non-member.
     """
 
@@ -140,6 +143,7 @@ class Constitution(Struct, frozen=True):
     rules: tuple[tuple[DecisionKind, Rule], ...] = ()
     observers: tuple[OfficeId, ...] = ()
     non_validators: tuple[OfficeId, ...] = ()
+    stated_keys: tuple[tuple[DecisionKind, tuple[str, ...]], ...] = ()
 
     def __post_init__(self) -> None:
         if self.non_validators and not self.validators:
@@ -175,6 +179,32 @@ class Constitution(Struct, frozen=True):
     def rule_for(self, kind: DecisionKind) -> Rule:
         """Return the rule for this kind of decision, or the default rule if it has none."""
         return dict(self.rules).get(kind, self.default)
+
+    def get_stated_keys(self, kind: DecisionKind) -> tuple[str, ...]:
+        """Return the attributes in which the rule for this kind of decision does not follow the default rule."""
+        if kind not in dict(self.rules):
+            return ()
+        return dict(self.stated_keys).get(kind, Rule.__struct_fields__)
+
+
+def list_stated_keys(attributes: Collection[str]) -> tuple[str, ...]:
+    """List these attributes of a rule in their order. `quota` and `more_than` are one value, so each states both."""
+    quota_keys = {"quota", "more_than"}
+    stated = set(attributes) if quota_keys.isdisjoint(attributes) else quota_keys.union(attributes)
+    return tuple(name for name in Rule.__struct_fields__ if name in stated)
+
+
+def get_chamber_weights(model: Model) -> Mapping[str, Weights]:
+    """Return the votes that motions can change, by the name of their chamber."""
+    match model:
+        case Weighted(weights) | PluginRule(weights=weights):
+            return {"weights": weights}
+        case TwoChamber(first, second):
+            return {first.name: first.weights, second.name: second.weights}
+        case OneOfficeOneVote() | LeadOffice() | RotatingChair():
+            return {}
+        case _:
+            assert_never(model)
 
 
 def build_electorate(constitution: Constitution, kind: DecisionKind, moment: Micros = 0) -> Electorate:

@@ -9,6 +9,9 @@ A motion adopted in block h is enacted when that block ends, and governs from bl
 one block are therefore judged under the same rules, and an idle ledger does not delay a decision. An amendment that
 other decisions have meanwhile made impossible is enacted without effect, and the reason is recorded.
 
+A motion with a later date of entry into force, and a member's notice, wait in a queue. They are enacted at the end of
+the first block that reaches their time. When an office leaves, the undecided motions are recounted without it.
+
 The root is a running digest over the entries and their results, so equal roots mean equal histories. Replicas can
 therefore share results through a cache (`memory`), as they do for rights.
 
@@ -16,6 +19,8 @@ The office checks who signed an entry and whether it was executed before. Entrie
 and `ipchain.office.epochs` decides from which block new members take part in consensus.
 """
 
+from collections.abc import Iterable
+from operator import attrgetter
 from typing import Final, Literal, assert_never
 
 from msgspec import Struct
@@ -33,19 +38,25 @@ from ipchain.governance.motions import (
     ExpelOffice,
     GovernanceAct,
     Motion,
+    Notice,
     ReadmitOffice,
     SuspendOffice,
     get_motion_name,
+    needs_named_changes,
 )
+from ipchain.governance.periods import NO_DATES, LedgerCalendar
 from ipchain.governance.voting_record import (
     GovernanceRuling,
     Poll,
     RecordedBallot,
     VotingRecord,
     cast,
+    check_motion_content,
     close,
     close_due,
+    decide_oldest_certain,
     propose,
+    remove_leavers,
 )
 from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.structs import replaceable
@@ -70,7 +81,10 @@ class Taken(Struct, frozen=True):
 
 
 class MotionClosed(Struct, frozen=True):
-    """A motion's status became final, either by its ballots or because its time was over."""
+    """A motion's status became final, either by its ballots or because its time was over.
+
+    `in_force_from` is 0 if the motion waits for its date of entry into force.
+    """
 
     poll: Poll
     closed_by: Literal["ballots", "time"]
@@ -91,7 +105,36 @@ class Enacted(Struct, frozen=True):
     is_followed: bool = False
 
 
-CouncilEvent = Opened | Taken | MotionClosed | Enacted
+class Scheduled(Struct, frozen=True):
+    """A decision that waits for the ledger time `due_at`: an adopted motion of `proposer`, or its notice."""
+
+    motion: str
+    content: Content
+    proposer: OfficeId
+    due_at: Micros
+    is_notice: bool = False
+
+
+class Recounted(Struct, frozen=True):
+    """The event that offices which have left were removed from an undecided motion."""
+
+    motion: str
+    leavers: tuple[OfficeId, ...]
+
+
+class Amended(Struct, frozen=True):
+    """The event that the constitution changes from `from_height` on. `motion` is empty for a refounding."""
+
+    motion: str
+    from_height: Height
+    before: Constitution
+    after: Constitution
+
+
+_RootEvent = Opened | Taken | MotionClosed | Enacted | Scheduled | Recounted
+"""The events that enter the root. `Amended` follows from them."""
+
+CouncilEvent = _RootEvent | Amended
 """An effect of an entry or of the end of a block."""
 
 
@@ -100,12 +143,19 @@ class GovernanceState(Struct, frozen=True):
     """The immutable governance state after some entries.
 
     `suspended_offices` may not write, and are sorted by code. `pending_decisions` are adopted, and wait to be enacted.
+    `scheduled_decisions` wait for their time, the earliest first. `notices` are the names of all accepted notices.
     """
 
     voting_record: VotingRecord
     root: Digest
     suspended_offices: tuple[OfficeId, ...] = ()
     pending_decisions: tuple[Enacted, ...] = ()
+    scheduled_decisions: tuple[Scheduled, ...] = ()
+    notices: frozenset[str] = frozenset()
+
+    def get_scheduled(self, name: str) -> Scheduled | None:
+        """Return the waiting decision of this name, or None if there is none."""
+        return next((decision for decision in self.scheduled_decisions if decision.motion == name), None)
 
 
 MemoKey = tuple[Digest, Height, int, Micros, Digest]
@@ -113,6 +163,9 @@ MemoKey = tuple[Digest, Height, int, Micros, Digest]
 
 Outcome = tuple[GovernanceState, GovernanceRuling, tuple[CouncilEvent, ...]]
 """The state after an entry, its ruling, and its effects."""
+
+Progress = tuple[GovernanceState, tuple[CouncilEvent, ...]]
+"""The state after some effects, and those effects."""
 
 CouncilCache = dict[MemoKey, Outcome]
 """A cache of executions, shared by the offices of one process whose ledgers may be equal. It starts empty."""
@@ -123,9 +176,12 @@ class Council:
 
     __slots__ = ("_cache", "_polls", "_state", "is_idle")
 
-    def __init__(self, constitution: Constitution, memory: CouncilCache | None = None) -> None:
+    def __init__(
+        self, constitution: Constitution, memory: CouncilCache | None = None, calendar: LedgerCalendar = NO_DATES
+    ) -> None:
+        record = VotingRecord(constitution, calendar=calendar)
         self._state = GovernanceState(
-            VotingRecord(constitution), digest_of(("ipchain", "governance")), tuple(sorted(constitution.observers))
+            record, digest_of(("ipchain", "governance")), tuple(sorted(constitution.observers))
         )
         """The current state."""
         self._cache = memory
@@ -153,6 +209,21 @@ class Council:
     def polls(self) -> tuple[Poll, ...]:
         """The polls of all motions, in the order in which they were proposed."""
         return tuple(self._polls.values())
+
+    @property
+    def scheduled_decisions(self) -> tuple[Scheduled, ...]:
+        """The decisions that wait for their time, the earliest first."""
+        return self._state.scheduled_decisions
+
+    @property
+    def voting_record(self) -> VotingRecord:
+        """The constitution, the law and the calendar, with the polls that are not closed."""
+        return self._state.voting_record
+
+    def set_law(self, *, has_named_changes: bool) -> None:
+        """Say whether the ledger's law has the clause `named-changes`. Call this between blocks."""
+        record = replace(self._state.voting_record, has_named_changes=has_named_changes)
+        self._state = replace(self._state, voting_record=record)
 
     def get_poll(self, name: str) -> Poll | None:
         """Return the poll of the motion with this name; None if there is none."""
@@ -189,7 +260,7 @@ class Council:
         )
         root = digest_of((state.root, "refounded", members))
         record = replace(state.voting_record, constitution=new_constitution)
-        self._set_state(GovernanceState(record, root, tuple(sorted(suspended)), state.pending_decisions))
+        self._set_state(replace(state, voting_record=record, root=root, suspended_offices=tuple(sorted(suspended))))
 
     def end_block(self, height: Height, at: Micros) -> tuple[CouncilEvent, ...]:
         """Close the polls and enact the decisions that are due. Call this after the last entry of a block."""
@@ -215,7 +286,7 @@ class Council:
         open_polls = tuple([poll for poll in record.polls if not poll.closed])
         has_closed_polls = len(open_polls) != len(record.polls)
         self._state = replace(state, voting_record=replace(record, polls=open_polls)) if has_closed_polls else state
-        self.is_idle = not state.pending_decisions and not open_polls
+        self.is_idle = not (state.pending_decisions or state.scheduled_decisions or open_polls)
 
 
 def apply_entry(
@@ -229,37 +300,83 @@ def apply_entry(
 ) -> Outcome:
     """Apply one entry to the state."""
     record = standing.voting_record
-    ruling = UNREADABLE
-    events: tuple[CouncilEvent, ...] = ()
-    if act is not None:
-        record, ruling = _apply_act(standing.voting_record, office, act, at)
+    events: tuple[_RootEvent, ...] = ()
+    if act is None or (needs_named_changes(act) and not record.has_named_changes):
+        ruling = UNREADABLE  # as for the versions that know only older editions
+    elif isinstance(act, Notice):
+        ruling = GovernanceRuling(_check_notice(standing, office, act.name))
         if ruling.is_accepted:
-            events = _list_events(act, standing.voting_record, record, height, office)
+            due_at = record.find_period_end(at, record.constitution.default.notice_us)
+            events = (Scheduled(act.name, ExpelOffice(office), office, due_at, is_notice=True),)
+    elif ruling_from_queue := _rule_by_queue(standing, act, at):
+        ruling = ruling_from_queue
+    else:
+        record, ruling = _apply_act(record, office, act, at)
+        if ruling.is_accepted:
+            events = _list_events(act, standing.voting_record, record, height, office, at)
 
     root = digest_of((standing.root, height, index, at, entry, ruling.reason))
     return _record_events(replace(standing, voting_record=record, root=root), events), ruling, events
 
 
-def apply_block_end(
-    standing: GovernanceState, height: Height, at: Micros
-) -> tuple[GovernanceState, tuple[CouncilEvent, ...]]:
+def apply_block_end(standing: GovernanceState, height: Height, at: Micros) -> Progress:
     """Apply the end of a block to the state."""
     before = standing.voting_record
-    events: tuple[CouncilEvent, ...] = ()
+    events: list[CouncilEvent] = []
     if any(not poll.closed and at >= poll.closes_at for poll in before.polls):
         record, closed_polls = close_due(before, at)
-        events = tuple(closure for poll in closed_polls for closure in _list_closures(before, poll, height, "time"))
-        standing = _record_events(replace(standing, voting_record=record), events)
+        closures = [event for poll in closed_polls for event in _list_closures(before, poll, height, "time", at)]
+        standing = _record_events(replace(standing, voting_record=record), closures)
+        events += closures
 
-    for decision in standing.pending_decisions:
-        if decision.from_height == height + 1:
-            standing, enacted = _enact(standing, decision)
-            events = (*events, enacted)
-    return standing, events
+    standing = _release_due_decisions(standing, height, at)
+    # A decision can remove a voter, and so decide a motion that removes another.
+    has_lost_voters = False
+    while True:
+        standing, recounts = _remove_leavers(standing, height, at)
+        events += recounts
+        has_lost_voters = has_lost_voters or bool(recounts)
+
+        if standing.pending_decisions:
+            decision, *later_decisions = standing.pending_decisions
+            standing, effects = _enact(replace(standing, pending_decisions=tuple(later_decisions)), decision)
+        elif has_lost_voters and (decided := decide_oldest_certain(standing.voting_record, at)):
+            record, poll = decided
+            effects = outcome = _list_closures(standing.voting_record, poll, height, "ballots", at)
+            standing = _record_events(replace(standing, voting_record=record), outcome)
+        else:
+            return standing, tuple(events)
+        events += effects
+
+
+def _check_notice(standing: GovernanceState, office: OfficeId, name: str) -> str:
+    """Return the reason why the office cannot give notice under this name, or an empty string if it can."""
+    record = standing.voting_record
+    if office not in record.constitution.members:
+        return "not-a-member"
+    if not name:
+        return "name-missing"
+    if name in standing.notices or record.get_poll(name):
+        return "motion-exists"
+    if any(decision.is_notice and decision.proposer == office for decision in standing.scheduled_decisions):
+        return "notice-given"
+    return "withdrawal-impossible" if check_motion_content(record.constitution, ExpelOffice(office)) else ""
+
+
+def _rule_by_queue(standing: GovernanceState, act: Motion | Ballot | CloseVote, at: Micros) -> GovernanceRuling | None:
+    """Rule on an act that names a notice, or that wakes the ledger for a waiting decision. None for any other act."""
+    if isinstance(act, CloseVote):
+        if decision := standing.get_scheduled(act.motion):
+            return GovernanceRuling("" if at >= decision.due_at else "still-open")
+        if act.motion in standing.notices:
+            return GovernanceRuling("closed-before")
+    if isinstance(act, Motion) and act.name in standing.notices:
+        return GovernanceRuling("motion-exists")
+    return None
 
 
 def _apply_act(
-    record: VotingRecord, office: OfficeId, act: GovernanceAct, at: Micros
+    record: VotingRecord, office: OfficeId, act: Motion | Ballot | CloseVote, at: Micros
 ) -> tuple[VotingRecord, GovernanceRuling]:
     match act:
         case Motion():
@@ -273,8 +390,13 @@ def _apply_act(
 
 
 def _list_events(
-    act: GovernanceAct, before: VotingRecord, after: VotingRecord, height: Height, office: OfficeId
-) -> tuple[CouncilEvent, ...]:
+    act: Motion | Ballot | CloseVote,
+    before: VotingRecord,
+    after: VotingRecord,
+    height: Height,
+    office: OfficeId,
+    at: Micros,
+) -> tuple[_RootEvent, ...]:
     """List the events of an accepted act."""
     poll = after.get_poll(get_motion_name(act))
     assert poll is not None, act
@@ -283,39 +405,74 @@ def _list_events(
             return (Opened(poll),)
         case Ballot():
             assert poll.ballots[-1].office == office, poll
-            return Taken(act.motion, poll.ballots[-1]), *_list_closures(before, poll, height, "ballots")
+            return Taken(act.motion, poll.ballots[-1]), *_list_closures(before, poll, height, "ballots", at)
         case CloseVote():
-            return _list_closures(before, poll, height, "time")
+            return _list_closures(before, poll, height, "time", at)
         case _:
             assert_never(act)
 
 
 def _list_closures(
-    before: VotingRecord, poll: Poll, height: Height, closed_by: Literal["ballots", "time"]
-) -> tuple[MotionClosed, ...]:
-    """Return a `MotionClosed` event if the poll has just been decided, and otherwise nothing."""
+    before: VotingRecord, poll: Poll, height: Height, closed_by: Literal["ballots", "time"], at: Micros
+) -> tuple[MotionClosed | Scheduled, ...]:
+    """Return the events of a poll that has just been decided, and otherwise nothing."""
     if poll.status == "open":
         return ()
-    previous_poll = before.get_poll(poll.motion.name)
+    motion = poll.motion
+    previous_poll = before.get_poll(motion.name)
     if previous_poll is not None and previous_poll.status != "open":
         return ()
+    if poll.status == "adopted" and at < poll.in_force_at:
+        return MotionClosed(poll, closed_by, 0), Scheduled(motion.name, motion.content, poll.proposer, poll.in_force_at)
     return (MotionClosed(poll, closed_by, height + ENACT_AFTER),)
 
 
-def _record_events(standing: GovernanceState, events: tuple[CouncilEvent, ...]) -> GovernanceState:
-    """Add the events to the root, and queue adopted motions for enactment."""
-    adopted = standing.pending_decisions
-    root = standing.root
+def _record_events(standing: GovernanceState, events: Iterable[_RootEvent]) -> GovernanceState:
+    """Add the events to the root, and queue decisions for enactment."""
     for event in events:
-        root = digest_of((root, *_list_root_values(event)))
-        if isinstance(event, MotionClosed) and event.poll.status == "adopted":
+        standing = replace(standing, root=digest_of((standing.root, *_list_root_values(event))))
+        if isinstance(event, Scheduled):
+            queue = sorted((*standing.scheduled_decisions, event), key=attrgetter("due_at"))
+            notices = standing.notices | {event.motion} if event.is_notice else standing.notices
+            standing = replace(standing, scheduled_decisions=tuple(queue), notices=notices)
+        elif isinstance(event, MotionClosed) and event.poll.status == "adopted" and event.in_force_from:
             motion = event.poll.motion
-            adopted = (*adopted, Enacted(motion.name, motion.content, event.in_force_from))
-    return replace(standing, root=root, pending_decisions=adopted)
+            decision = Enacted(motion.name, motion.content, event.in_force_from)
+            standing = replace(standing, pending_decisions=(*standing.pending_decisions, decision))
+    return standing
 
 
-def _enact(standing: GovernanceState, decision: Enacted) -> tuple[GovernanceState, Enacted]:
-    """Put a decision into effect. Return the new state and the decision, with an obstacle if it is impossible."""
+def _release_due_decisions(standing: GovernanceState, height: Height, at: Micros) -> GovernanceState:
+    """Put the scheduled decisions whose time has come before those that this block has adopted."""
+    queue = standing.scheduled_decisions
+    due = [Enacted(waiting.motion, waiting.content, height + ENACT_AFTER) for waiting in queue if waiting.due_at <= at]
+    if not due:
+        return standing
+    return replace(
+        standing, pending_decisions=(*due, *standing.pending_decisions), scheduled_decisions=queue[len(due) :]
+    )
+
+
+def _remove_leavers(standing: GovernanceState, height: Height, at: Micros) -> Progress:
+    """Remove former members from the undecided motions, oldest first. Older editions keep counting them."""
+    before = record = standing.voting_record
+    if not record.has_named_changes:
+        return standing, ()
+
+    events: list[_RootEvent] = []
+    for open_poll in before.polls:
+        if open_poll.status != "open":
+            continue
+        record, poll, leavers = remove_leavers(record, open_poll, at)
+        if leavers:
+            events += (Recounted(poll.motion.name, leavers), *_list_closures(before, poll, height, "ballots", at))
+    if not events:
+        return standing, ()
+    return _record_events(replace(standing, voting_record=record), events), tuple(events)
+
+
+def _enact(standing: GovernanceState, decision: Enacted) -> Progress:
+    """Put a decision into effect. It gets an obstacle if it is impossible."""
     record = standing.voting_record
     old_constitution = record.constitution
     try:
@@ -325,9 +482,11 @@ def _enact(standing: GovernanceState, decision: Enacted) -> tuple[GovernanceStat
         decision = replace(decision, obstacle="amendment-impossible")
 
     suspended = _update_suspended(standing.suspended_offices, decision.content, old_constitution, record.constitution)
-    still_waiting = tuple(waiting for waiting in standing.pending_decisions if waiting.motion != decision.motion)
     root = digest_of((standing.root, *_list_root_values(decision)))
-    return GovernanceState(record, root, suspended, still_waiting), decision
+    standing = replace(standing, voting_record=record, root=root, suspended_offices=suspended)
+    if record.constitution == old_constitution:
+        return standing, (decision,)
+    return standing, (decision, Amended(decision.motion, decision.from_height, old_constitution, record.constitution))
 
 
 def _update_suspended(
@@ -347,7 +506,7 @@ def _update_suspended(
             return suspended
 
 
-def _list_root_values(event: CouncilEvent) -> tuple[str | int, ...]:
+def _list_root_values(event: _RootEvent) -> tuple[str | int, ...]:
     """List the values of an event that enter the root. Motions and ballots are already in it through their entries."""
     match event:
         case Opened(poll):
@@ -358,5 +517,9 @@ def _list_root_values(event: CouncilEvent) -> tuple[str | int, ...]:
             return "decided", poll.motion.name, poll.status, poll.decided_at or 0, closed_by, in_force_from
         case Enacted(motion, _content, from_height, obstacle):
             return "enacted", motion, from_height, obstacle
+        case Scheduled():
+            return "scheduled", event.motion, event.due_at
+        case Recounted(motion, leavers):
+            return "recounted", motion, *leavers
         case _:
             assert_never(event)

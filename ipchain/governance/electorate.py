@@ -7,6 +7,7 @@ Ballots are counted in `tally`, and the models are defined in `constitution`.
 """
 
 from collections.abc import Mapping
+from dataclasses import replace
 from fractions import Fraction
 from math import ceil, floor
 from typing import Final, Literal, get_args
@@ -46,6 +47,8 @@ class Rule(Struct, frozen=True):
     Security Council under Article 27(3) of the Charter).
     `period_us`: the voting period in ledger time, at least 1, unless the motion states its own.
     `present`: the quorum, from 0 to 1. Unless this share of the entitled offices votes or abstains, the motion lapses.
+    `min_period_us`: no vote is shorter. A motion that states a shorter period is refused.
+    `notice_us`: the time from a member's notice until it leaves. Only the general rule's counts.
     """
 
     quota: Fraction = Fraction(2, 3)
@@ -54,6 +57,8 @@ class Rule(Struct, frozen=True):
     veto: tuple[OfficeId, ...] = ()
     period_us: Micros = 2 * MINUTE
     present: Fraction = Fraction(0)
+    min_period_us: Micros = 0
+    notice_us: Micros = 0
 
     def __post_init__(self) -> None:
         if self.quota <= 0:
@@ -65,6 +70,8 @@ class Rule(Struct, frozen=True):
         _check_unique("the veto", self.veto)
         if self.period_us < 1:
             raise PeriodTooShort("the voting period", self.period_us)
+        if min(self.min_period_us, self.notice_us) < 0:
+            raise PeriodTooShort("a minimum or notice period", min(self.min_period_us, self.notice_us))
 
 
 @replaceable
@@ -155,6 +162,22 @@ class Electorate(Struct, frozen=True):
     def quorum(self) -> int:
         """How many of the entitled offices must cast a ballot, whatever their votes; 0 if the rule has no quorum."""
         return ceil(self.rule.present * len(self.eligible_voters)) if self.rule.present else 0
+
+    def remove_member(self, office: OfficeId) -> "Electorate":
+        """Remove an office with its votes and its veto. Raises a GovernanceError if a chamber is left without votes."""
+        chambers = (replace(chamber, weights=remove_votes(chamber.weights, office)) for chamber in self.chambers)
+        rule = replace(self.rule, veto=remove_office(self.rule.veto, office))
+        return Electorate(remove_office(self.members, office), tuple(chambers), rule)
+
+
+def remove_office(offices: tuple[OfficeId, ...], office: OfficeId) -> tuple[OfficeId, ...]:
+    """Return the offices without this one."""
+    return tuple(code for code in offices if code != office)
+
+
+def remove_votes(weights: Weights, office: OfficeId) -> Weights:
+    """Return the votes without those of this office."""
+    return tuple((voter, weight) for voter, weight in weights if voter != office)
 
 
 def votes(stated: Mapping[OfficeId, int]) -> Weights:

@@ -1,4 +1,4 @@
-"""Motions, ballots and closings, and their encoding as ledger entries.
+"""Motions, ballots, closings and notices, and their encoding as ledger entries.
 
 Each kind of decision is one struct of plain values. The values are validated when the motion is proposed, so an invalid
 motion still decodes and is refused with a reason. The proposer or voter is the signer of the entry.
@@ -6,12 +6,13 @@ motion still decodes and is refused with a reason. The proposer or voter is the 
 Not here: validation (`voting_record`), counting (`tally`), effects (`council`).
 """
 
+from collections.abc import Mapping
 from fractions import Fraction
-from typing import Final, cast
+from typing import Any, Final, cast
 
 from msgspec import Struct
 
-from ipchain.encoding import decode_by_verb, encode
+from ipchain.encoding import decode, decode_by_verb, encode, encode_trimmed
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.electorate import QuotaBase, Rule
 from ipchain.governance.errors import QuotaOutOfRange
@@ -22,6 +23,12 @@ class AdmitOffice(Struct, frozen=True, array_like=True, tag=100):
     """A new office joins."""
 
     office: OfficeId
+
+
+class AdmitWithVotes(AdmitOffice, frozen=True, array_like=True, tag=450):
+    """A new office joins, with its votes (>= 0) in each named chamber."""
+
+    votes: tuple[tuple[str, int], ...]
 
 
 class SuspendOffice(Struct, frozen=True, array_like=True, tag=101):
@@ -83,6 +90,46 @@ class ChangeRulesWithQuorum(ChangeRules, frozen=True, array_like=True, tag=448):
     present: tuple[int, int]
 
 
+class AmendRule(Struct, frozen=True, array_like=True, tag=449):
+    """Some values of the rule for one kind of decision, or of the default rule when `decision` is empty, change.
+
+    The fields are those of `Rule`, with shares as numerator and denominator. None leaves a value as it then is.
+    """
+
+    decision: str
+    quota: tuple[int, int] | None = None
+    more_than: bool | None = None
+    quota_of: str | None = None
+    present: tuple[int, int] | None = None
+    veto: tuple[OfficeId, ...] | None = None
+    period_us: Micros | None = None
+    min_period_us: Micros | None = None
+    notice_us: Micros | None = None
+
+    @classmethod
+    def from_changes(cls, decision: str, changes: Mapping[str, Any]) -> "AmendRule":
+        """Build the amendment that sets these attributes of a `Rule`."""
+        shares = {name: changes[name].as_integer_ratio() for name in _SHARES if name in changes}
+        return cls(decision, **{**changes, **shares})
+
+    @property
+    def named_keys(self) -> tuple[str, ...]:
+        """The attributes of `Rule` that the amendment names."""
+        return tuple(name for name in Rule.__struct_fields__ if getattr(self, name) is not None)
+
+    @property
+    def changes(self) -> dict[str, Any]:
+        """The new values by attribute of `Rule`. Raises GovernanceError for an invalid share."""
+        changes = {name: getattr(self, name) for name in self.named_keys}
+        changes |= {name: _to_fraction(*changes[name]) for name in _SHARES if name in changes}
+        if "quota" in changes:  # "more than" belonged to the old quota
+            changes.setdefault("more_than", False)
+        return changes
+
+
+_SHARES: Final = ("quota", "present")
+
+
 def _to_fraction(numerator: int, denominator: int) -> Fraction:
     if denominator < 1:
         raise QuotaOutOfRange(Fraction(0))
@@ -103,24 +150,28 @@ class RevokeEntry(Struct, frozen=True, array_like=True, tag=106):
 
 Content = (
     AdmitOffice
+    | AdmitWithVotes
     | ExpelOffice
     | SuspendOffice
     | ReadmitOffice
     | ChangeWeight
     | ChangeRules
     | ChangeRulesWithQuorum
+    | AmendRule
     | Upgrade
     | RevokeEntry
 )
 
 KIND_OF: Final[dict[type[Content], DecisionKind]] = {
     AdmitOffice: "admit-office",
+    AdmitWithVotes: "admit-office",
     ExpelOffice: "expel-office",
     SuspendOffice: "suspend-office",
     ReadmitOffice: "readmit-office",
     ChangeWeight: "change-weight",
     ChangeRules: "change-rules",
     ChangeRulesWithQuorum: "change-rules",
+    AmendRule: "change-rules",
     Upgrade: "upgrade",
     RevokeEntry: "revoke-entry",
 }
@@ -139,6 +190,18 @@ class Motion(Struct, frozen=True, array_like=True, tag=107):
         return KIND_OF[type(self.content)]
 
 
+class DatedMotion(Motion, frozen=True, array_like=True, tag=451):
+    """A motion that enters into force no earlier than on the day with the ordinal `in_force_on`."""
+
+    in_force_on: int = 0
+
+
+class Notice(Struct, frozen=True, array_like=True, tag=452):
+    """The signer withdraws from the consortium when the notice period ends. No motion may have the same name."""
+
+    name: str
+
+
 class Ballot(Struct, frozen=True, array_like=True, tag=108):
     """A vote on the named motion: yes, no or abstain."""
 
@@ -147,7 +210,7 @@ class Ballot(Struct, frozen=True, array_like=True, tag=108):
 
 
 class CloseVote(Struct, frozen=True, array_like=True, tag=109):
-    """Declares the voting period of the named motion over. An idle ledger would not notice that by itself."""
+    """Declares that the named vote is over, or that the named decision is due. An idle ledger would not notice."""
 
     motion: str
 
@@ -155,12 +218,17 @@ class CloseVote(Struct, frozen=True, array_like=True, tag=109):
 # These verbs differ from those of acts on rights, so `Transaction.kind` says which state an entry changes.
 
 
-GovernanceAct = Motion | Ballot | CloseVote
+GovernanceAct = Motion | Ballot | CloseVote | Notice
 
-VERBS: Final[dict[str, type[GovernanceAct]]] = {"propose": Motion, "vote": Ballot, "close": CloseVote}
+VERBS: Final[dict[str, type[GovernanceAct]]] = {
+    "propose": Motion,
+    "vote": Ballot,
+    "close": CloseVote,
+    "withdraw": Notice,
+}
 """The type of act for each verb (`Transaction.kind`)."""
 
-VERB_OF: Final[dict[type[GovernanceAct], str]] = {act: verb for verb, act in VERBS.items()}
+VERB_OF: Final[dict[type[GovernanceAct], str]] = {act: verb for verb, act in VERBS.items()} | {DatedMotion: "propose"}
 """The verb of each type of act."""
 
 
@@ -171,9 +239,21 @@ def encode_governance_act(act: GovernanceAct) -> tuple[str, bytes]:
 
 def decode_governance_act(kind: str, payload: bytes) -> GovernanceAct:
     """Decode the payload of a transaction with this verb. Raises EncodingError."""
+    if kind == VERB_OF[Motion]:
+        motion: Motion = decode(payload, _ANY_MOTION, encode_trimmed)
+        return motion
     return decode_by_verb(kind, payload, VERBS)
 
 
+_ANY_MOTION: Final[Any] = Motion | DatedMotion
+
+
+def needs_named_changes(act: GovernanceAct | Content) -> bool:
+    """Return whether the act or content exists only under the clause `named-changes` of the edition 2027-05."""
+    content = act.content if isinstance(act, Motion) else act
+    return isinstance(act, DatedMotion | Notice) or isinstance(content, AmendRule | AdmitWithVotes)
+
+
 def get_motion_name(act: GovernanceAct) -> str:
-    """Return the name of the motion that the act concerns."""
-    return act.name if isinstance(act, Motion) else act.motion
+    """Return the name of the motion or notice that the act concerns."""
+    return act.name if isinstance(act, Motion | Notice) else act.motion

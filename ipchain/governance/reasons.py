@@ -1,4 +1,4 @@
-"""The closed list of reason codes for refusing a motion, a ballot or the closing of a vote.
+"""The closed list of reason codes for refusing a motion, a ballot, a notice or the closing of a vote.
 
 The section `vote-reasons` of the language files has the text for each code.
 """
@@ -21,6 +21,11 @@ REASONS: Final = (
     "version-missing",
     "entry-impossible",
     "amendment-impossible",
+    "period-too-short",
+    "date-impossible",
+    # ---- withdrawing
+    "notice-given",
+    "withdrawal-impossible",
     # ---- voting
     "unknown-motion",
     "choice-unknown",

@@ -4,6 +4,7 @@
 but the clock. Times (`at`) are ledger time in whole microseconds and never decrease.
 
 The electorate and the rule in force when a motion is proposed govern it to the end, whatever is decided meanwhile.
+From the edition 2027-05 there is one exception: an office that leaves drops out of the undecided motions.
 A vote is open from the proposal until just before `closes_at`: a ballot at `closes_at` is late. It is **decided
 early** as soon as no remaining ballot can change the outcome (see `tally`), and its status is then final.
 Later ballots within the period are still recorded, so that the record shows how everybody voted.
@@ -12,7 +13,9 @@ Not here: the signed entries that carry these acts, and enacting what was adopte
 """
 
 from collections.abc import Mapping
+from datetime import date
 from fractions import Fraction
+from functools import reduce
 from typing import Final, Literal, assert_never
 
 from msgspec import Struct
@@ -25,10 +28,13 @@ from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import (
     AdmitOffice,
+    AdmitWithVotes,
+    AmendRule,
     Ballot,
     ChangeRules,
     ChangeWeight,
     Content,
+    DatedMotion,
     ExpelOffice,
     Motion,
     ReadmitOffice,
@@ -36,6 +42,7 @@ from ipchain.governance.motions import (
     SuspendOffice,
     Upgrade,
 )
+from ipchain.governance.periods import NO_DATES, LedgerCalendar
 from ipchain.governance.reasons import REASONS
 from ipchain.governance.tally import (
     CHOICES,
@@ -73,7 +80,8 @@ class Poll(Struct, frozen=True):
     """The vote on one motion: its electorate and rule, the ballots so far, and its status.
 
     `decided_at` is when the status became final: the time of the deciding ballot, otherwise `closes_at`. It is None
-    while the status is open. `closed` means that no more ballots are accepted.
+    while the status is open. `closed` means that no more ballots are accepted. An adopted motion waits for
+    the ledger time `in_force_at`.
     """
 
     motion: Motion
@@ -85,6 +93,7 @@ class Poll(Struct, frozen=True):
     status: Status = "open"
     decided_at: Micros | None = None
     closed: bool = False
+    in_force_at: Micros = 0
 
     @property
     def choices(self) -> Mapping[OfficeId, Choice]:
@@ -125,11 +134,20 @@ class GovernanceRuling(Struct, frozen=True):
 
 @replaceable
 class VotingRecord(Struct, frozen=True):
-    """The constitution in force, all polls in the order of their proposal, and the time of the latest act."""
+    """The constitution in force, all polls in the order of their proposal, and the time of the latest act.
+
+    `has_named_changes` says that the ledger's law has that clause. Periods follow the `calendar` only under it.
+    """
 
     constitution: Constitution
     polls: tuple[Poll, ...] = ()
     last_act_at: Micros = 0
+    has_named_changes: bool = False
+    calendar: LedgerCalendar = NO_DATES
+
+    def find_period_end(self, at: Micros, period_us: Micros) -> Micros:
+        """Find the first moment after a period that begins at `at`."""
+        return self.calendar.find_period_end(at, period_us) if self.has_named_changes else at + period_us
 
     def get_poll(self, name: str) -> Poll | None:
         """Return the poll on the named motion, or None if there is none."""
@@ -148,8 +166,16 @@ def propose(record: VotingRecord, office: OfficeId, motion: Motion, at: Micros) 
         return record, GovernanceRuling(reason)
 
     electorate = build_electorate(record.constitution, motion.kind, at)
-    closes_at = at + (motion.open_for_us or electorate.rule.period_us)
-    poll = Poll(motion, office, electorate, at, closes_at)
+    closes_at = record.find_period_end(at, motion.open_for_us or electorate.rule.period_us)
+    earliest_close = record.find_period_end(at, electorate.rule.min_period_us)
+    if motion.open_for_us and closes_at < earliest_close:
+        return record, GovernanceRuling("period-too-short")
+
+    poll = Poll(motion, office, electorate, at, max(closes_at, earliest_close))
+    if isinstance(motion, DatedMotion):
+        if not record.calendar.has_dates(at) or not 1 <= motion.in_force_on <= date.max.toordinal():
+            return record, GovernanceRuling("date-impossible")
+        poll = replace(poll, in_force_at=record.calendar.find_start_of(date.fromordinal(motion.in_force_on)))
     return replace(record, polls=(*record.polls, poll)), GovernanceRuling()
 
 
@@ -199,6 +225,33 @@ def close_due(record: VotingRecord, at: Micros) -> tuple[VotingRecord, tuple[Pol
     return record, tuple(poll for poll in record.polls if poll.motion.name in due_names)
 
 
+def remove_leavers(record: VotingRecord, poll: Poll, at: Micros) -> tuple[VotingRecord, Poll, tuple[OfficeId, ...]]:
+    """Remove the ballots, votes and vetoes of former members from an undecided poll. Also return it, and them.
+
+    The motion lapses if a chamber is left without votes. Source: Cosmos SDK x/group, which skips a leaver's ballot.
+    """
+    members = record.constitution.members
+    leavers = tuple(office for office in poll.electorate.members if office not in members)
+    if not leavers:
+        return record, poll, ()
+
+    poll = replace(poll, ballots=tuple(ballot for ballot in poll.ballots if ballot.office in members))
+    try:
+        poll = replace(poll, electorate=reduce(Electorate.remove_member, leavers, poll.electorate))
+    except GovernanceError:
+        poll = replace(poll, status="lapsed", decided_at=at, closed=True)
+    return _replace_poll(record, poll), poll, leavers
+
+
+def decide_oldest_certain(record: VotingRecord, at: Micros) -> tuple[VotingRecord, Poll] | None:
+    """Decide the oldest undecided poll that no ballot can change any more. Return None if there is none."""
+    for poll in record.polls:
+        if poll.status == "open" and (outcome := find_certain_outcome(poll.electorate, poll.choices)):
+            decided_poll = _record_outcome(poll, outcome, at)
+            return _replace_poll(record, decided_poll), decided_poll
+    return None
+
+
 def _record_outcome(poll: Poll, outcome: Outcome | None, at: Micros) -> Poll:
     """Set the status of an open poll to the outcome, if there is one. A final status never changes."""
     if poll.status == "open":
@@ -229,6 +282,8 @@ def _check_proposal(record: VotingRecord, office: OfficeId, motion: Motion) -> s
 def check_motion_content(constitution: Constitution, content: Content) -> str:
     """Return the reason why this constitution cannot decide on the content, or an empty string if it can."""
     match content:
+        case AdmitWithVotes(votes=votes) if not all(0 <= weight <= MAX_VOTING_WEIGHT for _, weight in votes):
+            return "amendment-impossible"
         case AdmitOffice(office):
             is_valid_code = len(office) == 2 and office.isascii() and office.isalpha() and office.isupper()
             if office in constitution.members:
@@ -245,9 +300,11 @@ def check_motion_content(constitution: Constitution, content: Content) -> str:
             return "amendment-impossible"
         case ChangeRules(period_us=period_us) if period_us > MAX_VOTING_PERIOD_US:
             return "amendment-impossible"
+        case AmendRule() if _find_longest_period(content) > MAX_VOTING_PERIOD_US:
+            return "amendment-impossible"
         case ExpelOffice(office) if office not in constitution.members:
             return "office-unknown"
-        case ExpelOffice() | ChangeWeight() | ChangeRules():
+        case ExpelOffice() | ChangeWeight() | ChangeRules() | AmendRule():
             try:
                 amend_constitution(constitution, content)
             except GovernanceError:
@@ -255,6 +312,10 @@ def check_motion_content(constitution: Constitution, content: Content) -> str:
             return ""
         case _:
             assert_never(content)
+
+
+def _find_longest_period(amendment: AmendRule) -> Micros:
+    return max(amendment.period_us or 0, amendment.min_period_us or 0, amendment.notice_us or 0)
 
 
 def _replace_poll(record: VotingRecord, poll: Poll) -> VotingRecord:

@@ -2,14 +2,26 @@
 
 A decision that passes the test is in force at the receiver from its next block on, like one of its own. The quota is
 the one in force at the receiver when it applies the test. Decisions are numbered in the order in which they took
-effect (`Decision.place`), so an older one is never followed after a newer one on the same subject.
+effect (`Decision.place`), so an older one is never followed after a newer one on the same subject. Each key of a
+voting rule is a subject of its own. A decision can be sent until all its subjects are replaced, and is followed whole.
 
 Not here: how often decisions pass the test (`ipchain.governance.fit`).
 """
 
+from ipchain.governance.constitution import list_stated_keys
 from ipchain.governance.council import Council, Enacted
+from ipchain.governance.electorate import Rule
 from ipchain.governance.fit import count_offices_needed
-from ipchain.governance.motions import KIND_OF, ChangeRules, ChangeWeight, Content, RevokeEntry, Upgrade
+from ipchain.governance.motions import (
+    KIND_OF,
+    AmendRule,
+    ChangeRules,
+    ChangeWeight,
+    Content,
+    RevokeEntry,
+    Upgrade,
+    needs_named_changes,
+)
 from ipchain.governance.settings import parse_settings_change
 from ipchain.governance.voting_record import check_motion_content
 from ipchain.interop.link import Link, is_about_a_link
@@ -43,7 +55,7 @@ class DecisionFollower:
             return
         position = len(self._positions)
         self._positions[decision.motion] = position
-        self._newest_by_subject[_get_subject(decision.content)] = position
+        self._newest_by_subject |= dict.fromkeys(_list_subjects(decision.content), position)
 
     def build_notice(self, motion: str) -> Decision | str:
         """Build the notice of an adopted motion with its ballots so far, or return why it cannot be sent."""
@@ -51,7 +63,7 @@ class DecisionFollower:
         position = self._positions.get(motion)
         if poll is None or position is None:
             return "not-adopted"
-        if position < self._newest_by_subject[_get_subject(poll.motion.content)]:
+        if all(position < self._newest_by_subject[subject] for subject in _list_subjects(poll.motion.content)):
             return "decision-replaced"
 
         yes_voters = tuple(sorted(ballot.office for ballot in poll.ballots if ballot.choice == "yes"))
@@ -62,7 +74,8 @@ class DecisionFollower:
         """Adopt the peer's decision in the block at this height. Return the reason for refusing, or an empty string."""
         if reason := self.find_refusal(link, decision):
             return reason
-        self._followed[link.id, *_get_subject(decision.content)] = decision.place
+        for subject in _list_subjects(decision.content):
+            self._followed[link.id, *subject] = decision.place
         self._council.adopt_followed_decision(decision.motion, decision.content, height)
         return ""
 
@@ -77,7 +90,11 @@ class DecisionFollower:
         if isinstance(content, Upgrade) and is_about_a_link(content.version):
             return "not-followed-here"  # another ledger never decides whose signatures this one trusts
 
-        last_position = self._followed.get((link.id, *_get_subject(content)), -1)
+        if needs_named_changes(content) and not self._council.voting_record.has_named_changes:
+            return "impossible-here"
+
+        positions = (self._followed.get((link.id, *subject), -1) for subject in _list_subjects(content))
+        last_position = max(positions, default=-1)
         if decision.place <= last_position:
             return "followed-before" if decision.place == last_position else "decision-replaced"
 
@@ -88,18 +105,20 @@ class DecisionFollower:
         return "" if check_motion_content(constitution, content) in _ACCEPTABLE_FAULTS else "impossible-here"
 
 
-def _get_subject(content: Content) -> tuple[str, ...]:
-    """Return a key for what the decision is about. A later decision on the same subject replaces an earlier one."""
+def _list_subjects(content: Content) -> list[tuple[str, ...]]:
+    """List what the decision is about. A later decision on a subject replaces an earlier one."""
     match content:
         case ChangeWeight():
-            return "weight", content.office, content.chamber
+            return [("weight", content.office, content.chamber)]
         case ChangeRules():
-            return "rule", content.decision
+            return [("rule", content.decision, key) for key in Rule.__struct_fields__]
+        case AmendRule():
+            return [("rule", content.decision, key) for key in list_stated_keys(content.named_keys)]
         case Upgrade() if change := parse_settings_change(content.version):
-            return "setting", *(act for act, _ in change.endorsement_policy)
+            return [("setting", *(act for act, _ in change.endorsement_policy))]
         case Upgrade():
-            return "version", content.version if is_about_a_link(content.version) else ""
+            return [("version", content.version if is_about_a_link(content.version) else "")]
         case RevokeEntry():
-            return "entry", content.entry
+            return [("entry", content.entry)]
         case _:
-            return "seat", content.office
+            return [("seat", content.office)]

@@ -22,7 +22,6 @@ from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.following import DEFAULT_TEST
 from ipchain.scenario.sections.ledgers import find_link_between
-from ipchain.scenario.sections.steps import Propose
 from ipchain.trace import DecisionEnacted, Event, OnLedger
 
 
@@ -36,9 +35,7 @@ class ConstitutionTracker:
 
     def __init__(self, scenario: Scenario, records: Iterable[tuple[Micros, Event]] = ()) -> None:
         self.by_ledger: Final = {ledger.name: ledger.governance.constitution for ledger in scenario.ledgers}
-        self.motion_contents: Final = {
-            step.id: step.act.content for step in scenario.steps if isinstance(step.act, Propose)
-        }
+        self.motion_contents: Final = {step.id: step.decision for step in scenario.steps if step.decision}
         self._enacted: set[tuple[str, str]] = set()
         for now, event in records:
             self.observe(now, event)

@@ -233,7 +233,7 @@ def get_request_tracker(folds: Folds) -> RequestTracker:
 
 NO_SAMPLE: Final = -1
 
-_VERBS_WITHOUT_CLIENT: Final = frozenset({"propose", "vote", "import"})
+_VERBS_WITHOUT_CLIENT: Final = frozenset({"propose", "vote", "withdraw", "import"})
 """The requests of generated motions and of imported registers."""
 
 WaitEnd = Callable[[RequestTimeline], Micros | None]

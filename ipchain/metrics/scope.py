@@ -134,7 +134,7 @@ class ScopeAtEnd:
         steps = scenario.whole.steps
         kinds = {Kind(step.act.kind) for step in steps if isinstance(step.act, Register)}
         has_invention = not kinds.isdisjoint({Kind.PATENT, Kind.UTILITY_MODEL})
-        can_change_members = any(step.verb in {"propose", "refound"} for step in steps)
+        can_change_members = any(step.verb in {"propose", "withdraw", "refound"} for step in steps)
         return has_invention or can_change_members or bool(scenario.governance.constitution.observers)
 
     @property

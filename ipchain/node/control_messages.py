@@ -527,6 +527,7 @@ class LawStatus(Struct, frozen=True, array_like=True, tag=229):
     """The law in force with its first block, the newest motion on the law, and an unused name for the next one.
 
     For `editions`, see `PeerChecks.edition_counts`. `keyless` are the offices whose consensus key is revoked.
+    `min_period_us` is the shortest voting period that a motion on the law may state.
     """
 
     call: int
@@ -537,6 +538,7 @@ class LawStatus(Struct, frozen=True, array_like=True, tag=229):
     members: tuple[OfficeId, ...]
     editions: dict[OfficeId, int]
     keyless: tuple[OfficeId, ...] = ()
+    min_period_us: Micros = 0
 
 
 class FilingReply(Struct, frozen=True, array_like=True, tag=329):

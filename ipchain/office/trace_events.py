@@ -1,13 +1,15 @@
 """Builds the trace events for executed entries, governance and key changes."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import assert_never
 
-from ipchain.governance.council import CouncilEvent, Enacted, MotionClosed, Opened, Taken
-from ipchain.governance.electorate import Electorate
+from ipchain.governance.constitution import Constitution, get_chamber_weights
+from ipchain.governance.council import Amended, CouncilEvent, Enacted, MotionClosed, Opened, Recounted, Scheduled, Taken
+from ipchain.governance.electorate import Electorate, Rule
 from ipchain.governance.motions import (
     KIND_OF,
     AdmitOffice,
+    AmendRule,
     ChangeRules,
     ChangeWeight,
     Content,
@@ -26,7 +28,18 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, OfficeId
 from ipchain.office.state import KeyChangeApplied, try_decode_content
 from ipchain.rights.receipt import Receipt
-from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, Event, KeyChanged, MotionDecided, MotionOpened
+from ipchain.trace import (
+    BallotTaken,
+    ConstitutionChanged,
+    DecisionEnacted,
+    DecisionScheduled,
+    EntryExecuted,
+    Event,
+    KeyChanged,
+    MotionDecided,
+    MotionOpened,
+    MotionRecounted,
+)
 
 
 def build_entry_event(
@@ -88,8 +101,59 @@ def build_governance_event(me: OfficeId, height: Height, outcome: CouncilEvent) 
             return DecisionEnacted(
                 me, from_height, motion, KIND_OF[type(content)], get_motion_subject(content), obstacle
             )
+        case Scheduled(motion, content, _, due_at, is_notice):
+            kind = KIND_OF[type(content)]
+            return DecisionScheduled(me, height, motion, kind, get_motion_subject(content), due_at, is_notice)
+        case Recounted(motion, leavers):
+            return MotionRecounted(me, height, motion, leavers)
+        case Amended(motion, from_height, before, after):
+            changes = (tuple(_iter_rule_changes(before, after)), tuple(_iter_vote_changes(before, after)))
+            return ConstitutionChanged(
+                me, from_height, motion, after.members, list_votes(after), list_rule_values(after), *changes
+            )
         case _:
             assert_never(outcome)
+
+
+def list_votes(constitution: Constitution) -> tuple[tuple[str, OfficeId, int], ...]:
+    """List the votes as in `ConstitutionChanged`."""
+    chambers = get_chamber_weights(constitution.model).items()
+    return tuple((chamber, office, votes) for chamber, weights in chambers for office, votes in weights)
+
+
+def list_rule_values(constitution: Constitution) -> tuple[tuple[str, str, str], ...]:
+    """List the values of the general rule, and of each kind's own, as in `ConstitutionChanged`."""
+    rules = (("", constitution.default), *constitution.rules)
+    return tuple((kind, key, value) for kind, rule in rules for key, value in _format_rule(rule).items())
+
+
+def _iter_rule_changes(before: Constitution, after: Constitution) -> Iterator[tuple[str, str, str, str]]:
+    versions = [("", before.default, after.default)]
+    versions += [(kind, before.rule_for(kind), rule) for kind, rule in after.rules]
+    for kind, old_rule, new_rule in versions:
+        old_values = _format_rule(old_rule)
+        for key, value in _format_rule(new_rule).items():
+            if value != old_values[key]:
+                yield kind, key, old_values[key], value
+
+
+def _iter_vote_changes(before: Constitution, after: Constitution) -> Iterator[tuple[str, OfficeId, int, int]]:
+    old_votes = {(chamber, office): votes for chamber, office, votes in list_votes(before)}
+    for chamber, office, votes in list_votes(after):
+        if votes != old_votes.get((chamber, office), 0):
+            yield chamber, office, old_votes.get((chamber, office), 0), votes
+
+
+def _format_rule(rule: Rule) -> dict[str, str]:
+    return {
+        "quota": f">{rule.quota}" if rule.more_than else str(rule.quota),
+        "quota_of": rule.quota_of,
+        "present": str(rule.present),
+        "veto": " ".join(rule.veto),
+        "period_us": str(rule.period_us),
+        "min_period_us": str(rule.min_period_us),
+        "notice_us": str(rule.notice_us),
+    }
 
 
 def build_key_change_event(
@@ -149,7 +213,7 @@ def get_motion_subject(content: Content) -> str:
             | ChangeWeight(office)
         ):
             return office
-        case ChangeRules(decision):
+        case ChangeRules(decision) | AmendRule(decision):
             return decision
         case Upgrade(version):
             return version

@@ -17,6 +17,7 @@ from msgspec import Struct
 
 from ipchain.names import DAY, Micros
 from ipchain.rights.legal_profile import Term
+from ipchain.run_clock import MAX_SCENARIO_TIME_US, UNIX_EPOCH
 
 LAST_DAY: Final = date.max
 """The calendar's end, where terms that are too long stop."""
@@ -84,12 +85,8 @@ def compute_latest_legal_date(start: date, ledger_time_us: Micros) -> int:
     It is the day after the block's, to allow for time zones and clock errors, and may exceed `LAST_DAY`. A scenario run
     counts time from `start`, a deployed office from 1970. The size of the time tells which, so all replicas agree.
     """
-    epoch = start if ledger_time_us < _MAX_SCENARIO_TIME_US else _EPOCH
+    epoch = start if ledger_time_us < MAX_SCENARIO_TIME_US else UNIX_EPOCH
     return epoch.toordinal() + ledger_time_us // DAY + 1
-
-
-_EPOCH: Final = date(1970, 1, 1)
-_MAX_SCENARIO_TIME_US: Final[Micros] = 10_000 * DAY
 
 
 _FEBRUARY = 1  # months are counted from 0

@@ -13,7 +13,7 @@ from itertools import pairwise
 
 from msgspec import Struct, structs
 
-from ipchain.names import Micros
+from ipchain.names import DAY, Micros
 from ipchain.problems import Position, Problem
 from ipchain.scenario.checking.step_dates import find_earliest_step_times
 from ipchain.scenario.describing.vote_forecast import forecast_votes
@@ -100,7 +100,9 @@ def _find_crowded_day(scenario: Scenario) -> date | None:
 
     step_us = estimate_step_time(scenario)
     polls = (poll for ledger in split_by_ledger(scenario) for poll in forecast_votes(ledger).polls)
-    deadlines = (clock.from_ledger_time(poll.closes_at) for poll in polls if not poll.was_decided_early)
+    # A period that ends at midnight has all steps of a day on one side.
+    closing_times_us = (poll.closes_at for poll in polls if not poll.was_decided_early and poll.closes_at % DAY)
+    deadlines = map(clock.from_ledger_time, closing_times_us)
     closing_days = {clock.to_datetime(deadline_us).date() for deadline_us in deadlines}
     for day, pairs in pairs_by_day.items():
         if day in closing_days:

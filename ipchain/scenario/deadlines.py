@@ -8,18 +8,24 @@ microseconds since the first midnight. They leave out the time that the steps th
 Not here: the windows around these moments (`ipchain.scenario.windows`).
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import product
 from typing import Final, NamedTuple
 
-from ipchain.governance.motions import KIND_OF, ChangeRules, SuspendOffice, Upgrade
+from ipchain.governance.constitution import DecisionKind
+from ipchain.governance.electorate import Rule
+from ipchain.governance.motions import KIND_OF, AmendRule, ChangeRules, ExpelOffice, SuspendOffice, Upgrade
+from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.settings import parse_settings_change
 from ipchain.names import Micros
+from ipchain.rights.clauses import NAMED_CHANGES
+from ipchain.rights.law import parse_law_version
 from ipchain.scenario.checking.step_dates import find_earliest_step_times
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import find_link_to_office, list_remote_offices
 from ipchain.scenario.recordal_times import add_recordal_time, is_requested_before_first_entry
 from ipchain.scenario.sections.link_motions import parse_link_change, parse_link_draft
-from ipchain.scenario.sections.steps import Extend, Move, NewStore, Propose, Step, UpgradeOffice, Vote
+from ipchain.scenario.sections.steps import Extend, Move, NewStore, Propose, Step, UpgradeOffice, Vote, Withdraw
 
 MAX_DEADLINES: Final = 1_000
 """A step has at most this many possible moments. Their number can double with each vote in a chain."""
@@ -55,6 +61,10 @@ class StepMoments:
         self._fault_outages = [outage for outage in outages if not outage.is_of_relayers]
         self._relayer_outages = [outage for outage in outages if outage.is_of_relayers]
         self._slack_us = slack_us
+        self._calendar = LedgerCalendar.starting_on(scenario.calendar)
+        laws = (scenario.law, *filter(None, (parse_law_version(step.proposed_version) for step in scenario.steps)))
+        self._can_have_named_changes = any(map(NAMED_CHANGES.is_in_version, laws))
+        self._can_have_older_law = not all(map(NAMED_CHANGES.is_in_version, laws))
         self._steps = {step.id: step for step in scenario.steps}
         self._earliest_us = find_earliest_step_times(scenario.steps)
         self._proposals = {step.id: step.act for step in scenario.steps if isinstance(step.act, Propose)}
@@ -86,8 +96,8 @@ class StepMoments:
         return {self._earliest_us[step_id]} if step_id in self._earliest_us else set()
 
     def list_voting_deadlines(self) -> set[Micros]:
-        """Return the moments at which any vote can close."""
-        return set().union(*map(self._list_deadlines_of, self._proposals))
+        """Return the moments at which any vote can close, and at which a decision or a notice can fall due."""
+        return self._list_due_moments().union(*map(self._list_deadlines_of, self._proposals))
 
     def list_lock_deadlines(self) -> set[Micros]:
         """Return the moments at which the hash lock of any move can lapse, at the receiver or at the sender."""
@@ -133,8 +143,9 @@ class StepMoments:
             vote_ids = (vote_id for vote_id, vote in self._votes.items() if vote.proposal == step.act.proposal)
             deadlines = self._list_deadlines_of(step.act.proposal)
             last_deadline_us = max(deadlines, default=0)
-            ballot_moments = (moment for vote_id in vote_ids for moment in self.get_moments(vote_id))
-            return deadlines.union(moment for moment in ballot_moments if moment < last_deadline_us)
+            deciding_moments = {moment for vote_id in vote_ids for moment in self.get_moments(vote_id)}
+            deciding_moments |= self._list_departures()
+            return deadlines.union(moment for moment in deciding_moments if moment < last_deadline_us)
 
         if isinstance(step.act, Extend):  # a suspended office answers when it is readmitted, or its silence counts
             has_suspension = any(isinstance(act.content, SuspendOffice) for act in self._proposals.values())
@@ -143,8 +154,65 @@ class StepMoments:
         return set()
 
     def _list_deadlines_of(self, motion: str) -> set[Micros]:
-        periods_us = _list_possible_periods(motion, self._proposals, self._scenario)
-        return list_deadlines(self.get_moments(motion), periods_us)
+        proposal = self._proposals[motion]
+        if proposal.open_for_us:
+            return self._list_period_ends(motion, {proposal.open_for_us})
+        kind = KIND_OF[type(proposal.content)]
+        periods_us = self._list_rule_values(kind, "period_us", motion)
+        periods_us |= self._list_rule_values(kind, "min_period_us", motion) - {0}
+        return self._list_period_ends(motion, periods_us)
+
+    def _list_due_moments(self) -> set[Micros]:
+        """Return the moments at which a date of entry into force begins, or a notice period can end."""
+        days = filter(None, (proposal.in_force_from for proposal in self._proposals.values()))
+        moments = set(map(self._calendar.find_start_of, days)) - {0}
+        for step in self._steps.values():
+            if isinstance(step.act, Withdraw):
+                moments |= self._list_period_ends(step.id, self._list_rule_values(None, "notice_us"))
+        return moments
+
+    def _list_departures(self) -> set[Micros]:
+        """Return the moments at which a member can leave, which can decide an open motion."""
+        if not self._can_have_named_changes:
+            return set()
+        moments = self._list_due_moments()
+        for vote_id, vote in self._votes.items():
+            proposal = self._proposals.get(vote.proposal)
+            if proposal is not None and isinstance(proposal.content, ExpelOffice):
+                moments |= self.get_moments(vote_id) | self._list_deadlines_of(vote.proposal)
+        return moments
+
+    def _list_period_ends(self, step_id: str, periods_us: set[Micros]) -> set[Micros]:
+        """Return the moments at which one of these periods can end if it begins with the step."""
+        starts = self.get_moments(step_id)
+        ends = list_deadlines(starts, tuple(periods_us)) if self._can_have_older_law else set()
+        if not self._can_have_named_changes:
+            return ends
+
+        for start_us, period_us in product(starts, periods_us):
+            end_us = self._calendar.find_period_end(start_us, period_us)
+            ends.add(end_us)
+            late_end_us = self._calendar.find_period_end(start_us + self._slack_us, period_us)
+            if late_end_us > end_us + self._slack_us:  # the step may reach the ledger after midnight
+                ends.add(late_end_us)
+        return ends
+
+    def _list_rule_values(self, kind: DecisionKind | None, attribute: str, motion: str = "") -> set[Micros]:
+        """List the values that a period can have in the rule for this kind, or else in the general rule.
+
+        The amendment that `motion` proposes is left out.
+        """
+        governances = [ledger.governance for ledger in self._scenario.ledgers] or [self._scenario.governance]
+        constitutions = (governance.constitution for governance in governances)
+        rules: list[Rule | ChangeRules | AmendRule] = [
+            constitution.rule_for(kind) if kind else constitution.default for constitution in constitutions
+        ]
+        for step_id, proposal in self._proposals.items():
+            content = proposal.content
+            if step_id != motion and isinstance(content, ChangeRules | AmendRule) and content.decision in {"", kind}:
+                rules.append(content)
+        values = (getattr(rule, attribute, None) for rule in rules)
+        return {value for value in values if value is not None}
 
     def _list_lock_deadlines_of(self, step: Step) -> set[Micros]:
         if not isinstance(step.act, Move):
@@ -187,18 +255,3 @@ class StepMoments:
 
     def _list_fault_starts(self) -> list[Micros]:
         return [fault.from_us or 0 for fault in self._scenario.faults]
-
-
-def _list_possible_periods(motion: str, proposals: Mapping[str, Propose], scenario: Scenario) -> list[Micros]:
-    """List the voting periods that a motion can have: its own, or that of any rule that can be in force."""
-    proposal = proposals[motion]
-    if proposal.open_for_us:
-        return [proposal.open_for_us]
-
-    kind = KIND_OF[type(proposal.content)]
-    governances = [ledger.governance for ledger in scenario.ledgers] or [scenario.governance]
-    periods_us = [governance.constitution.rule_for(kind).period_us for governance in governances]
-    for other_motion, other in proposals.items():
-        if other_motion != motion and isinstance(other.content, ChangeRules) and other.content.decision in {"", kind}:
-            periods_us.append(other.content.period_us)
-    return periods_us

@@ -1,8 +1,8 @@
 """Work out the voting period of each motion in a scenario with dates, where it depends on the calendar.
 
 A period of months counts from the day on which the motion is due. A motion without a stated period stays open through
-its last ballot, and then for the default period. The ledger knows only lengths of time, so both become the step's own
-`open_for`, which the resolved file records.
+its last ballot, and then for the default period. That becomes the step's own `open_for`, which the resolved file
+records. So do months before the edition 2027-05, whose ledgers know only lengths of time.
 """
 
 from collections.abc import Iterator
@@ -12,6 +12,7 @@ from datetime import date, timedelta
 from msgspec import structs
 
 from ipchain.governance.motions import KIND_OF
+from ipchain.governance.periods import count_months
 from ipchain.governance.voting_record import MAX_VOTING_PERIOD_US
 from ipchain.names import DAY, Micros
 from ipchain.rights.calendar import add_term
@@ -20,8 +21,7 @@ from ipchain.scenario.checking.step_dates import estimate_step_dates, find_votin
 from ipchain.scenario.describing.vote_forecast import StepSchedule, forecast_schedule
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping
-from ipchain.scenario.sections.steps import Jump, Propose, Step, Vote, generate_id
-from ipchain.scenario.yaml.units import count_months
+from ipchain.scenario.sections.steps import Jump, Propose, Step, Vote, Withdraw, generate_id
 
 
 def list_stated_periods(top: ParsedMapping, step: Step) -> set[Micros]:
@@ -37,7 +37,8 @@ def list_stated_periods(top: ParsedMapping, step: Step) -> set[Micros]:
     governance = _get_block(ledger if "governance" in ledger.fields else top, "governance")
     rules = [governance, _get_block(governance, "decisions", KIND_OF[type(step.act.content)])]
     rules += [_get_block(block, "propose", "becomes") for block in top.blocks("steps")]
-    return {period_us for rule in rules if (period_us := rule.get("open_for", int))}
+    periods_us = (rule.get(key, int) for rule in rules for key in ("open_for", "min_voting_period"))
+    return set(filter(None, periods_us))
 
 
 def resolve_voting_periods(top: ParsedMapping, scenario: Scenario) -> Scenario:
@@ -53,7 +54,10 @@ def resolve_voting_periods(top: ParsedMapping, scenario: Scenario) -> Scenario:
         opened_us = schedule.due_us[step.id]
         period_us = step.act.open_for_us or schedule.rule_periods_us[step.id]
 
-        if months := count_months(period_us):
+        months = count_months(period_us)
+        if months and step.id in schedule.calendar_motions:
+            return step
+        if months:
             first_day = _find_opening_day(step, opened_us, scenario)
             own_period_us = (add_term(first_day, Term(months=months)) - first_day).days * DAY
         elif period_us in stated_periods[step.id]:
@@ -87,12 +91,9 @@ def add_jump_to_last_deadline(scenario: Scenario) -> Scenario:
 
     schedules = _forecast_schedules(scenario)
     jumped_us = find_voting_days(scenario).measure_until(last_day)
-    days_left = 0
-    for step in scenario.steps:
-        if isinstance(step.act, Propose) and step.id in schedules[step.ledger].due_us:
-            schedule = schedules[step.ledger]
-            period_us = step.act.open_for_us or schedule.rule_periods_us[step.id]
-            days_left = max(days_left, (schedule.due_us[step.id] + period_us - jumped_us) // DAY)
+    steps = (step for step in scenario.steps if step.ledger in schedules)
+    last_deadline_us = max((schedules[step.ledger].deadlines_us.get(step.id, 0) for step in steps), default=0)
+    days_left = (last_deadline_us - jumped_us) // DAY
     if days_left <= scenario.duration_us // DAY:
         return scenario
 
@@ -107,7 +108,8 @@ def add_jump_to_last_deadline(scenario: Scenario) -> Scenario:
 def _forecast_schedules(scenario: Scenario) -> dict[str, StepSchedule]:
     """Predict the schedule under the rules of each ledger, by its name."""
     # The scenario of one ledger among several lists no ledgers, but its steps still name theirs.
-    governances = {step.ledger: scenario.governance for step in scenario.steps if isinstance(step.act, Propose)}
+    governing_steps = (step for step in scenario.steps if isinstance(step.act, Propose | Withdraw))
+    governances = {step.ledger: scenario.governance for step in governing_steps}
     governances |= {ledger.name: ledger.governance for ledger in scenario.ledgers}
     return {name: forecast_schedule(replace(scenario, governance=rules)) for name, rules in governances.items()}
 

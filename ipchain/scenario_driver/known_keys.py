@@ -38,7 +38,7 @@ def export_known_keys(office: Office, scenario: Scenario) -> ConsortiumKeys:
 
     council = office.state.council
     adopted_motions = (poll.motion.content for poll in council.polls if poll.status == "adopted")
-    admitted_offices = (motion.office for motion in adopted_motions if type(motion) is AdmitOffice)
+    admitted_offices = (motion.office for motion in adopted_motions if isinstance(motion, AdmitOffice))
     all_time_members = {*scenario.governance.constitution.members, *admitted_offices}
     constitution = council.constitution
     former_other_members = all_time_members.intersection(constitution.non_validators, constitution.observers)

@@ -3,6 +3,7 @@
 A `vote` step ends with its motion, whose deadline may lie beyond the next jump. That jump then goes ahead without it.
 So does a jump that waits for a step which needs an upgrade of a later date.
 A jump that uses voting time stops at each deadline on its way, so that the motion closes before the next step.
+It also stops where a decision or a notice falls due.
 """
 
 from collections.abc import Callable
@@ -38,8 +39,8 @@ class VotingJumps:
         self._steps = {step.id: step for step in world.scenario.whole.steps}
         self._pending_jumps = {step.id: step.act for step in world.scenario.steps if isinstance(step.act, Jump)}
         self._due_ids: set[str] = set()
-        self._closing_ends: dict[str, Micros] = {}
-        """For each motion at whose deadline a jump has stopped: the time at which it goes on at the latest."""
+        self._closing_ends: dict[tuple[str, Micros], Micros] = {}
+        """For each motion and deadline at which a jump has stopped: the time at which it goes on at the latest."""
         calendar.votes.listeners.append(lambda now: world.at(now, self._advance_all))
 
     def begin(self, now: Micros, step: Step) -> None:
@@ -99,15 +100,16 @@ class VotingJumps:
         for motion in sorted(votes.deadlines_us, key=votes.deadlines_us.__getitem__):
             if motion in votes.decided_motions:
                 continue
-            if motion in self._closing_ends:
-                if now < self._closing_ends[motion]:
+            stop = (motion, votes.deadlines_us[motion])
+            if stop in self._closing_ends:
+                if now < self._closing_ends[stop]:
                     return True
                 continue
 
             days_left = max(0, -(-self._measure_time_left(now, motion) // DAY))
             if days_left > (jump.to - today).days:
                 return False
-            self._closing_ends[motion] = now + _MAX_CLOSING_US
+            self._closing_ends[stop] = now + _MAX_CLOSING_US
             self._world.at(now + _MAX_CLOSING_US, self._advance_all)
             if days_left:
                 self._move_calendar(now, step, today + timedelta(days=days_left))

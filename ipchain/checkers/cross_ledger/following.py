@@ -26,11 +26,13 @@ from ipchain.scenario.describing.fit_forecast import format_fit
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.following import DEFAULT_TEST, Fits
+from ipchain.scenario.sections.steps import Withdraw
 from ipchain.trace import (
     BallotTaken,
     DecisionEnacted,
     Event,
     MotionOpened,
+    MotionRecounted,
     OnLedger,
     PacketSent,
     PacketTaken,
@@ -60,6 +62,7 @@ class FollowedDecisionsGuarantee:
         """The ballots on the motion at the time when the packet was sent."""
         self._last_followed: dict[tuple[str, ...], int] = {}
         """By sender, receiver and subject: the place in `_enactment_order` of the last decision followed."""
+        self._notices = {step.id: step.ledger for step in scenario.steps if isinstance(step.act, Withdraw)}
         self._awaiting_effect: dict[tuple[str, str], tuple[Micros, OnLedger]] = {}
         """By ledger and motion: the decisions that were accepted and are not yet in force."""
 
@@ -76,6 +79,8 @@ class FollowedDecisionsGuarantee:
             )
         elif type(ledger_event) is BallotTaken:
             self._ballots.setdefault(ledger_event.motion, {})[ledger_event.voter] = ledger_event.choice
+        elif type(ledger_event) is MotionRecounted:
+            self._on_recounted(ledger_event)
         elif type(ledger_event) is DecisionEnacted:
             self._on_enacted(now, event, ledger_event)
         elif (
@@ -92,11 +97,19 @@ class FollowedDecisionsGuarantee:
         for (_, motion), (at, event) in self._awaiting_effect.items():
             self._report(at, "follows.no-effect", event, motion)
 
+    def _on_recounted(self, recount: MotionRecounted) -> None:
+        ledger, opening, member_count = self._opened[recount.motion]
+        self._opened[recount.motion] = (ledger, opening, member_count - len(recount.leavers))
+        for office in recount.leavers:
+            self._ballots.get(recount.motion, {}).pop(office, None)
+
     def _on_enacted(self, now: Micros, event: OnLedger, decision: DecisionEnacted) -> None:
         self._constitutions.observe(now, event)
         if decision.motion in self._opened and self._opened[decision.motion][0] == event.ledger:
             if not decision.obstacle:
                 self._enactment_order.setdefault(decision.motion, len(self._enactment_order))
+        elif self._notices.get(decision.motion) == event.ledger:
+            return
         elif self._awaiting_effect.pop((event.ledger, decision.motion), None) is None:
             self.tally.evaluation_count += 1
             self._report(now, "follows.not-taken", event, decision.motion)

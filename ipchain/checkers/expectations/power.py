@@ -31,7 +31,6 @@ from ipchain.scenario.describing.vote_forecast import (
 )
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation, Power
-from ipchain.scenario.sections.steps import Propose
 from ipchain.scenario.tolerance import ValidatorHistory
 from ipchain.sentences.amounts import Amount
 from ipchain.trace import DecisionEnacted, Event, Refounded, RunEnded
@@ -60,7 +59,7 @@ class PowerChecker:
         self._check = expectation.check
         self._constitution = scenario.governance.constitution
         self._motions: Mapping[str, Content] = {
-            step.id: step.act.content for step in scenario.whole.steps if isinstance(step.act, Propose)
+            step.id: step.decision for step in scenario.whole.steps if step.decision
         }
         self._model = scenario.consensus.model
         self._validators = ValidatorHistory(scenario)

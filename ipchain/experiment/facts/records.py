@@ -99,11 +99,19 @@ class Motion(Struct):
     decided_us: Micros | None = None
     enacted: DecisionEnacted | None = None
     enacted_us: Micros | None = None
+    leavers: tuple[OfficeId, ...] = ()
+    """The offices that left while the motion was undecided."""
 
     @property
     def choices(self) -> dict[OfficeId, str]:
-        """The choice of each voter whose ballot was accepted."""
-        return {ballot.voter: ballot.choice for ballot in self.ballots if ballot.choice}
+        """The choice of each voter whose ballot was accepted, and still counts."""
+        ballots = (ballot for ballot in self.ballots if ballot.voter not in self.leavers)
+        return {ballot.voter: ballot.choice for ballot in ballots if ballot.choice}
+
+    @property
+    def is_scheduled(self) -> bool:
+        """Whether the motion was adopted before its date of entry into force."""
+        return self.decided is not None and self.decided.outcome == "adopted" and not self.decided.in_force_from
 
     @property
     def requested_height(self) -> Height:
@@ -113,7 +121,9 @@ class Motion(Struct):
 
     @property
     def in_force_from(self) -> Height | None:
-        """The first block to which the decision applies; None unless the motion was adopted."""
+        """The first block to which the decision applies; None unless the motion was adopted and its date has come."""
         if self.decided is None or self.decided.outcome != "adopted":
             return None
+        if self.is_scheduled:
+            return None if self.enacted is None else max(self.enacted.height, self.requested_height)
         return max(self.decided.in_force_from, self.requested_height)

@@ -19,9 +19,12 @@ from ipchain.governance.electorate import Electorate, Rule
 from ipchain.governance.settings import Emergency, EndorsementPolicy
 from ipchain.metrics.motions import build_voting_records
 from ipchain.names import DAY, Micros
+from ipchain.report.timeline.decisions import describe_changes, find_last_day
 from ipchain.scenario.checking.step_dates import find_voting_days
+from ipchain.scenario.sections.steps import Propose
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.reasons import VOTE_REASONS
+from ipchain.trace import ConstitutionChanged
 
 Share = tuple[int, int]
 """Numerator and denominator."""
@@ -46,6 +49,7 @@ class RuleData(Struct, frozen=True, kw_only=True):
     veto: tuple[str, ...]
     period_us: Micros
     present: Share = (0, 1)
+    min_period_us: Micros = 0
 
 
 class BallotData(Struct, frozen=True, kw_only=True):
@@ -62,6 +66,7 @@ class MotionData(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """A motion, its ballots in ledger order, and its outcome, which is empty if the run ended before the decision.
 
     The days are given only if bare dates are jumps, because no clock then maps ledger time to dates.
+    `in_force_on` is the date that an adopted motion had to wait for. `leavers` left during the vote, and do not count.
     """
 
     name: str
@@ -84,10 +89,28 @@ class MotionData(Struct, frozen=True, kw_only=True, omit_defaults=True):
     opened_on: date | None = None
     closes_on: date | None = None
     decided_on: date | None = None
+    in_force_on: date | None = None
+    leavers: tuple[str, ...] = ()
+    changes_said: LocalizedText | None = None
+
+
+class NoticeData(Struct, frozen=True, kw_only=True):
+    """A notice of withdrawal, whose period ends at the ledger time `due_at`, on `last_day` if there are dates.
+
+    `in_force_from` is the first block without the office. It is None until then, and after an obstacle.
+    """
+
+    name: str
+    office: str
+    height: int
+    due_at: Micros
+    last_day: date | None
+    in_force_from: int | None
+    obstacle_said: LocalizedText | None
 
 
 class RefusedMotion(Struct, frozen=True, kw_only=True):
-    """A motion that was refused."""
+    """A motion or notice that was refused."""
 
     name: str
     office: str
@@ -129,12 +152,17 @@ class GovernanceData(Struct, frozen=True, kw_only=True, omit_defaults=True):
     emergency: Emergency | None = None
     lost: tuple[LostEntry, ...] = ()
     voters: tuple[VoterData, ...] = ()
+    notice_us: Micros = 0
+    notices: tuple[NoticeData, ...] = ()
 
 
 def gather_governance(run: RunFacts) -> GovernanceData:
     """Collect the initial constitution and the motions of the run."""
     governance = run.scenario.governance
+    changes = {change.motion: change for _, change in run.list_events(ConstitutionChanged)}
     return GovernanceData(
+        notice_us=governance.constitution.default.notice_us,
+        notices=tuple(_list_notices(run)),
         voters=tuple(_list_voters(run)),
         endorse=governance.settings.endorse,
         emergency=governance.settings.emergency,
@@ -142,9 +170,23 @@ def gather_governance(run: RunFacts) -> GovernanceData:
         model=governance.model,
         houses=tuple(_list_houses(_find_default_electorate(governance.constitution))),
         rules=tuple(_list_rules(governance.constitution)),
-        motions=tuple(_convert_motion(run, motion) for motion in run.motions.values()),
+        motions=tuple(_convert_motion(run, motion, changes.get(name)) for name, motion in run.motions.items()),
         refused=tuple(_list_refused_motions(run)),
     )
+
+
+def _list_notices(run: RunFacts) -> Iterator[NoticeData]:
+    for name, notice in run.notices.items():
+        _, enactment = run.enacted_decisions.get(name, (0, None))
+        yield NoticeData(
+            name=name,
+            office=notice.concerns,
+            height=notice.height,
+            due_at=notice.due_at,
+            last_day=find_last_day(notice.due_at, run.scenario),
+            in_force_from=enactment.height if enactment and not enactment.obstacle else None,
+            obstacle_said=_describe_reason(enactment.obstacle) if enactment else None,
+        )
 
 
 def _list_voters(run: RunFacts) -> Iterator[VoterData]:
@@ -164,7 +206,7 @@ def _list_lost_entries(run: RunFacts) -> Iterator[LostEntry]:
 
 def _list_refused_motions(run: RunFacts) -> Iterator[RefusedMotion]:
     for _, entry in run.entries.values():
-        if entry.verb == "propose" and entry.outcome == "refused":
+        if entry.verb in {"propose", "withdraw"} and entry.outcome == "refused":
             yield RefusedMotion(
                 name=entry.right,
                 office=entry.signer,
@@ -207,6 +249,7 @@ def _convert_rule(decision: str, rule: Rule) -> RuleData:
         veto=rule.veto,
         period_us=rule.period_us,
         present=_to_share(rule.present),
+        min_period_us=rule.min_period_us,
     )
 
 
@@ -214,12 +257,14 @@ def _to_share(value: Fraction) -> Share:
     return value.numerator, value.denominator
 
 
-def _convert_motion(run: RunFacts, motion: Motion) -> MotionData:
+def _convert_motion(run: RunFacts, motion: Motion, change: ConstitutionChanged | None) -> MotionData:
     opening = motion.opened
     decision = motion.decided
     enactment = motion.enacted
     obstacle = "" if enactment is None else enactment.obstacle
     opened_on, closes_on, decided_on = _find_days(run, motion)
+    changes = describe_changes(change, run.scenario, run.names) if change else None
+    proposal = run.steps[opening.motion].act if motion.is_scheduled else None
     return MotionData(
         name=opening.motion,
         kind=opening.kind,
@@ -250,6 +295,9 @@ def _convert_motion(run: RunFacts, motion: Motion) -> MotionData:
         opened_on=opened_on,
         closes_on=closes_on,
         decided_on=decided_on,
+        in_force_on=proposal.in_force_from if isinstance(proposal, Propose) else None,
+        leavers=motion.leavers,
+        changes_said=changes.localize() if changes else None,
     )
 
 
@@ -260,12 +308,13 @@ def _find_days(run: RunFacts, motion: Motion) -> tuple[date | None, date | None,
     opened_on = run.find_day_of_entry(opening.motion) if voting_days.jumps and opening.motion in run.steps else None
     if opened_on is None:
         return None, None, None
+    last_moment = opening.closes_at - 1  # a period that ends at midnight ends on its last day
     if motion.decided is None or motion.decided_us is None:
-        return opened_on, opened_on + timedelta(days=opening.closes_at // DAY - opening.opened_at // DAY), None
+        return opened_on, opened_on + timedelta(days=last_moment // DAY - opening.opened_at // DAY), None
 
-    decided_at = motion.decided.decided_at
+    decided_at = min(motion.decided.decided_at, last_moment)
     decided_on = voting_days.find_day(decided_at, motion.decided_us, run.calendar.date_at(motion.decided_us))
-    return opened_on, decided_on + timedelta(days=opening.closes_at // DAY - decided_at // DAY), decided_on
+    return opened_on, decided_on + timedelta(days=last_moment // DAY - decided_at // DAY), decided_on
 
 
 def _describe_reason(code: str) -> LocalizedText | None:

@@ -5,8 +5,9 @@ from datetime import date
 from typing import Final
 
 from ipchain.governance.constitution import KINDS
+from ipchain.governance.periods import count_months
 from ipchain.names import Micros
-from ipchain.report.data.governance import GovernanceData, MotionData, RuleData, VoterData
+from ipchain.report.data.governance import GovernanceData, MotionData, NoticeData, RuleData, VoterData
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
     AuthorText,
@@ -26,7 +27,6 @@ from ipchain.report.document.blocks import (
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.scenario.reading.figures import format_voting_period
 from ipchain.scenario.sections.voters import LOAD_MOTION_PREFIX
-from ipchain.scenario.yaml.units import count_months
 
 BUILT_IN_GOVERNANCE_MODELS: Final = ("one-office-one-vote", "weighted", "two-chamber", "lead-office", "rotating-chair")
 """The governance models that have a name and a description in the catalogue. A plugin's model has neither."""
@@ -55,7 +55,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         head_decision=lambda rule: _name_decision(rule.decision, say),
         head_quota=lambda rule: _describe_quota(rule, say),
         head_veto_of=lambda rule: say.offices(rule.veto) or say("no-veto"),
-        head_period=lambda rule: _format_period(rule.period_us, say),
+        head_period=lambda rule: _describe_voting_period(rule, say),
     )
     yield from _describe_settings(governance, say)
 
@@ -64,6 +64,10 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     if governance.voters:
         yield _build_voter_table(governance.voters, say)
     yield from _describe_motions(motions, say)
+
+    if governance.notices:
+        yield Heading(say("notices"))
+        yield _build_notice_table(governance.notices, say)
 
     if governance.refused:
         yield Heading(say("refused"))
@@ -79,6 +83,23 @@ def _describe_motions(motions: Sequence[MotionData], say: SectionLocalizer) -> I
             yield BlockGroup("article", tuple(_describe_motion(motion, number, say)), "motion")
     if omitted_names:
         yield Paragraph(say("motions-left-out", count=len(omitted_names)), "note")
+
+
+def _build_notice_table(notices: Sequence[NoticeData], say: SectionLocalizer) -> Table:
+    def describe_result(notice: NoticeData) -> Content:
+        if notice.in_force_from is not None:
+            return say("notice-in-force", height=notice.in_force_from)
+        return notice.obstacle_said or say("notice-running")
+
+    return say.build_table(
+        "notices",
+        say("caption-notices"),
+        notices,
+        head_office=lambda notice: say.get_office_name(notice.office),
+        head_notice_block=lambda notice: say.number(notice.height),
+        head_notice_end=lambda notice: _format_moment(notice.due_at, notice.last_day, say),
+        head_notice_result=describe_result,
+    )
 
 
 def _list_refusals(governance: GovernanceData, say: SectionLocalizer) -> BulletList:
@@ -106,7 +127,9 @@ def _build_voter_table(voters: Sequence[VoterData], say: SectionLocalizer) -> Ta
 
 
 def _describe_settings(governance: GovernanceData, say: SectionLocalizer) -> Iterator[Block]:
-    """Describe the endorsements that acts need, the emergency clause, and the entries lost in a refounding."""
+    """Describe the notice period, the endorsements, the emergency clause, and the entries lost in a refounding."""
+    if governance.notice_us:
+        yield Paragraph(say("notice-period", period=_format_period(governance.notice_us, say)))
     for act, count in governance.endorse:
         yield Paragraph(say("endorse", act=act, count=count))
     if clause := governance.emergency:
@@ -173,6 +196,13 @@ def _describe_quota(rule: RuleData, say: SectionLocalizer) -> str:
     return majority
 
 
+def _describe_voting_period(rule: RuleData, say: SectionLocalizer) -> str:
+    period = _format_period(max(rule.period_us, rule.min_period_us), say)
+    if not rule.min_period_us:
+        return period
+    return say("period-with-minimum", period=period, minimum=_format_period(rule.min_period_us, say))
+
+
 def _format_period(period_us: Micros, say: SectionLocalizer) -> str:
     return say.localize_units(format_voting_period(period_us)) if count_months(period_us) else say.length(period_us)
 
@@ -194,8 +224,12 @@ def _describe_motion(motion: MotionData, number: int, say: SectionLocalizer) -> 
     yield Paragraph(say("proposed", office=say.get_office_name(motion.proposer), opened=opened, closes=closes))
     if motion.obstacle_said:
         yield Paragraph((say("obstacle"), " ", motion.obstacle_said))
+    if motion.changes_said:
+        yield Paragraph(say("changes", changes=say.said(motion.changes_said)))
+    if motion.leavers:
+        yield Paragraph(say("not-counted", offices=say.offices(motion.leavers)))
 
-    voting_weights = dict(motion.entitled)
+    voting_weights = {office: votes for office, votes in motion.entitled if office not in motion.leavers}
     if motion.ballots:
         yield say.build_table(
             f"ballots-{number}",
@@ -223,5 +257,7 @@ def _describe_decision(motion: MotionData, say: SectionLocalizer) -> Iterator[st
         return
     decided = _format_moment(motion.decided_at, motion.decided_on, say)
     yield say("told-early" if motion.early else "told-in-time", time=decided)
+    if motion.in_force_on is not None:
+        yield say("told-due", day=motion.in_force_on.isoformat())
     if motion.in_force_from is not None:
         yield say("told-in-force" if motion.enacted else "told-not-yet", height=motion.in_force_from)

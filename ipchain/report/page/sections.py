@@ -178,7 +178,7 @@ def build_section_blocks(name: str, run: RunData, say: SectionLocalizer, reader:
 
 def _concerns_voting(run: RunData) -> bool:
     """Return whether the run has a motion, or a check or question about voting."""
-    if run.governance.motions or run.governance.refused:
+    if run.governance.motions or run.governance.notices or run.governance.refused:
         return True
     questions = run.answer.questions if run.answer else ()
     kinds = {check.kind for check in run.must_hold.checks} | {question.kind for question in questions}

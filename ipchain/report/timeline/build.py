@@ -154,7 +154,7 @@ def _drop_repeated_decisions(run: RunFacts, happenings: list[TimelineEvent]) -> 
 
 
 def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEvent]) -> list[TimelineEvent]:
-    """Tell a vote before the change of members that it adopted.
+    """Tell a vote before the changes of members and rules that it adopted.
 
     The change is seen at the first office that commits it, but the step ends only when its own office has.
     A change that precedes the last ballots by a second or more keeps its place.
@@ -165,16 +165,16 @@ def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEven
         if isinstance(step.act, Vote) and run.get_step_outcome(step.id) == "adopted"
     }
     ordered: list[TimelineEvent] = []
-    changes: dict[str, TimelineEvent] = {}
+    changes: dict[str, list[TimelineEvent]] = {}
     for happening in happenings:
         if happening.kind == "membership":
-            changes[happening.subject] = happening
+            changes.setdefault(happening.subject, []).append(happening)
         motion = adopted_motions.get(happening.subject) if happening.kind == "step" else None
-        change = changes.pop(motion, None) if motion else None
         ordered.append(happening)
-        if change is not None and happening.at_us - change.at_us < SECOND:
-            ordered.remove(change)
-            ordered.append(replace(change, at_us=happening.at_us, states=happening.states))
+        for change in changes.pop(motion, ()) if motion else ():
+            if happening.at_us - change.at_us < SECOND:
+                ordered.remove(change)
+                ordered.append(replace(change, at_us=happening.at_us, states=happening.states))
     return ordered
 
 

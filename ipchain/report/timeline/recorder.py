@@ -12,7 +12,7 @@ from ipchain.answers.recordal_requests import describe_unsent
 from ipchain.metrics.leadership import LeaderTenure, TenureCause
 from ipchain.names import Micros, OfficeId
 from ipchain.report.captions import caption_step
-from ipchain.report.timeline import wording
+from ipchain.report.timeline import decisions, wording
 from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
 from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
@@ -25,19 +25,22 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.faults import Byzantine, Fault
-from ipchain.scenario.sections.steps import Step, Vote
+from ipchain.scenario.sections.steps import Step, Vote, Withdraw
 from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     BlockCommitted,
     CalendarJumped,
+    ConstitutionChanged,
     Contradicted,
     DecisionEnacted,
+    DecisionScheduled,
     Event,
     FaultBegan,
     FaultEnded,
     KeyChanged,
     MotionDecided,
+    MotionRecounted,
     OfficeHalted,
     OfficeResumed,
     OfficeStarted,
@@ -98,7 +101,7 @@ class TimelineRecorder:
 
     watches: Final[tuple[type[Event], ...]] = tuple(dict.fromkeys((
         *LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread, StoreOpened,
-        Lied, Contradicted, EvidenceHeld,
+        Lied, Contradicted, EvidenceHeld, ConstitutionChanged, DecisionScheduled, MotionRecounted,
     )))  # fmt: skip
 
     def __init__(self, scenario: Scenario, names: RunNames | None = None) -> None:
@@ -153,6 +156,8 @@ class TimelineRecorder:
                 self._note_trouble(event)
             case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
                 self._note_decision(event, ledger)
+            case ConstitutionChanged() | DecisionScheduled() | MotionRecounted() if event.office not in self._byzantine:
+                self._note_consequence(event, ledger)
             case KeyChanged() if event.office not in self._byzantine:
                 self._note_key_change(event, ledger)
             case RoundEntered() if ledger in self.ledgers:
@@ -374,12 +379,41 @@ class TimelineRecorder:
         if isinstance(event, MotionDecided):
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
+        elif step := self._find_waiting_step(event, ledger):
+            clause = self.prefix_ledger_name(ledger, decisions.describe_end_of_wait(event, step, self.names))
+            self._note("membership", clause, "doubt" if event.obstacle else "done", event.motion)
         elif event.obstacle:
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "doubt")
         elif event.kind in MEMBERSHIP_AFTER:
             clause = self.prefix_ledger_name(ledger, wording.describe_membership_change(event, self.names))
             self._note("membership", clause, subject=event.motion)
+
+    def _find_waiting_step(self, decision: DecisionEnacted, ledger: str) -> Step | None:
+        """Find the step of a notice, or of a motion that has waited for its date and has no other row for its effect."""
+        step = self._steps.get(decision.motion)
+        if step is not None and isinstance(step.act, Withdraw):
+            return step
+        has_waited = (DecisionScheduled, ledger, decision.motion) in self._reported
+        return step if has_waited and not decision.obstacle and decision.kind not in MEMBERSHIP_AFTER else None
+
+    def _note_consequence(self, event: ConstitutionChanged | DecisionScheduled | MotionRecounted, ledger: str) -> None:
+        """Note what a decision changes, how long it waits, or on which motion a leaver no longer counts."""
+        leavers = event.leavers if isinstance(event, MotionRecounted) else ()
+        if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion, *leavers):
+            return
+
+        step = self._steps.get(event.motion)
+        scenario = self.ledgers[ledger].scenario
+        clause = None
+        if isinstance(event, ConstitutionChanged):
+            clause = decisions.describe_changes(event, scenario, self.names)
+        elif isinstance(event, DecisionScheduled) and step:
+            clause = decisions.describe_wait(event, step, scenario, self.names)
+        elif isinstance(event, MotionRecounted) and step and step.decision:
+            clause = decisions.describe_recount(event, step.decision, self.names)
+        if clause is not None:
+            self._note("membership", self.prefix_ledger_name(ledger, clause), subject=event.motion)
 
     def _note_new_epoch(self, entry: RoundEntered, ledger: str) -> None:
         if epoch := self.ledgers[ledger].take_new_epoch(entry):

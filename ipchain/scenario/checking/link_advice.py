@@ -17,7 +17,7 @@ from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
 from ipchain.scenario.sections.link_motions import parse_link_change, parse_link_draft
-from ipchain.scenario.sections.steps import Jump, Move, Propose, Step
+from ipchain.scenario.sections.steps import Jump, Move, Step
 from ipchain.scenario.yaml.moments import format_moment
 from ipchain.sentences.amounts import format_count
 
@@ -30,7 +30,7 @@ _LinkWarning = tuple[Step, str, str, str]
 
 def advise_on_links(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about the motions that the file's ballots adopt, assuming that no ballot is delayed."""
-    if has_errors(report.problems) or not any(isinstance(step.act, Propose) for step in scenario.steps):
+    if has_errors(report.problems) or not any(step.decision for step in scenario.steps):
         return
 
     motions = sorted(_forecast_adopted_motions(scenario), key=lambda motion: motion[0])
@@ -43,7 +43,7 @@ def advise_on_links(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
 
     blocks_by_id = dict(zip((step.id for step in scenario.steps), top.blocks("steps"), strict=True))
     for step, code, message, advice in warnings:
-        report.add(code, blocks_by_id[step.id].key_positions["propose"], message, "", advice)
+        report.add(code, blocks_by_id[step.id].key_positions[step.verb], message, "", advice)
 
 
 def _forecast_adopted_motions(scenario: Scenario) -> Iterator[_AdoptedMotion]:
@@ -54,9 +54,11 @@ def _forecast_adopted_motions(scenario: Scenario) -> Iterator[_AdoptedMotion]:
             step if step.ledger == ledger_scenario.ledger else structs.replace(step, act=Jump(Term()))
             for step in scenario.steps
         )
-        for poll in forecast_votes(replace(ledger_scenario, steps=steps)).polls:
+        forecast = forecast_votes(replace(ledger_scenario, steps=steps))
+        for poll in forecast.polls:
             if poll.status == "adopted" and poll.decided_at is not None:
-                yield poll.decided_at, steps_by_id[poll.motion.name], poll.motion.content
+                yield max(poll.decided_at, poll.in_force_at), steps_by_id[poll.motion.name], poll.motion.content
+        yield from ((notice.due_at, steps_by_id[notice.motion], notice.content) for notice in forecast.notices)
 
 
 def _find_signer_shortages(

@@ -8,16 +8,18 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.electorate import Rule
+from ipchain.governance.periods import count_months
 from ipchain.names import DAY, HOUR, MINUTE, Micros
 from ipchain.scenario.checking.step_dates import (
     find_earliest_step_times,
 )
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.dates import has_resolved_dates
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.reading.scalars import EventBoundary
 from ipchain.scenario.sections.faults import Fault
-from ipchain.scenario.yaml.units import count_months
+from ipchain.scenario.sections.governance import iter_rule_blocks
 
 _TIMED_SECTIONS: Final = ("steps", "faults", "load")
 
@@ -63,7 +65,9 @@ def _list_chaos_bounds(event: ParsedMapping) -> list[ParsedScalar]:
 
 
 def _find_voting_period(top: ParsedMapping, step: ParsedMapping) -> Micros:
-    """Return the longest time for which a step's motion can be open, so that the run covers it. 0 for other steps."""
+    """Return the longest time for which a step's motion can be open, or its notice can run. 0 for other steps."""
+    if step.type_key == "withdraw":
+        return _find_longest_stated_period(top, "notice_period")
     proposal = step.get_mapping("propose")
     if proposal is None:
         return 0
@@ -75,7 +79,14 @@ def _find_voting_period(top: ParsedMapping, step: ParsedMapping) -> Micros:
     if decisions := governance.get_mapping("decisions"):
         rules = [rule for rule in decisions.fields.values() if isinstance(rule, ParsedMapping)]
         periods_us += [rule.get("open_for", int) or 0 for rule in rules]
-    return max(_count_run_time(period_us, top) for period_us in periods_us)
+    longest_us = max(_count_run_time(period_us, top) for period_us in periods_us)
+    return max(longest_us, _find_longest_stated_period(top, "min_voting_period"))
+
+
+def _find_longest_stated_period(top: ParsedMapping, key: str) -> Micros:
+    """Return the longest run time that any rule or amendment states under this key; 0 if none does."""
+    periods_us = (rule.get(key, int) or 0 for rule in iter_rule_blocks(top))
+    return max((_count_run_time(period_us, top) for period_us in periods_us), default=0)
 
 
 def _count_run_time(period_us: Micros, top: ParsedMapping) -> Micros:
@@ -83,6 +94,17 @@ def _count_run_time(period_us: Micros, top: ParsedMapping) -> Micros:
     if not any(step.get("uses_voting_time", bool) for step in top.blocks("steps")):
         return period_us
     return 0 if count_months(period_us) else period_us % DAY
+
+
+def _check_dates_of_entry_into_force(top: ParsedMapping, report: ProblemReport) -> None:
+    """Report `in_force_from` in a scenario whose ledger time has no dates."""
+    steps = list(top.blocks("steps"))
+    if has_resolved_dates(top) or any(step.get("uses_voting_time", bool) for step in steps):
+        return
+    for motion in filter(None, (step.get_mapping("propose") for step in steps)):
+        if position := motion.key_positions.get("in_force_from"):
+            message = "'in_force_from' needs steps with dates"
+            report.add("E209", position, message, "give this step a date, such as 'at: 2027-06-01'")
 
 
 def check_times(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
@@ -98,6 +120,7 @@ def check_times(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -
         for event in top.blocks(section):
             _check_event_times(section, event, scenario.duration_us, report)
     _check_waiting_cycles(top, scenario, report)
+    _check_dates_of_entry_into_force(top, report)
     _check_deadlines(top, scenario, report)
     _check_skip_quiet(top, scenario, report)
 

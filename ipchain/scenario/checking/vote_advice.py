@@ -7,10 +7,11 @@ from ipchain.governance.constitution import KINDS, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.game import build_voting_game, find_disjoint_winning_coalitions
-from ipchain.governance.motions import KIND_OF, AdmitOffice, ChangeRules, Content, Upgrade
+from ipchain.governance.motions import KIND_OF, AdmitOffice, AmendRule, ChangeRules, Content, Upgrade
 from ipchain.governance.settings import parse_settings_change
 from ipchain.problems import Position
 from ipchain.rights.law import parse_law_version
+from ipchain.scenario.checking.decision_advice import advise_on_decisions, warn_of_vetoes_of_candidates
 from ipchain.scenario.checking.references import explain_candidate
 from ipchain.scenario.completing.guarantees import find_initial_schemas
 from ipchain.scenario.describing.vote_forecast import PredictedRefusal, VoteForecast, forecast_votes
@@ -20,7 +21,7 @@ from ipchain.scenario.reading.figures import format_duration, join_with_and
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.expectations import Decision, Outcome
 from ipchain.scenario.sections.link_motions import parse_link_change, parse_link_draft
-from ipchain.scenario.sections.steps import Propose, Vote
+from ipchain.scenario.sections.steps import Propose, Vote, Withdraw
 from ipchain.sentences.reasons import VOTE_REASONS
 
 _MAX_NAMED_OFFICES = 6
@@ -29,12 +30,14 @@ _MAX_NAMED_OFFICES = 6
 
 def advise_on_votes(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about motions that have no effect, stay open or will be refused. The file must be valid."""
-    if not any(isinstance(step.act, Propose | Vote) for step in scenario.steps):
+    warn_of_vetoes_of_candidates(top, scenario, report)
+    if not any(isinstance(step.act, Propose | Vote | Withdraw) for step in scenario.steps):
         return
     _warn_of_ineffective_motions(top, scenario, report)
     forecast = forecast_votes(scenario)
     _warn_of_open_votes(top, scenario, forecast, report)
     _warn_of_refusals(top, scenario, forecast, report)
+    advise_on_decisions(top, scenario, forecast, report)
 
 
 def _warn_of_ineffective_motions(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
@@ -125,7 +128,7 @@ def warn_of_rival_majorities(top: ParsedMapping, scenario: Scenario, report: Pro
 
     constitutions = [(initial_constitution, initial_position)]
     for step in scenario.steps:
-        if isinstance(step.act, Propose) and isinstance(step.act.content, ChangeRules):
+        if isinstance(step.act, Propose) and isinstance(step.act.content, ChangeRules | AmendRule):
             with suppress(GovernanceError):
                 constitutions.append(
                     (amend_constitution(initial_constitution, step.act.content), blocks_by_line[step.line].position)

@@ -34,11 +34,12 @@ from ipchain.governance.constitution import (
     build_electorate,
     list_electorates_by_turn,
 )
-from ipchain.governance.council import Council
+from ipchain.governance.council import Amended, Council, CouncilEvent, Enacted, Scheduled
 from ipchain.governance.electorate import Chamber, Electorate, Weights
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import build_blocking_game, build_voting_game
-from ipchain.governance.motions import KIND_OF, Ballot, Motion
+from ipchain.governance.motions import KIND_OF, Ballot, GovernanceAct, Notice, Upgrade
+from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.governance.power import (
     compute_mean_shapley_shubik,
@@ -49,11 +50,13 @@ from ipchain.governance.power import (
 from ipchain.governance.tally import ChamberCount
 from ipchain.governance.voting_record import Poll
 from ipchain.names import Height, Micros, OfficeId
+from ipchain.rights.clauses import NAMED_CHANGES
+from ipchain.rights.law import parse_law_version
 from ipchain.scenario.checking.step_dates import estimate_step_dates, find_earliest_step_times, find_voting_days
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration, format_exact_share, format_voting_period, join_with_and
 from ipchain.scenario.sections.expectations import Power
-from ipchain.scenario.sections.steps import Jump, Propose, Refound, Step, Vote
+from ipchain.scenario.sections.steps import Jump, Propose, Refound, Step, Vote, Withdraw
 from ipchain.sentences.amounts import format_count
 
 
@@ -127,13 +130,17 @@ class VoteForecast(Struct, frozen=True):
     polls: tuple[Poll, ...]
     refusals: tuple[PredictedRefusal, ...]
     order_dependent_motions: tuple[str, ...] = ()
+    amendments: tuple[Amended, ...] = ()
+    """The changes of the constitution, if steps with the same time are entered in file order."""
+    notices: tuple[Scheduled, ...] = ()
 
 
 def forecast_votes(scenario: Scenario) -> VoteForecast:
     """Predict the outcome of every motion from the ballots in the file."""
     end_us = scenario.clock.to_ledger_time(scenario.duration_us) + find_voting_days(scenario).measure_until(date.max)
-    forward = _Forecaster(scenario, direction=1, end_us=end_us).run()
-    backward = _Forecaster(scenario, direction=-1, end_us=end_us).run()
+    calendar = LedgerCalendar.of(scenario.clock, find_voting_days(scenario))
+    forward = _Forecaster(scenario, calendar, direction=1, end_us=end_us).run()
+    backward = _Forecaster(scenario, calendar, direction=-1, end_us=end_us).run()
     forward_outcomes = _index_outcomes(forward)
     backward_outcomes = _index_outcomes(backward)
     undetermined = tuple(
@@ -145,19 +152,32 @@ def forecast_votes(scenario: Scenario) -> VoteForecast:
         tuple(poll for poll in forward.polls if poll.motion.name not in undetermined),
         tuple(refusal for refusal in forward.refusals if refusal in backward.refusals),
         undetermined,
+        forward.amendments,
+        forward.notices,
     )
 
 
 class StepSchedule(Struct, frozen=True):
-    """The ledger time at which each step is due, and the voting period of the rule in force for each motion."""
+    """The ledger time at which each step is due, and the voting period of the rule in force for each motion.
+
+    `deadlines_us` has the last moment at which each motion or notice needs a block. The ledger itself counts the
+    months of the `calendar_motions`, which are those under the clause `named-changes`.
+    """
 
     due_us: dict[str, Micros] = {}
     rule_periods_us: dict[str, Micros] = {}
+    deadlines_us: dict[str, Micros] = {}
+    calendar_motions: set[str] = set()
 
 
 def forecast_schedule(scenario: Scenario) -> StepSchedule:
-    """Predict when each step is due, if only votes take time and the run lasts until all have closed."""
-    forecaster = _Forecaster(scenario, direction=1, end_us=sys.maxsize)
+    """Predict when each step is due, if only votes take time and the run lasts until all have closed.
+
+    The steps have dates, as jumps or as times since the first midnight.
+    """
+    voting_days = find_voting_days(scenario)
+    calendar = LedgerCalendar(voting_days) if voting_days.jumps else LedgerCalendar.starting_on(scenario.calendar)
+    forecaster = _Forecaster(scenario, calendar, direction=1, end_us=sys.maxsize)
     forecaster.run()
     return forecaster.schedule
 
@@ -193,8 +213,11 @@ class _Forecaster:
     are ledger time.
     """
 
-    def __init__(self, scenario: Scenario, direction: int, end_us: Micros) -> None:
-        self.council = Council(scenario.governance.constitution)
+    def __init__(self, scenario: Scenario, calendar: LedgerCalendar, direction: int, end_us: Micros) -> None:
+        self.council = Council(scenario.governance.constitution, calendar=calendar)
+        self.council.set_law(has_named_changes=NAMED_CHANGES.is_in_version(scenario.law))
+        self._amendments: list[Amended] = []
+        self._notices: list[Scheduled] = []
         self.refusals: list[PredictedRefusal] = []
         self.schedule = StepSchedule()
         self._height: Height = 1
@@ -214,7 +237,8 @@ class _Forecaster:
     def run(self) -> VoteForecast:
         """Apply every step, then close the polls that expire before the run ends."""
         while self._queue or self._open_votes:
-            deadline_us = min((poll.closes_at for poll in self._list_awaited_polls()), default=None)
+            deadlines_us = [poll.closes_at for poll in self._list_awaited_polls()]
+            deadline_us = min((*deadlines_us, *self._list_due_times()), default=None)
             if deadline_us is None or (self._queue and self._queue[0][0] < deadline_us):
                 now_us, _, step = heappop(self._queue)
                 self._apply_step(now_us, step)
@@ -229,10 +253,15 @@ class _Forecaster:
                         self._start_followers(now_us, vote_step, is_final=True)
 
         self._close_expired_polls(self._end_us)
-        return VoteForecast(self.council.polls, tuple(self.refusals))
+        return VoteForecast(
+            self.council.polls, tuple(self.refusals), amendments=tuple(self._amendments), notices=tuple(self._notices)
+        )
 
     def _list_awaited_polls(self) -> list[Poll]:
         return [poll for poll in self.council.polls if poll.motion.name in self._open_votes]
+
+    def _list_due_times(self) -> list[Micros]:
+        return [decision.due_at for decision in self.council.scheduled_decisions]
 
     def _enqueue(self, due_us: Micros, step: Step) -> None:
         heappush(self._queue, (due_us, self._tie_breakers[step.id], step))
@@ -250,12 +279,15 @@ class _Forecaster:
         act = step.act
         if isinstance(act, Propose):
             self._close_expired_polls(due_us)
-            rule = self.council.constitution.rule_for(KIND_OF[type(act.content)])
-            self.schedule.rule_periods_us[step.id] = rule.period_us
-            motion = Motion(step.id, act.content, act.open_for_us)
-            self._enter_block(due_us, step, ((act.at_office, motion),))
+            self._note_periods(due_us, step.id, act)
+            self._enter_block(due_us, step, ((act.at_office, act.build_motion(step.id)),))
+        elif isinstance(act, Withdraw):
+            self._close_expired_polls(due_us)
+            self._enter_block(due_us, step, ((act.at_office, Notice(step.id)),))
         elif isinstance(act, Refound):
+            self._close_expired_polls(due_us)
             self.council.refound(act.members)
+            self._end_block(due_us)
         elif isinstance(act, Vote):
             self._close_expired_polls(due_us)
             ballots = tuple((office, Ballot(act.proposal, choice)) for office, choice in act.ballots)
@@ -264,12 +296,22 @@ class _Forecaster:
                 return
         self._start_followers(due_us, step, is_final=True)
 
-    def _enter_block(self, due_us: Micros, step: Step, acts: tuple[tuple[OfficeId, Motion | Ballot], ...]) -> bool:
+    def _note_periods(self, due_us: Micros, motion: str, act: Propose) -> None:
+        record = self.council.voting_record
+        rule = record.constitution.rule_for(KIND_OF[type(act.content)])
+        rule_period_us = max(rule.period_us, rule.min_period_us)
+        self.schedule.rule_periods_us[motion] = rule_period_us
+        self.schedule.deadlines_us[motion] = record.find_period_end(due_us, act.open_for_us or rule_period_us)
+        if record.has_named_changes:
+            self.schedule.calendar_motions.add(motion)
+
+    def _enter_block(self, due_us: Micros, step: Step, acts: tuple[tuple[OfficeId, GovernanceAct], ...]) -> bool:
         """Enter the acts as one block, and return whether any of them was accepted."""
         refused_count = 0
         for index, (office, act) in enumerate(acts):
             entry_id = digest_of((step.id, index))
-            ruling, _ = self.council.execute_entry(self._height, index, due_us, entry_id, office, act)
+            ruling, events = self.council.execute_entry(self._height, index, due_us, entry_id, office, act)
+            self._note_events(events)
             if not ruling.is_accepted:
                 refused_count += 1
                 self.refusals.append(PredictedRefusal(step, office, ruling.reason))
@@ -277,20 +319,36 @@ class _Forecaster:
         return refused_count < len(acts)
 
     def _close_expired_polls(self, now_us: Micros) -> None:
-        """Close the polls that have expired by this time, the earliest first."""
-        for deadline_us in sorted({poll.closes_at for poll in self.council.polls if not poll.closed}):
-            if deadline_us <= now_us:
-                self._end_block(deadline_us)
+        """Close the polls that have expired by this time and enact the decisions that are due, the earliest first."""
+        while True:
+            deadlines_us = [poll.closes_at for poll in self.council.voting_record.polls] + self._list_due_times()
+            if not deadlines_us or min(deadlines_us) > now_us:
+                return
+            self._end_block(min(deadlines_us))
 
     def _end_block(self, time_us: Micros) -> None:
-        self.council.end_block(self._height, time_us)
+        self._note_events(self.council.end_block(self._height, time_us))
         self._height += 1
+
+    def _note_events(self, events: tuple[CouncilEvent, ...]) -> None:
+        for event in events:
+            match event:
+                case Amended():
+                    self._amendments.append(event)
+                case Scheduled(motion=motion, due_at=due_at):
+                    self.schedule.deadlines_us[motion] = max(due_at, self.schedule.deadlines_us.get(motion, 0))
+                    if event.is_notice:
+                        self._notices.append(event)
+                case Enacted(content=Upgrade(version)) if law := parse_law_version(version):
+                    self.council.set_law(has_named_changes=NAMED_CHANGES.is_in_version(law))
+                case _:
+                    pass
 
 
 def is_governed(scenario: Scenario) -> bool:
     """Return whether the scenario has votes, expectations on voting power, or voting rules other than the default."""
     default_constitution = Constitution(scenario.governance.constitution.members)
-    has_votes = scenario.voting is not None or any(isinstance(step.act, Propose) for step in scenario.steps)
+    has_votes = scenario.voting is not None or any(isinstance(step.act, Propose | Withdraw) for step in scenario.steps)
     checks_power = any(isinstance(expectation.check, Power) for expectation in scenario.expect)
     return has_votes or checks_power or scenario.governance.constitution != default_constitution
 
@@ -360,7 +418,8 @@ def _describe_rule(constitution: Constitution, kind: DecisionKind) -> str:
     veto = f"; a no of {join_with_and(rule.veto)} refuses" if rule.veto else ""
     entitled_count = len(electorate.eligible_voters)
     quorum = f"; {electorate.quorum} of {entitled_count} offices must take part" if electorate.quorum > 1 else ""
-    return f"{requirement}{quorum}{veto}; votes can be cast for {format_voting_period(rule.period_us)}"
+    period = format_voting_period(max(rule.period_us, rule.min_period_us))
+    return f"{requirement}{quorum}{veto}; votes can be cast for {period}"
 
 
 def _describe_quota(electorate: Electorate, chamber: Chamber) -> str:

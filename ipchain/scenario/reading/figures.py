@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from fractions import Fraction
 from typing import Final
 
+from ipchain.governance.periods import count_months
 from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR, Micros
 from ipchain.rights.legal_profile import Term
-from ipchain.scenario.yaml.units import count_months
 from ipchain.sentences.amounts import LARGE_SIZES, format_count
 
 _TIME_UNITS: Final = ((HOUR, "h"), (MINUTE, "min"), (SECOND, "s"), (MILLISECOND, "ms"), (1, "us"))

@@ -19,16 +19,6 @@ TIME_UNITS: Final[Mapping[str, Micros]] = MappingProxyType(
     }
 )
 
-MEAN_MONTH_US: Final[Micros] = 2_629_746 * SECOND
-"""The mean Gregorian month. A voting period of months is a multiple of it until the day of its motion is known."""
-
-
-def count_months(period_us: Micros) -> int:
-    """Return the number of months of a voting period, or 0 if it is not written in months."""
-    months, remainder_us = divmod(period_us, MEAN_MONTH_US)
-    return 0 if remainder_us else months
-
-
 # The field of `Term` that each unit counts.
 LEGAL_UNITS: Final[Mapping[str, str]] = MappingProxyType(
     {"day": "days", "days": "days", "month": "months", "months": "months", "year": "years", "years": "years"}

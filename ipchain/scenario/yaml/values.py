@@ -13,6 +13,7 @@ from fractions import Fraction
 from functools import partial
 from typing import Final
 
+from ipchain.governance.periods import MEAN_MONTH_US
 from ipchain.governance.voting_record import MAX_VOTING_PERIOD_US
 from ipchain.names import DAY, SECOND, Micros
 from ipchain.problems import InvalidValue, truncate
@@ -37,7 +38,6 @@ from ipchain.scenario.yaml.suggestions import (
 )
 from ipchain.scenario.yaml.units import (
     LEGAL_UNITS,
-    MEAN_MONTH_US,
     RATE_UNITS,
     SIZE_UNITS,
     SPEED_UNITS,

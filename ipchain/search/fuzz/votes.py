@@ -21,6 +21,7 @@ from ipchain.governance.constitution import (
 from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.motions import (
     AdmitOffice,
+    AmendRule,
     ChangeRules,
     ChangeWeight,
     Content,
@@ -33,9 +34,10 @@ from ipchain.governance.tally import CHOICES, Choice
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import MILLISECOND, Micros, OfficeId, RightId
 from ipchain.random_streams import RandomStream
+from ipchain.rights.clauses import NAMED_CHANGES, add_observers_and_non_validators
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.governance import Governance, add_observers_and_non_validators
+from ipchain.scenario.sections.governance import Governance, explain_unused_quota
 from ipchain.scenario.sections.steps import Certify, Propose, Register, RotateKey, Step, Verify, Vote
 
 _QUOTAS: Final = (Fraction(1, 3), Fraction(1, 2), Fraction(2, 3), Fraction(3, 4), Fraction(1))
@@ -73,8 +75,23 @@ def with_motions(scenario: Scenario, rng: RandomStream, until_us: Micros, spared
             cast_us = at_us + rng.below(open_for_us + open_for_us // 2 + max_period_us // 10)
             steps.append(build_vote_step(f"{name}-ballots-{turn}", name, choices, min(cast_us, until_us)))
     constitution = _draw_constitution(rng, offices, max_period_us)
+    if NAMED_CHANGES.is_in_version(scenario.law):
+        steps = [_to_partial_amendment(step, constitution.model) for step in steps]
     governance = Governance(MODEL_NAMES[type(constitution.model)], constitution)
     return replace(scenario, governance=governance, steps=(*scenario.steps, *steps))
+
+
+def _to_partial_amendment(step: Step, model: Model) -> Step:
+    """Give a change of rules the entry that a file gives it from the edition 2027-05 on."""
+    act = step.act
+    if not isinstance(act, Propose) or not isinstance(act.content, ChangeRules):
+        return step
+    rule = act.content.build_rule()
+    changes = {"quota_of": rule.quota_of, "veto": rule.veto, "period_us": rule.period_us}
+    if not explain_unused_quota(model):
+        changes |= {"quota": rule.quota, "more_than": rule.more_than}
+    amendment = AmendRule.from_changes(act.content.decision, changes)
+    return replace(step, act=replace(act, content=amendment))
 
 
 def _draw_choice(rng: RandomStream) -> Choice:

@@ -22,6 +22,7 @@ from ipchain.scenario.sections.steps.members import (
     RotateKey,
     UpgradeOffice,
     Vote,
+    Withdraw,
 )
 from ipchain.scenario.sections.steps.queries import Certify, Disclose, Query, Verify
 from ipchain.scenario.sections.steps.rights import Assign, Extend, License, Register, Simple
@@ -100,6 +101,7 @@ __all__ = [
     "Verb",
     "Verify",
     "Vote",
+    "Withdraw",
     "add_joint_assignments",
     "add_stated_facts",
     "add_tracked_duties",

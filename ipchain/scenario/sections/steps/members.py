@@ -1,6 +1,8 @@
-"""The steps that govern and operate the consortium: motions, votes, key rotation, new stores, upgrades, refounding."""
+"""The steps that govern and operate the consortium: motions, votes, notices, keys, stores, upgrades, refounding."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import date
 from types import MappingProxyType
 from typing import Final, cast
 
@@ -10,11 +12,15 @@ from ipchain.governance.constitution import Constitution, DecisionKind
 from ipchain.governance.link_changes import LinkChange
 from ipchain.governance.motions import (
     AdmitOffice,
+    AdmitWithVotes,
+    AmendRule,
     ChangeRules,
     ChangeRulesWithQuorum,
     ChangeWeight,
     Content,
+    DatedMotion,
     ExpelOffice,
+    Motion,
     ReadmitOffice,
     SuspendOffice,
     Upgrade,
@@ -22,7 +28,7 @@ from ipchain.governance.motions import (
 from ipchain.governance.tally import Choice as BallotChoice
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import Micros, OfficeId
-from ipchain.rights.clauses import EDITION_2027
+from ipchain.rights.clauses import EDITION_2027, EDITION_2027_05
 from ipchain.scenario.reading.binding import (
     Fields,
     Key,
@@ -37,7 +43,16 @@ from ipchain.scenario.reading.binding import (
 )
 from ipchain.scenario.reading.key_examples import describe_options, format_key_example
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.sections.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, read_voting_rule
+from ipchain.scenario.sections.governance import (
+    ALL_DECISIONS,
+    IN_FORCE_FROM,
+    NOBODY,
+    OPEN_FOR,
+    PROPOSE,
+    check_minimum_period,
+    read_rule_values,
+    report_unused_quota,
+)
 from ipchain.scenario.sections.link_motions import LINK_DRAFT_KEYS, draft_link_motion
 from ipchain.scenario.sections.settings import read_proposed_settings, read_schema
 from ipchain.scenario.sections.steps.word import AT_OFFICE, VerbDeclaration
@@ -55,6 +70,20 @@ class Propose(Struct, frozen=True):
     at_office: OfficeId
     content: Content
     open_for_us: Micros = 0
+    in_force_from: date | None = None
+
+    def build_motion(self, name: str) -> Motion:
+        """Build the ledger entry that proposes this motion under a name."""
+        if self.in_force_from is None:
+            return Motion(name, self.content, self.open_for_us)
+        return DatedMotion(name, self.content, self.open_for_us, self.in_force_from.toordinal())
+
+
+@replaceable
+class Withdraw(Struct, frozen=True):
+    """A member gives notice, and leaves when the notice period ends. On the ledger, the notice has the step's id."""
+
+    at_office: OfficeId
 
 
 @replaceable
@@ -116,7 +145,7 @@ _OPTIONAL_KEYS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
 
 _LINK_SETTING_KEYS: Final = ("notaries", "signatures")
 
-_COMMON_KEYS: Final = ("at_office", "decision", "open_for")
+_COMMON_KEYS: Final = ("at_office", "decision", "open_for", "in_force_from")
 
 _FURTHER_UPGRADE_KEYS: Final = (*LINK_DRAFT_KEYS, "link", *_LINK_SETTING_KEYS, "endorse", "from_block")
 """The keys of an upgrade that changes a link or the ledger's settings."""
@@ -134,7 +163,6 @@ def _read_propose(details: ParsedMapping, context: ReadContext) -> Propose | Non
     kind = details.get("decision", str)
     if office is None or kind is None:
         return None
-    assert context.constitution is not None
 
     draft_keys = _list_written_keys(details, LINK_DRAFT_KEYS)
     if kind == "upgrade" and draft_keys:
@@ -146,8 +174,10 @@ def _read_propose(details: ParsedMapping, context: ReadContext) -> Propose | Non
             content = _read_upgrade(details, context)
         else:
             _check_motion_keys(details, kind, _REQUIRED_KEYS[kind], context.report)
-            content = _read_motion_content(details, kind, context.constitution, context.report)
-    return None if content is None else Propose(OfficeId(office), content, open_for_us)
+            content = _read_motion_content(details, kind, context)
+    if content is None:
+        return None
+    return Propose(OfficeId(office), content, open_for_us, read_value(IN_FORCE_FROM, details, context))
 
 
 def _list_written_keys(details: ParsedMapping, keys: Sequence[str]) -> list[str]:
@@ -213,12 +243,10 @@ def _check_motion_keys(details: ParsedMapping, kind: str, required_keys: Sequenc
             report.add("E209", position, f"'{to_name(PROPOSE.name, key)}' says nothing about '{kind}'", "remove it")
 
 
-def _read_motion_content(
-    details: ParsedMapping, kind: str, constitution: Constitution, report: ProblemReport
-) -> Content | None:
+def _read_motion_content(details: ParsedMapping, kind: str, context: ReadContext) -> Content | None:
     """Read what a motion other than an upgrade would change. Return None if a value is missing or invalid."""
     if kind == "change-rules":
-        return _read_rule_change(details, constitution, report)
+        return _read_rule_change(details, context)
 
     office_code = details.get("office", str)
     if office_code is None:
@@ -226,7 +254,7 @@ def _read_motion_content(
     office = OfficeId(office_code)
     match kind:
         case "admit-office":
-            return AdmitOffice(office)
+            return _build_admission(office, context)
         case "expel-office":
             return ExpelOffice(office)
         case "suspend-office":
@@ -241,23 +269,51 @@ def _read_motion_content(
             raise AssertionError(kind)
 
 
-def _read_rule_change(details: ParsedMapping, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
-    """Read a motion to change a voting rule. The keys that `becomes` omits keep their values from `constitution`."""
+def _build_admission(office: OfficeId, context: ReadContext) -> AdmitOffice:
+    """Build an admission, with the votes that the file states for the office if the law allows that."""
+    chambers = context.stated_votes.items()
+    votes = tuple((chamber, weight) for chamber, weights in chambers for voter, weight in weights if voter == office)
+    return AdmitWithVotes(office, votes) if votes and context.has_named_changes else AdmitOffice(office)
+
+
+def _read_rule_change(details: ParsedMapping, context: ReadContext) -> AmendRule | ChangeRules | None:
+    """Read a motion to change a voting rule."""
     becomes = details.get_mapping("becomes")
     if becomes is None:
         return None
+    report = context.report
+    constitution = context.constitution
+    assert constitution is not None
     if not becomes.key_positions:
         report.add("E203", becomes.position, "it does not say what the rule becomes", "write 'becomes: {quota: 3/4}'")
 
     rule_name = details.get("rule", str) or ALL_DECISIONS
     kind = "" if rule_name == ALL_DECISIONS else rule_name
-    old_rule = constitution.rule_for(cast("DecisionKind", kind)) if kind else constitution.default
-    rule = read_voting_rule(becomes, old_rule, constitution.members, report)
+    # Any office may be a member by then. The ledger refuses a veto for one that is not.
+    veto_holders = tuple(OfficeId(code) for code in becomes.get_values("veto", str) if code != NOBODY)
+    values = read_rule_values(becomes, veto_holders, report)
+    if not context.has_named_changes:
+        for key in _list_written_keys(becomes, ("min_voting_period", "notice_period")):
+            message = f"'{key}' can be amended only under the law {EDITION_2027_05}"
+            report.add("E209", becomes.key_positions[key], message, "remove it")
+        return _build_whole_rule_change(kind, values, constitution)
 
-    values = (kind, *rule.quota.as_integer_ratio(), rule.quota_of, rule.more_than, rule.veto, rule.period_us)
+    report_unused_quota(constitution.model, becomes, report)
+    check_minimum_period(becomes, values.get("min_period_us", 0), report)
+    if kind and "notice_us" in values:
+        message = f"'notice_period' says nothing about '{kind}'"
+        report.add("E209", becomes.key_positions["notice_period"], message, "remove it")
+    return AmendRule.from_changes(kind, values)
+
+
+def _build_whole_rule_change(kind: str, values: Fields, constitution: Constitution) -> ChangeRules:
+    """Build the entry of the editions before 2027-05. It takes the omitted values from the initial constitution."""
+    old_rule = constitution.rule_for(cast("DecisionKind", kind)) if kind else constitution.default
+    rule = replace(old_rule, **values)
+    fields = (kind, *rule.quota.as_integer_ratio(), rule.quota_of, rule.more_than, rule.veto, rule.period_us)
     if rule.present or old_rule.present:  # `present` is the quorum
-        return ChangeRulesWithQuorum(*values, rule.present.as_integer_ratio())
-    return ChangeRules(*values)
+        return ChangeRulesWithQuorum(*fields, rule.present.as_integer_ratio())
+    return ChangeRules(*fields)
 
 
 _SIGNING_ROLES: Final = {
@@ -303,6 +359,16 @@ CONSORTIUM_VERBS: Final = (
             check=_check_vote,
         ),
         outcomes=(*VOTE_RESULTS.keywords, "refused"),
+    ),
+    VerbDeclaration(
+        make_dataclass_key(
+            "withdraw",
+            Withdraw,
+            "a member gives notice, and leaves without a vote after 'notice_period'",
+            Key("office", Scalar("office"), "the office that withdraws", is_required=True, attribute="at_office"),
+            since=EDITION_2027_05,
+        ),
+        outcomes=("final", "refused"),
     ),
     VerbDeclaration(
         make_dataclass_key(
