@@ -390,7 +390,7 @@ class TimelineRecorder:
             self._note("membership", clause, subject=event.motion)
 
     def _find_waiting_step(self, decision: DecisionEnacted, ledger: str) -> Step | None:
-        """Find the step of a notice, or of a motion that has waited for its date and has no other row for its effect."""
+        """Find the step of a notice, or of a motion that waited for its date and has no other row for its effect."""
         step = self._steps.get(decision.motion)
         if step is not None and isinstance(step.act, Withdraw):
             return step

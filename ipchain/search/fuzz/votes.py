@@ -34,10 +34,10 @@ from ipchain.governance.tally import CHOICES, Choice
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import MILLISECOND, Micros, OfficeId, RightId
 from ipchain.random_streams import RandomStream
-from ipchain.rights.clauses import NAMED_CHANGES, add_observers_and_non_validators
+from ipchain.rights.clauses import NAMED_CHANGES
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.governance import Governance, explain_unused_quota
+from ipchain.scenario.sections.governance import Governance, add_observers_and_non_validators, explain_unused_quota
 from ipchain.scenario.sections.steps import Certify, Propose, Register, RotateKey, Step, Verify, Vote
 
 _QUOTAS: Final = (Fraction(1, 3), Fraction(1, 2), Fraction(2, 3), Fraction(3, 4), Fraction(1))
