@@ -153,7 +153,8 @@ class Algorithm:
         """getValue(): a batch of the oldest entries in the mempool, dated after the previous block.
 
         After a failed round the batch may be empty. Only a block ends the height and resets the growing timeouts;
-        otherwise one faulty message in an idle network could make them grow without end.
+        otherwise one faulty message in an idle network could make them grow without end. So may the last block of an
+        epoch, or an idle ledger would keep its old validators.
         """
         state = self._state
         pending = state.seat.pending
@@ -161,7 +162,7 @@ class Algorithm:
             pending.take_back()  # entries proposed in an earlier round are available again
         made_at = max(now, state.previous_block_at + 1)
         batch = pending.next_batch(made_at, state.settings.block_size)
-        if batch is None and state.round > 0:
+        if batch is None and (state.round > 0 or state.ends_epoch):
             batch = Batch(state.me, state.seat.wall_clock.read(made_at), ())
         state.offered = None if batch is None else batch.digest
         return batch

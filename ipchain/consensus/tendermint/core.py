@@ -194,7 +194,7 @@ class TendermintCore:
         state.timeouts.schedule(timeouts.PROPOSE, now, state.pause_us(now) + wait_us, out)
 
     def _proposal_is_late(self, now: Micros, out: list[Effect]) -> None:
-        """Run the propose timeout (line 57), provided that an entry has waited for the whole timeout."""
+        """Run the propose timeout (line 57), provided that an entry or a new epoch has waited for the whole timeout."""
         state = self._state
         is_untouched = state.current_round.is_untouched
         # The network may have been idle until just now, when a vote overtook the proposal.
@@ -202,7 +202,7 @@ class TendermintCore:
             vote and vote.digest != NIL for vote in state.current_round.prevotes.held
         )
         if state.round == 0 and (is_untouched or is_overtaken):
-            waiting_since = state.seat.pending.oldest_since()
+            waiting_since = 0 if state.ends_epoch else state.seat.pending.oldest_since()
             if waiting_since is None and is_untouched:
                 return
             self._is_timed_early = is_untouched

@@ -162,6 +162,8 @@ class MessageLog:
                 proposer=sender,
                 previous_time=state.previous_time,
                 block_size=state.settings.block_size,
+                # A proposal can arrive before the office has executed the change that justifies it.
+                may_end_epoch=state.ends_epoch or not state.knows_next_members,
             )
             # A proposal that is untimely here may be timely for a quorum.
             may_be_valid = round_.fault in {"", refusals.WRONG_TIME}

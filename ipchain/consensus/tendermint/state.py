@@ -188,8 +188,14 @@ class State:
 
     @property
     def is_idle(self) -> bool:
-        """True if this height has no messages and no entry waits."""
-        return self.round == 0 and self.seat.pending.oldest_since() is None and self.current_round.is_untouched
+        """True if this height has no messages, and neither an entry nor a new epoch waits."""
+        is_quiet = self.round == 0 and self.seat.pending.oldest_since() is None and self.current_round.is_untouched
+        return is_quiet and not self.ends_epoch
+
+    @property
+    def ends_epoch(self) -> bool:
+        """True if a change of members or keys is known to wait for the block of this height."""
+        return self.seat.roster.until(self.height - 1) == self.height
 
     @property
     def knows_next_members(self) -> bool:

@@ -40,12 +40,19 @@ def is_timely(proposed_at: Micros, received_at: Micros, round_: int, usual_us: M
 
 
 def value_fault(
-    proposal: Proposal, *, now: Micros, usual_us: Micros, proposer: OfficeId, previous_time: Micros, block_size: int
+    proposal: Proposal,
+    *,
+    now: Micros,
+    usual_us: Micros,
+    proposer: OfficeId,
+    previous_time: Micros,
+    block_size: int,
+    may_end_epoch: bool = False,
 ) -> str:
     """Return why the value is invalid, or an empty string. Entry signatures are checked separately."""
     batch = proposal.batch
-    # Without entries there is nothing to agree on, unless rounds have failed and the height is to end.
-    min_entries = 1 if proposal.round == 0 else 0
+    # Without entries there is nothing to agree on, unless rounds have failed or a new epoch waits.
+    min_entries = 1 if proposal.round == 0 and not may_end_epoch else 0
     if not min_entries <= len(batch.entries) <= block_size:
         return refusals.WRONG_SIZE
     if batch.proposed_at <= previous_time:
