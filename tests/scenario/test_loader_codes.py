@@ -249,6 +249,13 @@ CASES = [
         "stalls without EM, which has 3 of 6 votes",
     ),
     (
+        "W675",
+        ("offices: {EM: {weight: 1}, RU: {weight: 1}, AU: {weight: 1}, JP: {weight: 1}}\n"
+        "consensus: {model: tendermint, voting_power: weights}\ngovernance: weighted\n"
+        "steps:\n  - propose: {at_office: EM, decision: change-weight, office: EM, weight: ⟦2⟧}"),
+        "its voting power in consensus stays 1",
+    ),
+    (
         "W614",
         ("consensus: {model: raft, block_interval: 1 s, block_size: 1}\n"
         "load:\n  - {register: {kind: trade-mark}, rate: ⟦2 / s⟧, at_offices: all}"),

@@ -54,6 +54,7 @@ def advise_on_scenario(
         warn_of_blocked_steps(top, scenario, report)
         vote_advice.advise_on_votes(top, scenario, report)
         vote_advice.warn_of_rival_majorities(top, scenario, report)
+        consensus_advice.warn_of_fixed_voting_power(top, scenario, report)
 
 
 def _warn_of_overlapping_thefts(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
