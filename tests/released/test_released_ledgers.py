@@ -1,8 +1,8 @@
 """Ledgers of every edition of the law replay to the state roots that their release computed."""
 
 import pytest
-from releases import LAWS
-from stored_ledgers import find_divergences
+from releases import LAWS, RELEASED, unpack
+from stored_ledgers import ReleasedScenario, find_divergences
 
 from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import PROCESSED_PREFIX
@@ -30,6 +30,15 @@ def test_a_ledger_with_processed_recordals_replays(scenarios_of):
 
     assert released.stored_bytes.count(PROCESSED_PREFIX) == 2
     assert list(find_divergences({"processed": released})) == []
+
+
+@pytest.mark.slow
+def test_a_ledger_with_amendments_an_admission_and_an_expulsion_replays(tmp_path):
+    """The scenario says where its counting differs from that of later editions."""
+    unpack(RELEASED / "7d862bf3" / "amendments.tar.xz", tmp_path)
+    released = ReleasedScenario("7d862bf3", tmp_path / "amendments.ipchain.yaml", tmp_path / "amendments.ledgers")
+
+    assert list(find_divergences({"amendments": released})) == []
 
 
 @SELECTIONS
