@@ -31,7 +31,7 @@ def count_votes(run: RunFacts, step: Step) -> VoteCount | None:
     if motion is None or not isinstance(step.act, Propose):
         return None
 
-    electorate = members.find_electorate(run, step.act, motion.opened)
+    electorate = members.find_final_electorate(run, step.act, motion)
     eligible_voters = set(electorate.eligible_voters)
     ballots = cast(
         "Ballots", {office: choice for office, choice in motion.choices.items() if office in eligible_voters}
@@ -56,12 +56,14 @@ def _find_day_of_decision(run: RunFacts, motion: Motion) -> date | None:
     """Find the day of the deciding ballot or of the deadline. None if the motion is open, or votes have no dates."""
     if motion.decided is None or motion.decided_us is None:
         return None
+    # A period that ends at midnight ends on its last day.
+    decided_at = min(motion.decided.decided_at, motion.opened.closes_at - 1)
     if run.scenario.clock.is_dated:
-        return run.scenario.clock.ledger_time_to_datetime(motion.decided.decided_at).date()
+        return run.scenario.clock.ledger_time_to_datetime(decided_at).date()
     voting_days = find_voting_days(run.scenario)
     if not voting_days.jumps:
         return None
-    return voting_days.find_day(motion.decided.decided_at, motion.decided_us, run.calendar.date_at(motion.decided_us))
+    return voting_days.find_day(decided_at, motion.decided_us, run.calendar.date_at(motion.decided_us))
 
 
 def _find_uncounted_ballots(run: RunFacts, motion: Motion) -> dict[OfficeId, str]:

@@ -36,6 +36,9 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W650": True,
     "W651": True,
     "W652": True,
+    "W655": True,
+    "W656": True,
+    "W657": True,
     "W660": True,
     "W661": True,
     "W662": True,
@@ -45,6 +48,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W666": True,
     "W668": True,
     "W669": True,
+    "W675": True,
 }
 """By code. Reports carry the warnings that bear on the result. `error_pages.toml` explains each."""
 
