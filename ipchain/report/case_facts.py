@@ -23,7 +23,6 @@ from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence, iter_clauses
 
 _EXPECTED_OUTCOMES: Final = frozenset({"line-entered", "line-accepted-by", "line-accepted-by-all"})
-_VERBS_OF_MOTIONS: Final = frozenset({"propose", "vote"})
 
 
 class FactResult(Struct, frozen=True):
@@ -52,9 +51,9 @@ class CaseFacts(Struct, frozen=True):
 
 
 def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence, Tone]]) -> CaseFacts:
-    """Collect the steps, except jumps of the calendar. A scenario with nothing but motions has no facts."""
+    """Collect the steps, except jumps of the calendar. A scenario with nothing but open or decided motions has none."""
     steps = [step for step in run.scenario.steps if step.verb != "jump"]
-    if all(step.verb in _VERBS_OF_MOTIONS for step in steps):
+    if all(_is_among_ballots(run, step) for step in steps):
         return CaseFacts(())
 
     questions = list_questions(run.scenario) if has_written_question(run.scenario) else ()
@@ -83,6 +82,11 @@ def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence,
         )
         facts.append(fact)
     return CaseFacts(tuple(facts), subject)
+
+
+def _is_among_ballots(run: RunFacts, step: Step) -> bool:
+    """Return whether the tables of ballots show this step. They lack a motion that was refused or is pending."""
+    return step.verb == "vote" or (step.verb == "propose" and step.id in run.find_ledger(step).motions)
 
 
 def _find_request_time(run: RunFacts, step: Step) -> int:

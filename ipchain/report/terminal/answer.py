@@ -1,7 +1,6 @@
 """Format the answer of a run for the terminal: each question with its values, grounds and reruns, and the steps."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import partial
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from ipchain.answers.layout import lay_out_answer, lay_out_question
@@ -19,7 +18,7 @@ from ipchain.report.document.terminal import BLANK, count_columns
 from ipchain.report.terminal.jurisdictions import format_jurisdiction_table
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.reruns import format_reruns
-from ipchain.report.terminal.votes import format_vote_answer
+from ipchain.report.terminal.values import format_value_answer
 from ipchain.report.timeline.layout import STEP_TONES
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import answer_clause, as_sentence, join_with_and, make_literal_clause, question_clause
@@ -37,7 +36,7 @@ def format_answer_section(run: PrintableRun, *, verbose: int) -> list[Block]:
     if answer is None:
         return []
     if verbose or has_asked_question(answer):
-        blocks = list(format_answers(answer, run.language, verbose=verbose, tabulate=partial(format_vote_answer, run)))
+        blocks = list(format_answers(answer, run.language, verbose=verbose))
     else:
         _, caveat = split_sentences(answer)
         blocks = list(format_remarks((*caveat, *lay_out_answer(answer).remarks), run.language))
@@ -46,7 +45,7 @@ def format_answer_section(run: PrintableRun, *, verbose: int) -> list[Block]:
 
 def format_explained_question(question: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
     """Format a question, its answer, its grounds (all if `verbose`) and its reruns."""
-    yield from _format_answered_question(question, (), language, verbose=verbose)
+    yield from _format_answered_question(question, language, verbose=verbose)
     yield from format_reruns(question.but_for, language)
 
 
@@ -55,12 +54,8 @@ def format_answers(
     language: Language,
     *,
     verbose: int = 0,
-    tabulate: Callable[[Asked], Sequence[Block]] = lambda _: (),
 ) -> Iterator[Block]:
-    """Format any failure of the register, then each answer with its question and grounds, then the notes.
-
-    `tabulate` gives the values of an answer that has no table of its own, or nothing to fall back to its sentence.
-    """
+    """Format any failure of the register, then each answer with its question and grounds, then the notes."""
     if answer is None:
         return
     layout = lay_out_answer(answer, with_minor_notes=bool(verbose))
@@ -74,7 +69,7 @@ def format_answers(
     for index, question in enumerate(questions):
         if index or failures:
             yield BLANK
-        yield from _format_answered_question(question, tabulate(question), language, verbose=verbose)
+        yield from _format_answered_question(question, language, verbose=verbose)
         printed_grounds += (ground.en.lower() for ground in _select_grounds(question, verbose=verbose))
         causes = [cause for cause in question.but_for if verbose or cause.said not in answer.minor_notes]
         has_reruns = bool(causes)
@@ -92,22 +87,22 @@ def format_answers(
     yield from format_remarks(notes, language)
 
 
-def _format_answered_question(
-    question: Asked, values: Sequence[Block], language: Language, *, verbose: int
-) -> Iterator[Block]:
-    """Format the question in bold, then its table or these `values`, or else its sentence, and then the grounds."""
-    if question.question.en:
+def _format_answered_question(question: Asked, language: Language, *, verbose: int) -> Iterator[Block]:
+    """Format the question in bold, then its table or its values, or else its sentence, and then the grounds."""
+    values: Sequence[Block] = ()
+    if question.question.en:  # a statement has no question that would explain values
         yield HangingLine("", StyledText(question.question.in_language(language), "strong"))
         if question.table:
             values = list(format_jurisdiction_table(question.table, language))
-    else:
-        values = ()  # a statement has no question that would explain them
+        else:
+            values = format_value_answer(question, language, with_grounds=not verbose)
     yield from values
     if verbose or not values:
         yield from _format_sentence(question, language)
 
     if verbose or not values or question.table:
-        label_clause = answer_clause("label-note") if values and not verbose else question_clause("label-because")
+        grounds_label = question_clause(lay_out_question(question).grounds_label)
+        label_clause = answer_clause("label-note") if values and not verbose else grounds_label
         label = label_clause.text(language)
         for index, ground in enumerate(_select_grounds(question, verbose=verbose)):
             yield format_labelled_text("" if index else label, ground.in_language(language))

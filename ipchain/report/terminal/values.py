@@ -1,6 +1,5 @@
 """Formats the answers to questions on the run itself, not on the law, as labelled values for the terminal."""
 
-from collections.abc import Iterator
 from typing import Final
 
 from ipchain.answers.layout import lay_out_question
@@ -8,19 +7,19 @@ from ipchain.answers.model import Asked
 from ipchain.report.document.blocks import Block, Content, StackedLines, StyledText, TerminalColumn, TerminalTable
 from ipchain.report.terminal.vote_results import format_blockers, format_decision
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.sentence import Count, Section
+from ipchain.sentences.sentence import Section
 
 _say: Final = Section("value-answers")
 
 _KINDS: Final = frozenset({"metric", "always", "confidential", "noticed", "decision", "power"})
 
 
-def format_value_answer(question: Asked, language: Language) -> list[Block]:
+def format_value_answer(question: Asked, language: Language, *, with_grounds: bool) -> list[Block]:
     """Format the lines under a question: its value and what that rests on.
 
-    Return no blocks for a legal question, a statement, or an answer that an earlier release stored.
+    Return no blocks for a legal question, or for an answer that an earlier release stored.
     """
-    if question.kind not in _KINDS or question.brief is None or not question.question.en:
+    if question.kind not in _KINDS or question.brief is None:
         return []
     if question.vote and question.kind == "power":
         return list(format_blockers(question.vote, language))
@@ -29,7 +28,12 @@ def format_value_answer(question: Asked, language: Language) -> list[Block]:
 
     value = StyledText(question.brief.in_language(language), _choose_tone(question))
     rows: list[list[Content]] = [[_format_label(question.kind, language), value]]
-    rows += ([_format_label(label, language), text] for label, text in _list_details(question, language))
+    if question.samples:
+        rows.append([_format_label("samples", language), f"{question.samples:,}"])
+    grounds = [ground.in_language(language) for ground in lay_out_question(question).main_grounds]
+    if grounds and with_grounds:
+        label = "basis" if question.kind == "metric" else "observed"
+        rows.append([_format_label(label, language), StackedLines(grounds)])
     return [TerminalTable([TerminalColumn(wraps=False), TerminalColumn()], rows)]
 
 
@@ -39,14 +43,6 @@ def _choose_tone(question: Asked) -> str:
     if question.value == "no":
         return "bad"
     return "good" if question.value == "yes" else "strong"
-
-
-def _list_details(question: Asked, language: Language) -> Iterator[tuple[str, Content]]:
-    if question.samples:
-        yield "samples", str(Count(question.samples))
-    if grounds := lay_out_question(question).main_grounds:
-        label = "basis" if question.kind == "metric" else "observed"
-        yield label, StackedLines([ground.in_language(language) for ground in grounds])
 
 
 def _format_label(key: str, language: Language) -> StyledText:

@@ -20,6 +20,7 @@ from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.vote_results import OUTCOME_TONES, format_decision, name_chamber, name_voters, say
 from ipchain.sentences.amounts import format_whole_percentage, translate_units
 from ipchain.sentences.catalogue import Language
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count
 
 _MAX_FULL_MOTIONS: Final = 3
@@ -38,11 +39,15 @@ _BALLOT_TONES: Final = {
 
 
 class _Motion(NamedTuple):
-    """A motion that a step proposed. `context` tells it from the others: its ledger and its id, where needed."""
+    """A motion that a step proposed. `context` tells it from the others: its ledger and its id, where needed.
+
+    `changes` has the old and new values of the rules and votes that it amended.
+    """
 
     step: str
     vote: VoteCount
     context: str
+    changes: LocalizedText | None
 
 
 def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
@@ -65,6 +70,9 @@ def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
         blocks += _format_motion(motion, run.language, verbose=verbose)
         if motion.step not in answered_ids:
             blocks += format_decision(motion.vote, run.language, is_answer=False)
+        if motion.changes:
+            label = StyledText(f"  {say('changed').text(run.language)}  ", "faint")
+            blocks.append(HangingLine(label, motion.changes.in_language(run.language)))
         blocks.append(BLANK)
 
     for ledger, data in ledgers.items():
@@ -77,21 +85,21 @@ def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
 def _list_motions(run: PrintableRun, ledgers: dict[str, RunData]) -> list[_Motion]:
     """List the motions that steps proposed, in the order of the steps."""
     votes = {
-        motion.name: (ledger, motion.count)
+        motion.name: (ledger, motion.count, motion.changes_said)
         for ledger, data in ledgers.items()
         for motion in data.governance.motions
         if motion.count
     }
-    purposes = Counter((ledger, vote.purpose) for ledger, vote in votes.values())
+    purposes = Counter((ledger, vote.purpose) for ledger, vote, _ in votes.values())
     step_ids = [step.step for step in run.summary.answer.steps] if run.summary.answer else list(votes)
 
     motions = []
     for step_id in filter(votes.__contains__, step_ids):
-        ledger, vote = votes[step_id]
+        ledger, vote, changes = votes[step_id]
         context = f" · {say('ledger', ledger=ledger).text(run.language)}" if ledger else ""
         if purposes[ledger, vote.purpose] > 1:
             context += f" · {step_id}"
-        motions.append(_Motion(step_id, vote, context))
+        motions.append(_Motion(step_id, vote, context, changes))
     return motions
 
 
@@ -235,6 +243,8 @@ def _format_overview(motions: Sequence[_Motion], language: Language) -> Iterator
         proposal = say("proposes", office=vote.proposer, purpose=vote.purpose).text(language)
         cells = [StackedLines(column) for column in zip(*map(_format_counts, vote.chambers), strict=True)]
         rows.append([(proposal, StyledText(motion.context, "faint")), *cells, _format_outcome(vote, language)])
+        for remark in filter(None, (motion.changes, vote.note)):
+            rows.append([HangingLine("  ", StyledText(remark.in_language(language), "faint"))])
 
     columns = [
         TerminalColumn(say("head-motion").text(language)),
@@ -262,8 +272,6 @@ def _format_outcome(vote: VoteCount, language: Language) -> StackedLines:
         lines.append(say("vetoed-by", offices=name_voters(vetoes)).text(language))
     elif vote.participant_count < vote.quorum:
         lines.append(say("no-quorum").text(language))
-    if vote.note:
-        lines.append(vote.note.in_language(language))
     return StackedLines(lines)
 
 
