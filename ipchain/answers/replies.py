@@ -1,6 +1,7 @@
 """Answers a question about a finished run, by passing it to the function for its kind."""
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Final
 
 from msgspec.structs import replace
@@ -22,6 +23,8 @@ from ipchain.answers.table import tabulate_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
 from ipchain.sentences.clauses import as_sentence
+from ipchain.sentences.localized import LocalizedText, in_every_language
+from ipchain.sentences.moments import format_wait
 
 _READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], QuestionReply]]] = {
     "owner": on_rights.answer_owner,
@@ -95,8 +98,15 @@ def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Caus
         is_lower_bound=reply.is_lower_bound,
         not_bound=reply.not_bound,
         parts=tuple(map(as_sentence, split_by_place(statement))),
-        brief=format_heading(reply.answer),
+        brief=_format_brief_answer(question, reply),
         samples=reply.samples,
         vote=reply.vote,
         table=reply.table,
     )
+
+
+def _format_brief_answer(question: Question, reply: QuestionReply) -> LocalizedText:
+    """Format the answer without its subject. A measured time has the digits that it has in a table of measures."""
+    if question.kind == "metric" and reply.answer.key == "duration":
+        return in_every_language(partial(format_wait, int(reply.value)))
+    return format_heading(reply.answer)

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple, get_args
 
 from ipchain.answers.vote_model import BallotState, ChamberVotes, VoteCount, Voter
+from ipchain.report.data.governance import NoticeData
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
     Block,
@@ -20,6 +21,7 @@ from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.vote_results import OUTCOME_TONES, format_decision, name_chamber, name_voters, say
 from ipchain.sentences.amounts import format_whole_percentage, translate_units
 from ipchain.sentences.catalogue import Language
+from ipchain.sentences.clauses import format_date
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count
 
@@ -53,7 +55,8 @@ class _Motion(NamedTuple):
 def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
     """Format the ballots on each motion, with a blank line after each table.
 
-    Of many motions, only those that a question names get a table, unless `verbose`. Generated motions are counted.
+    Of many motions, only those that a question names get a table, unless `verbose`. Generated motions are counted,
+    and withdrawals follow.
     """
     ledgers = {"": run.data} if isinstance(run.data, RunData) else dict(run.ledger_data)
     motions = _list_motions(run, ledgers)
@@ -79,6 +82,8 @@ def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
         outcomes = Counter(motion.outcome or "open" for motion in data.governance.motions if motion.count is None)
         if outcomes:
             blocks += (*_format_generated_motions(outcomes, ledger, run.language), BLANK)
+        if data.governance.notices:
+            blocks += (*_format_withdrawals(run, data.governance.notices, ledger), BLANK)
     return blocks
 
 
@@ -96,11 +101,19 @@ def _list_motions(run: PrintableRun, ledgers: dict[str, RunData]) -> list[_Motio
     motions = []
     for step_id in filter(votes.__contains__, step_ids):
         ledger, vote, changes = votes[step_id]
-        context = f" · {say('ledger', ledger=ledger).text(run.language)}" if ledger else ""
+        context = _format_ledger(ledger, run.language)
         if purposes[ledger, vote.purpose] > 1:
             context += f" · {step_id}"
         motions.append(_Motion(step_id, vote, context, changes))
     return motions
+
+
+def _format_ledger(ledger: str, language: Language) -> str:
+    return f" · {say('ledger', ledger=ledger).text(language)}" if ledger else ""
+
+
+def _format_heading(heading: str, remark: str) -> HangingLine:
+    return HangingLine("", (StyledText(heading, "strong"), StyledText(remark, "faint")))
 
 
 # ---- one motion ------------------------------------------------------------------------------------
@@ -109,7 +122,7 @@ def _list_motions(run: PrintableRun, ledgers: dict[str, RunData]) -> list[_Motio
 def _format_motion(motion: _Motion, language: Language, *, verbose: int) -> Iterator[Block]:
     vote = motion.vote
     heading = say("proposes", office=vote.proposer, purpose=vote.purpose).text(language)
-    yield HangingLine("", (StyledText(heading, "strong"), StyledText(motion.context, "faint")))
+    yield _format_heading(heading, motion.context)
 
     entitled_voters = [voter for voter in vote.voters if any(voter.votes) or voter.has_veto]
     positions = [
@@ -234,7 +247,7 @@ def _format_share(votes: int, total: int, language: Language) -> str:
 def _format_overview(motions: Sequence[_Motion], language: Language) -> Iterator[Block]:
     """Give each motion a row with its votes and outcome. Of too many, the last are only counted."""
     heading = say("motions", count=len(motions)).text(language)
-    yield HangingLine("", (StyledText(heading, "strong"), StyledText(say("more-ballots").text(language), "faint")))
+    yield _format_heading(heading, say("more-ballots").text(language))
 
     listed = motions if len(motions) <= _MAX_MOTION_ROWS else motions[: _MAX_MOTION_ROWS - 2]
     rows: list[list[Content]] = []
@@ -243,8 +256,8 @@ def _format_overview(motions: Sequence[_Motion], language: Language) -> Iterator
         proposal = say("proposes", office=vote.proposer, purpose=vote.purpose).text(language)
         cells = [StackedLines(column) for column in zip(*map(_format_counts, vote.chambers), strict=True)]
         rows.append([(proposal, StyledText(motion.context, "faint")), *cells, _format_outcome(vote, language)])
-        for remark in filter(None, (motion.changes, vote.note)):
-            rows.append([HangingLine("  ", StyledText(remark.in_language(language), "faint"))])
+        remarks = (remark.in_language(language) for remark in (motion.changes, vote.note) if remark)
+        rows += ([HangingLine("  ", StyledText(remark, "faint"))] for remark in remarks)
 
     columns = [
         TerminalColumn(say("head-motion").text(language)),
@@ -277,7 +290,29 @@ def _format_outcome(vote: VoteCount, language: Language) -> StackedLines:
 
 def _format_generated_motions(outcomes: Counter[str], ledger: str, language: Language) -> Iterator[Block]:
     heading = say("generated-motions", count=Count(outcomes.total())).text(language)
-    context = f" · {say('ledger', ledger=ledger).text(language)}" if ledger else ""
-    yield HangingLine("", (StyledText(heading, "strong"), StyledText(context, "faint")))
+    yield _format_heading(heading, _format_ledger(ledger, language))
     columns = [TerminalColumn(say(outcome).text(language).upper(), wraps=False) for outcome in OUTCOME_TONES]
     yield TerminalTable(columns, [[f"{outcomes[outcome]:,}" for outcome in OUTCOME_TONES]], gap=3)
+
+
+# ---- withdrawals -----------------------------------------------------------------------------------
+
+
+def _format_withdrawals(run: PrintableRun, notices: Sequence[NoticeData], ledger: str) -> Iterator[Block]:
+    language = run.language
+    names = {node.office: node.name.in_language(language) for node in run.summary.nodes}
+    rows: list[list[Content]] = []
+    for notice in notices:
+        if notice.obstacle_said:
+            state = say("withdrawal-void", reason=notice.obstacle_said)
+        else:
+            state = say("withdrawal-pending" if notice.in_force_from is None else "withdrawn")
+        if notice.last_day:
+            period_end = format_date(notice.last_day)
+        else:
+            period_end = say("ledger-time", at=notice.due_at)
+        rows.append([names.get(notice.office, notice.office), period_end.text(language), state.text(language)])
+
+    yield _format_heading(say("withdrawals").text(language), _format_ledger(ledger, language))
+    columns = [TerminalColumn(say(f"head-{key}").text(language)) for key in ("office", "notice-ends", "outcome")]
+    yield TerminalTable(columns, rows, gap=3)
