@@ -26,7 +26,7 @@ from ipchain.cli.options import OutputOptions
 from ipchain.cli.printer import RunPrinter
 from ipchain.errors import UsageError
 from ipchain.report.data.stored import StoredRunLoader
-from ipchain.report.document.blocks import Block, Paragraph
+from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.terminal.answer import format_explained_question
@@ -128,8 +128,9 @@ def ask_stored_run(
                 facts = stored.run_again()
                 response = replace(answer_question(facts, question), rerun=stored.rerun)
 
-        terminal.print_blocks(Paragraph(warning.in_language(language), "bad") for warning in list_warnings(facts))
-        lines = format_explained_question(response, language, verbose=1)
+        warnings = (StyledText(warning.in_language(language), "bad") for warning in list_warnings(facts))
+        terminal.print_blocks(HangingLine("", warning) for warning in warnings)
+        lines = format_explained_question(response, language, verbose=output.verbose)
 
     if output.json:
         print_json(encode_json_file(response))
@@ -139,9 +140,9 @@ def ask_stored_run(
     return Exit.SUCCESS
 
 
-def _describe_rerun(rerun: Rerun | None, language: Language) -> Iterator[Paragraph]:
+def _describe_rerun(rerun: Rerun | None, language: Language) -> Iterator[Block]:
     if rerun is not None:
-        yield from map(Paragraph, rerun.lines(language))
+        yield from (HangingLine("", line) for line in rerun.lines(language))
         yield BLANK
 
 
@@ -162,16 +163,14 @@ def _format_ask_command(
     return shlex.join(arguments)
 
 
-def _describe_offers(
-    offers: Offers, language: Language, prefix: Sequence[str], *, list_all: bool
-) -> Iterator[Paragraph]:
+def _describe_offers(offers: Offers, language: Language, prefix: Sequence[str], *, list_all: bool) -> Iterator[Block]:
     """Yield each possible question and the command that asks it. Without `list_all`, only a few of each kind."""
     counts = Counter[str]()
     for offer in offers:
         kind = to_name("question", offer.kind)
         counts[kind] += 1
         if list_all or counts[kind] <= _MAX_QUESTIONS_PER_KIND:
-            yield Paragraph(offer.question.in_language(language))
+            yield HangingLine("", offer.question.in_language(language))
             yield Paragraph(f"  {offer.how}", "faint")
 
     for kind, count in counts.items():

@@ -3,7 +3,10 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from ipchain.answers.layout import lay_out_answer, lay_out_question
+from msgspec.structs import replace
+
+from ipchain.answers.bottlenecks import describe_bottlenecks
+from ipchain.answers.layout import lay_out_question
 from ipchain.answers.model import (
     Answer,
     Asked,
@@ -11,7 +14,6 @@ from ipchain.answers.model import (
     StepLine,
     has_asked_question,
     list_reported_answers,
-    split_sentences,
 )
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import BLANK, count_columns
@@ -31,15 +33,19 @@ _LABEL_WIDTH: Final = 8
 
 
 def format_answer_section(run: PrintableRun, *, verbose: int) -> list[Block]:
-    """Format the answers to the scenario's questions, followed by a blank line. Without `ask`, only warn."""
+    """Format the answers to the scenario's questions, followed by a blank line. Without `ask`, only the remarks."""
     answer = run.summary.answer
     if answer is None:
         return []
+    if run.summary.bottlenecks:  # they are among the notices of the run
+        saturation = as_sentence(describe_bottlenecks(run.summary.bottlenecks))
+        answer = replace(answer, remarks=tuple(remark for remark in answer.remarks if remark != saturation))
+
     if verbose or has_asked_question(answer):
         blocks = list(format_answers(answer, run.language, verbose=verbose))
     else:
-        _, caveat = split_sentences(answer)
-        blocks = list(format_remarks((*caveat, *lay_out_answer(answer).remarks), run.language))
+        remarks = (remark for remark in answer.remarks if remark not in answer.minor_notes)
+        blocks = list(_format_notes(remarks, run.language))
     return [*blocks, BLANK] if blocks else []
 
 
@@ -49,42 +55,26 @@ def format_explained_question(question: Asked, language: Language = ENGLISH, *, 
     yield from format_reruns(question.but_for, language)
 
 
-def format_answers(
-    answer: Answer | None,
-    language: Language,
-    *,
-    verbose: int = 0,
-) -> Iterator[Block]:
-    """Format any failure of the register, then each answer with its question and grounds, then the notes."""
-    if answer is None:
-        return
-    layout = lay_out_answer(answer, with_minor_notes=bool(verbose))
-    # A failed check has its own section.
-    failures = layout.failure_texts if verbose or answer.register != "whole" or not answer.questions else ()
-    yield from (HangingLine("", StyledText(failure.in_language(language), "bad")) for failure in failures)
-
-    questions = list_reported_answers(answer)
-    printed_grounds: list[str] = []
-    has_reruns = False
-    for index, question in enumerate(questions):
-        if index or failures:
-            yield BLANK
-        yield from _format_answered_question(question, language, verbose=verbose)
-        printed_grounds += (ground.en.lower() for ground in _select_grounds(question, verbose=verbose))
-        causes = [cause for cause in question.but_for if verbose or cause.said not in answer.minor_notes]
-        has_reruns = bool(causes)
-        yield from format_reruns(causes, language)
-
-    _, caveat = split_sentences(answer)
+def format_answers(answer: Answer, language: Language, *, verbose: int = 0) -> Iterator[Block]:
+    """Format each answer with its question, grounds and reruns, and then the notes."""
     minor_notes = () if verbose else answer.minor_notes
-    all_notes = (*caveat, *answer.left_out, *answer.remarks)
+    questions = list_reported_answers(answer)
+    causes = []
+    for index, question in enumerate(questions):
+        if index:
+            yield BLANK
+        causes = [cause for cause in question.but_for if cause.said not in minor_notes]
+        yield from format_explained_question(replace(question, but_for=tuple(causes)), language, verbose=verbose)
+
     # Compare the endings, because a note may begin with a date that the same ground lacks.
-    notes = [
-        note for note in all_notes if note not in minor_notes and not note.en.lower().endswith((*printed_grounds,))
-    ]
-    if notes and (has_reruns or len(questions) > 1):
+    grounds = tuple(
+        ground.en.lower() for question in questions for ground in _select_grounds(question, verbose=verbose)
+    )
+    main_notes = (note for note in (*answer.left_out, *answer.remarks) if note not in minor_notes)
+    notes = [note for note in main_notes if not note.en.lower().endswith(grounds)]
+    if notes and (causes or len(questions) > 1):
         yield BLANK
-    yield from format_remarks(notes, language)
+    yield from _format_notes(notes, language)
 
 
 def _format_answered_question(question: Asked, language: Language, *, verbose: int) -> Iterator[Block]:
@@ -163,7 +153,7 @@ def _format_replies(question: LawQuestion, language: Language) -> Iterator[Block
         yield HangingLine(f"{indent}{reply.value:<{width}}  ", reply.text.in_language(language))
 
 
-def format_remarks(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:
+def _format_notes(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:
     """Format each remark as a note."""
     for remark in remarks:
         label = answer_clause("label-note").text(language)
