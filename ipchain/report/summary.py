@@ -264,10 +264,10 @@ class Summary(Struct, frozen=True, kw_only=True):
     bottlenecks: Annotated[tuple[Bottleneck, ...], Meta(description="what was saturated, the longest first")] = ()
     requests: Annotated[RequestCounts | None, Meta(description="over all ledgers; null before version 0.5.0")] = None
     warnings: Annotated[tuple[ScenarioWarning, ...], Meta(description="on the scenario; since version 0.6.0")] = ()
+    case_facts: Annotated[CaseFacts | None, Meta(description="the steps by legal date; since version 0.6.0")] = None
     setup: Annotated[RunSetup | None, Meta(description="null before version 0.6.0")] = None
     nodes: Annotated[tuple[NodeResult, ...], Meta(description="each office on each ledger; since version 0.6.0")] = ()
     effects: Annotated[tuple[TransactionEffects, ...], Meta(description="by verb; since version 0.6.0")] = ()
-    case_facts: Annotated[CaseFacts | None, Meta(description="the steps by legal date; since version 0.6.0")] = None
 
     @property
     def clock(self) -> RunClock:
@@ -438,10 +438,10 @@ def summarise(
         bottlenecks=list_bottlenecks(run),
         requests=run.request_counts,
         warnings=collect_warnings(scenario.whole, origin.transport),
+        case_facts=gather_case_facts(run, draft.step_outcomes),
         setup=summarise_setup(run),
         nodes=summarise_nodes(run),
         effects=tuple(summarise_effects(run)),
-        case_facts=gather_case_facts(run, draft.step_outcomes),
     )
 
 
