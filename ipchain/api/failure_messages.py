@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.experiment.comparisons.tally import Check
 from ipchain.report.alerts import find_run_alerts
-from ipchain.report.check_values import join_values, label_values
+from ipchain.report.check_values import label_values
 from ipchain.report.markdown import EARLY_END_MESSAGES, VERDICT_LABELS, describe_check_counts, describe_unmet_check
 from ipchain.report.summary import Judged, RunVerdictName, Summary
 from ipchain.scenario.model import Scenario
@@ -61,8 +61,8 @@ def describe_unmet_should_checks(summary: Summary) -> Iterator[str]:
     """Yield a sentence for each `should` check that failed or was not tested."""
     for check in summary.checks:
         if check.severity == "should" and check.needs_attention:
-            values = join_values(check.printed_values)
-            yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.describe_subject()}: {values}")
+            values = check.describe_values()
+            yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.printed_name}: {values}")
 
 
 def _write_failure_lines(

@@ -7,7 +7,7 @@ result.right("aurora-mark").history
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import replace as replace_fields
 from datetime import date
 from functools import cached_property
 from pathlib import Path
@@ -353,7 +353,7 @@ class Result:
     def verdicts(self) -> tuple[Verdict, ...]:
         """The verdict on every single check, with its values and its evidence."""
         verdicts = self._played.verdicts
-        return tuple(replace(verdict, values=collect_check_values(self._facts, verdict)) for verdict in verdicts)
+        return tuple(replace_fields(verdict, values=collect_check_values(self._facts, verdict)) for verdict in verdicts)
 
     @property
     def ended(self) -> Ended:

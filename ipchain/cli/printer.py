@@ -21,7 +21,6 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
 from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
-from ipchain.report.summary import combine_summaries
 from ipchain.report.terminal.run import format_conclusion, format_run_header, format_single_run
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import Language
@@ -149,9 +148,7 @@ class RunPrinter:
         if not finished or is_quiet_success:
             return
 
-        runs = [finished_run.printable for finished_run in finished]
-        verdict = combine_summaries([run.summary for run in runs]).verdict
-        self.terminal.print_blocks(format_conclusion(runs, verdict, exit_code.value))
+        self.terminal.print_blocks(format_conclusion(finished[0].printable, exit_code.value))
         if exit_code is Exit.SUCCESS:
             self.terminal.print_blocks(self._next_steps)
 

@@ -26,7 +26,6 @@ def list_annotations(summary: "Summary", path: str) -> Iterator[str]:
     The answer is a notice, or a warning if the register failed. A check is an error if it is required, else a warning.
     """
     from ipchain.report.alerts import find_run_alerts  # noqa: PLC0415 - see above
-    from ipchain.report.check_values import join_values  # noqa: PLC0415 - see above
     from ipchain.report.markdown import VERDICT_LABELS, list_opening_lines  # noqa: PLC0415 - see above
 
     run_title = f"{summary.title} (seed {summary.made_from.seed})"
@@ -40,8 +39,8 @@ def list_annotations(summary: "Summary", path: str) -> Iterator[str]:
             continue
         command = "error" if check.severity == "must" or summary.strict else "warning"
         verdict = VERDICT_LABELS[check.verdict].lower()
-        text = f"seed {summary.made_from.seed}: {join_values(check.printed_values)}"
-        yield format_annotation(command, path, check.line, f"{check.describe_subject()}: {verdict}", text)
+        text = f"seed {summary.made_from.seed}: {check.describe_values()}"
+        yield format_annotation(command, path, check.line, f"{check.printed_name}: {verdict}", text)
     for alert in find_run_alerts(summary):
         yield format_annotation("error" if alert.is_error else "warning", path, 1, run_title, alert.message)
 

@@ -22,7 +22,6 @@ from msgspec import Struct
 
 from ipchain.answers.layout import lay_out_answer
 from ipchain.report.alerts import Alert, find_run_alerts
-from ipchain.report.check_values import join_values
 from ipchain.report.markdown import (
     describe_expectations,
     describe_unmet_check,
@@ -232,7 +231,7 @@ def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
         line=check.line,
         verdict=check.verdict,
         is_required=decides_verdict(check.severity, strict=suite.summary.strict) and not check.is_idle,
-        observed=f"{check.printed_values.subject.en}: {join_values(check.printed_values)}",
+        observed=check.describe_values(),
         why=tuple(_explain_check(check, suite)),
         output=_format_output(suite.summary) if shows_violation(check.kind, check.verdict) else "",
     )

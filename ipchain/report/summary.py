@@ -31,7 +31,7 @@ from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros
 from ipchain.plugins.plugin import Plugin
 from ipchain.report.captions import caption_finished_step
-from ipchain.report.check_values import collect_check_values
+from ipchain.report.check_values import collect_check_values, join_values
 from ipchain.report.costs import describe_costs
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
 from ipchain.report.measures import MeasureLine, describe_measures
@@ -177,6 +177,14 @@ class Judged(Struct, frozen=True, kw_only=True):
         if self.built_in or find_generated_number(self.id, "check") or subject.en == self.id:
             return subject.in_language(language)
         return f"{self.printed_name} · {subject.in_language(language)}"
+
+    def describe_values(self, language: Language = ENGLISH) -> str:
+        """Give the values on one line, for a reader who has the check's name: the subject only if it differs."""
+        values = self.printed_values
+        if values.subject.en == self.printed_name:
+            return join_values(values, language)
+        line = Section("check-value")("about", subject=values.subject, values=join_values(values, language))
+        return line.text(language)
 
     def describe_observation(self, language: Language = ENGLISH) -> str:
         """Say what the check observed. Only the observation of a failed check is translated."""

@@ -16,7 +16,7 @@ from ipchain.report.markdown import (
     format_verdict,
 )
 from ipchain.report.measures import MeasureLine, get_topic_label
-from ipchain.report.summary import RunVerdictName, Summary
+from ipchain.report.summary import Summary
 from ipchain.report.terminal.answer import (
     format_answers,
     format_labelled_text,
@@ -83,12 +83,8 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
     yield from _format_closing_notes(run)
 
 
-def format_conclusion(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:
+def format_conclusion(run: PrintableRun, exit_code: int) -> Iterator[Block]:
     """Format the last lines of the output: the verdict and the exit code, then any failure of a register."""
-    yield from _conclude_single_run(runs[0], exit_code)
-
-
-def _conclude_single_run(run: PrintableRun, exit_code: int) -> Iterator[Block]:
     summary = run.summary
     expectations = describe_expectations(summary, run.language)
     yield build_labelled_line(
