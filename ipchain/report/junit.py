@@ -231,7 +231,7 @@ def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
         line=check.line,
         verdict=check.verdict,
         is_required=decides_verdict(check.severity, strict=suite.summary.strict) and not check.is_idle,
-        observed=check.describe_observation(),
+        observed=check.describe_values(),
         why=tuple(_explain_check(check, suite)),
         output=_format_output(suite.summary) if shows_violation(check.kind, check.verdict) else "",
     )

@@ -43,7 +43,7 @@ def format_footer(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     yield HangingLine("  ", StyledText(f"ipchain {summary.made_from.ipchain} · {disclaimer}", "faint"))
 
 
-def format_verdict_lines(run: PrintableRun, exit_code: int) -> Iterator[Block]:
+def format_conclusion(run: PrintableRun, exit_code: int) -> Iterator[Block]:
     """Format the verdict, which ends in the report's path, and a command that can be pasted with its comment."""
     summary = run.summary
     for remark in _list_verdict_remarks(summary):
