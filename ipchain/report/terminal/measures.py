@@ -262,7 +262,8 @@ def _format_effects(effects: TransactionEffects, language: Language) -> Content:
     pieces: list[Content] = []
     for key, offices in _group_offices(effects).items():
         is_brief = key == "not-in" and bool(pieces)
-        clause = _say("not" if is_brief else key, offices=_name_offices(offices)).text(language)
+        names = _name_offices(offices, is_negated=key == "not-in")
+        clause = _say("not" if is_brief else key, offices=names).text(language)
         pieces += (comma if pieces else space, StyledText(clause, "" if key == "effective-in" else "doubt"))
     if effects.max_days:
         pieces += (comma, _say("within-days", count=Count(effects.max_days)).text(language))
@@ -285,7 +286,9 @@ def _group_offices(effects: TransactionEffects) -> dict[str, list[str]]:
     return {key: offices for key, offices in groups.items() if offices}
 
 
-def _name_offices(offices: Sequence[str]) -> Sentence:
+def _name_offices(offices: Sequence[str], *, is_negated: bool) -> Sentence:
     if len(offices) > _MAX_NAMED_OFFICES:
         return _say("jurisdictions", count=len(offices))
+    if is_negated and len(offices) > 1:
+        return _say("any-office", offices=tuple(offices[:-1]), last=offices[-1])
     return _say("offices", offices=tuple(offices))

@@ -37,7 +37,7 @@ def format_nodes(summary: Summary, language: Language, *, verbose: int) -> Itera
         if node.ledger != previous_ledger:
             rows.append([StyledText(_say("ledger", name=node.ledger).text(language), "faint")])
             previous_ledger = node.ledger
-        name = (StyledText(node.office, "strong"), " ", node.name.in_language(language))
+        name = _format_name(node, language)
         messages = _format_message_count(node.messages_sent, is_lower_bound=is_lower_bound)
         rows.append([name, _format_key(node, language), messages, _format_copy(node, states[index], language)])
     if others := [node for index, node in enumerate(nodes) if index not in listed_indices]:
@@ -74,6 +74,12 @@ def _select_nodes(nodes: Sequence[NodeResult], states: Sequence[str]) -> Sequenc
         return is_first_of_ledger, node.is_byzantine, bool(states[index]), node.differs, node.blocks_behind > 0
 
     return sorted(sorted(range(len(nodes)), key=rank, reverse=True)[: _MAX_ROWS - 1])
+
+
+def _format_name(node: NodeResult, language: Language) -> Content:
+    """Give the code, and the name unless it only repeats the code, as "Office QM" does."""
+    code = StyledText(node.office, "strong")
+    return code if node.office in node.name.en.split() else (code, " ", node.name.in_language(language))
 
 
 def _format_message_count(count: int, *, is_lower_bound: bool) -> str:

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.answers.model import has_asked_question, split_sentences
-from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.document.terminal import Tone
 from ipchain.report.markdown import describe_differences, describe_lateness
@@ -56,11 +55,4 @@ def _list_limits(run: PrintableRun) -> Iterator[str]:
         yield _say("beyond-fault-bound").text(language)
     if BEYOND_LINK_BOUND in summary.cautions:
         yield _say("beyond-link-bound").text(language)
-    yield from _translate_notices(run)
-
-
-def _translate_notices(run: PrintableRun) -> Iterator[str]:
-    """Yield the notices of the summary, which has them in English only, as the report's pages word them."""
-    pages = (run.data,) if isinstance(run.data, RunData) else run.ledger_data.values()
-    translations = {notice.en: notice.in_language(run.language) for page in pages for notice in page.head.notices}
-    yield from (translations.get(notice, notice) for notice in run.summary.notices)
+    yield from map(run.translate_remark, summary.notices)

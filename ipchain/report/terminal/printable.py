@@ -32,4 +32,11 @@ class PrintableRun(Struct, frozen=True):
     diagram: Diagram | None = None
     data: RunData | LedgersData | None = None
     ledger_data: Mapping[str, RunData] = {}
+
+    def translate_remark(self, english: str) -> str:
+        """Translate a notice or a caution, which the summary has only in English, as the report's pages do."""
+        pages = (self.data,) if isinstance(self.data, RunData) else self.ledger_data.values()
+        remarks = (remark for page in pages for remark in (*page.head.notices, *page.head.cautions))
+        return next((remark.in_language(self.language) for remark in remarks if remark.en == english), english)
+
     scenario_file: str = ""

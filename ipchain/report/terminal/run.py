@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from ipchain.report.document.blocks import Block
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.summary import Summary
-from ipchain.report.terminal.answer import format_answer_section
+from ipchain.report.terminal.answer import format_answer_section, format_steps
 from ipchain.report.terminal.checks import format_checks_section
 from ipchain.report.terminal.facts import format_facts
 from ipchain.report.terminal.header import format_header
@@ -39,9 +39,12 @@ def _list_sections(run: PrintableRun, *, verbose: int) -> Iterator[Iterable[Bloc
         yield format_nodes(summary, run.language, verbose=verbose)
     if summary.timeline is not None and (is_about_network or verbose):
         yield format_timeline(summary.timeline, run.language, verbose=verbose)
-    if not is_about_network or verbose:
+    if not is_about_network:
         yield format_facts(run, verbose=verbose)
+    if not is_about_network or verbose:
         yield format_ballots(run, verbose=verbose)
+    if summary.answer is not None and verbose:
+        yield format_steps(summary.answer.steps, run.language)
     if is_measured or summary.ledgers:
         yield format_measures(run, verbose=verbose)
 

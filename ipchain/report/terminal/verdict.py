@@ -14,6 +14,7 @@ from ipchain.report.terminal.checks import choose_verdict_tone
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 from ipchain.sentences.catalogue import get_template
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import describe_run_length, format_wall_time
 from ipchain.sentences.sentence import Section, Sentence, translate
 
@@ -30,8 +31,9 @@ def format_footer(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     space = get_template(language, "language", "space")
     if verbose:
         extent = describe_run_length(summary.ended_at_us, summary.duration_us, summary.clock)
+        cautions = map(run.translate_remark, summary.cautions)
         duration = _say("ran", extent=extent, took=format_wall_time(run.took_us))
-        yield HangingLine("  ", StyledText(" ".join((duration.text(language), *summary.cautions)), "faint"))
+        yield HangingLine("  ", StyledText(space.join((duration.text(language), *cautions)), "faint"))
 
     sentences = [_say("simulated" if summary.live is None else "live")]
     sentences += (note for note in (ASSUMED_LAW_NOTE, TERRITORIAL_NOTE) if note in summary.note)
@@ -98,7 +100,7 @@ def _count_checks(summary: Summary) -> Sentence:
     return _say("with-optional" if summary.verdict == "holds" else "with-others", tally=tally, others=others)
 
 
-def _list_verdict_remarks(summary: Summary) -> Iterator[object]:
+def _list_verdict_remarks(summary: Summary) -> Iterator[Sentence | LocalizedText]:
     """Say what the tally cannot: whether a failure of the ledger was expected, and which checks were set aside."""
     if summary.has_failed and summary.verdict != "does-not-hold":
         is_unexpected = any(alert.id == "register" for alert in find_run_alerts(summary))
