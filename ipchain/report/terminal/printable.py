@@ -20,6 +20,7 @@ class PrintableRun(Struct, frozen=True):
     `outcome` tells how its folder was written, and `reproduce` is the command that repeats it. `language` is that of
     the HTML report, and the answer is printed in it too. `diagram` has the messages that led to a violation.
     `data` is what the HTML report shows, and `ledger_data` what the pages of several ledgers show, by name.
+    `scenario_file` is the file to which the lines of checks refer.
     """
 
     summary: Summary
@@ -31,3 +32,11 @@ class PrintableRun(Struct, frozen=True):
     diagram: Diagram | None = None
     data: RunData | LedgersData | None = None
     ledger_data: Mapping[str, RunData] = {}
+
+    def translate_remark(self, english: str) -> str:
+        """Translate a notice or a caution, which the summary has only in English, as the report's pages do."""
+        pages = (self.data,) if isinstance(self.data, RunData) else self.ledger_data.values()
+        remarks = (remark for page in pages for remark in (*page.head.notices, *page.head.cautions))
+        return next((remark.in_language(self.language) for remark in remarks if remark.en == english), english)
+
+    scenario_file: str = ""
