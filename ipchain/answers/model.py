@@ -109,6 +109,7 @@ class JurisdictionTable(Struct, frozen=True, kw_only=True):
     rows: tuple[JurisdictionAnswer, ...]
     rivals: tuple[RivalAssignment, ...] = ()
     notes: Annotated[tuple[LocalizedText, ...], Meta(description="the main grounds that no row states")] = ()
+    is_law_assumed: Annotated[bool, Meta(description="the run assumes some law, even if no row is marked")] = False
 
 
 class QuestionReply(Struct, frozen=True):

@@ -51,7 +51,8 @@ def tabulate_answer(run: RunFacts, question: Question, reply: QuestionReply) -> 
     rivals = tuple(_list_rivals(run, question, reply, table))
     notes = _select_notes(question, reply, stated_grounds, rivals)
     rows = tuple(_mark_fork(run, row) for row in _mark_assumptions(run, question, reply, table.rows))
-    return replace(table, rows=rows, rivals=rivals, notes=tuple(map(as_sentence, notes)))
+    is_law_assumed = run.scenario.is_law_assumed
+    return replace(table, rows=rows, rivals=rivals, notes=tuple(map(as_sentence, notes)), is_law_assumed=is_law_assumed)
 
 
 def _list_rivals(

@@ -42,7 +42,7 @@ def make_printable(result, language="en"):
 
 
 def run_shipped(name):
-    return run(load(dict(list_shipped_scenarios())[name]))
+    return run(load(dict(list_shipped_scenarios())[f"use-cases/{name}"]))
 
 
 def index_rows(answered):

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from test_case_notes import render
 from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
 from wording import pattern
 
@@ -11,7 +12,6 @@ from ipchain.answers.compose import build_answer
 from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.layout import lay_out_answer
 from ipchain.answers.model import QuestionReply
-from ipchain.report.document.terminal import extract_plain_text
 from ipchain.report.terminal.answer import format_answers
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import question_clause
@@ -21,8 +21,7 @@ LEGAL_OWNER_NOTE = "under Japanese law"
 
 
 def format_screen(answer, verbose=0):
-    blocks = format_answers(answer, "en", verbose=verbose)
-    return "\n".join(extract_plain_text(block.text) for block in blocks)
+    return " ".join(render(format_answers(answer, "en", verbose=verbose)).split())
 
 
 @pytest.mark.slow
@@ -42,7 +41,8 @@ def test_each_of_several_questions_is_printed_once_above_its_grounds():
     first, second = answer.questions
     screen = format_screen(answer)
     assert [screen.count(question.question.en) for question in answer.questions] == [1, 1]
-    assert screen.index(first.because[0].en) < screen.index(second.question.en) < screen.index(second.because[0].en)
+    first_ground = first.table.rows[0].citation.en
+    assert screen.index(first_ground) < screen.index(second.question.en) < screen.index(second.because[0].en)
 
 
 def test_an_owner_without_grounds_has_no_main_ground():

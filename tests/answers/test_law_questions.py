@@ -9,7 +9,7 @@ from wording import capitalize, wording
 import ipchain
 from ipchain.answers.law_questions import list_replies
 from ipchain.problems import InvalidValue
-from ipchain.report.document.terminal import extract_plain_text
+from ipchain.report.document.terminal_layout import lay_out_block
 from ipchain.report.terminal.answer import format_explained_question
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.law_points import find_law_point, restrict_to_kind
@@ -40,7 +40,8 @@ def ask(text):
 
 
 def print_lines(answered, language="en"):
-    return [extract_plain_text(block) for block in format_explained_question(answered, language)]
+    blocks = format_explained_question(answered, language)
+    return [line.plain.rstrip() for block in blocks for line in lay_out_block(block, None)]
 
 
 def paste(answered):

@@ -20,6 +20,7 @@ from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.terminal import format_comparison_answer
 from ipchain.report.document.terminal import extract_plain_text
+from ipchain.report.document.terminal_layout import lay_out_block
 from ipchain.report.terminal.answer import format_answers
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
@@ -30,7 +31,7 @@ from ipchain.sentences.translation import translate_text
 def describe_run(scenario, language):
     answer = build_answer(RunFacts(run(scenario)))
     blocks = format_answers(answer, language)
-    return [extract_plain_text((getattr(block, "label", ""), block.text)) for block in blocks]
+    return [line.plain.rstrip() for block in blocks for line in lay_out_block(block, None)]
 
 
 def describe_comparison(scenario, language):

@@ -82,17 +82,19 @@ def changed_summary(folder, old, new):
 
 
 @pytest.mark.slow
-def test_it_prints_question_answer_grounds_steps_and_causes(home):
+def test_it_prints_the_question_its_table_and_reruns_and_if_verbose_all_grounds(home):
     said = ipchain("ask", "latest", "owner", "nova", "--but-for", "sale", "again", cwd=home)
 
-    question, told, *rest = said.out.splitlines()
+    question, _, row, *_, rerun, _ = said.out.splitlines()
     assert (said.code, said.err) == (0, "")
     assert question.startswith("Who owns NOVA")
-    assert told.startswith("Bob")
-    for one in answer("latest owner nova", home)["because"]:
-        assert one["en"] in said.out
-    assert any("file and sale" in line for line in rest)
-    assert any("what if" in line and "Cyd" in line for line in rest)
+    answered = answer("latest owner nova", home)
+    assert all(text in row for text in ("Bob", answered["table"]["rows"][0]["ground"]["en"]))
+    assert wording("ask.owner-alike", owners="Cyd") in rerun
+
+    verbose = ipchain("ask", "latest", "owner", "nova", "-v", cwd=home).out
+    assert all(ground["en"] in verbose for ground in answered["because"])
+    assert "file and sale" in verbose
 
 
 @pytest.mark.slow

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from commands import HEALTHY, ipchain, read_reproduction, write
-from wording import mentions, pattern
+from wording import mentions, pattern, wording
 
 import ipchain as api
 from ipchain.random_streams import RandomStream
@@ -126,7 +126,7 @@ def test_why_prints_the_note_in_the_language_of_the_answer(old, tmp_path):
     output = succeed("ask", "old", "owner", "nova", "--why", "--lang", "zh", cwd=tmp_path)
 
     assert pattern("rerun.same", "zh", folder="old").match(output.out)
-    assert "假设" in output.out
+    assert wording("case-note.reruns", "zh") in output.out
 
 
 def test_an_answer_from_stored_events_has_no_note(old, tmp_path):
@@ -141,7 +141,7 @@ def test_different_outcomes_are_named_above_the_answer_for_the_new_run(old, tmp_
 
     assert "These outcomes differ" in note
     assert difference == "  step again: was committed (not-owner), is refused (not-owner)"
-    assert answer == "No: the assignment of NOVA to Cyd was refused, because Ann no longer owned NOVA."
+    assert answer == "  No: the assignment of NOVA to Cyd was refused, because Ann no longer owned NOVA."
 
 
 @pytest.mark.slow

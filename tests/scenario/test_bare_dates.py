@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from bare_date_stories import draw_story, list_outcomes
+from wording import wording
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -292,7 +293,7 @@ def test_a_late_upgrade_is_described_once_and_without_a_count_of_zero(print_run)
 def test_a_what_if_gives_a_step_another_date_between_jumps(day, other_day, result, print_run):
     more = f"duration: 20 s\n{THIRTY_DAYS}ask: {{decision: motion, but_for: [b.at={other_day}]}}\n"
     screen = print_run(story(MOTION, f"id: b, {vote(day, 'EM', 'GB')}", more=more))
-    assert result in screen.partition("what if")[2]
+    assert result in screen.partition(wording("case-note.reruns"))[2]
 
 
 @pytest.mark.slow

@@ -22,6 +22,7 @@ from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.reruns import format_reruns
 from ipchain.report.terminal.values import format_value_answer
 from ipchain.report.timeline.layout import STEP_TONES
+from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import answer_clause, as_sentence, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.localized import LocalizedText
@@ -81,7 +82,7 @@ def _format_answered_question(question: Asked, language: Language, *, verbose: i
     """Format the question in bold, then its table or its values, or else its sentence, and then the grounds."""
     values: Sequence[Block] = ()
     if question.question.en:  # a statement has no question that would explain values
-        yield HangingLine("", StyledText(question.question.in_language(language), "strong"))
+        yield _format_question(question, language)
         if question.table:
             values = list(format_jurisdiction_table(question.table, language))
         else:
@@ -95,8 +96,15 @@ def _format_answered_question(question: Asked, language: Language, *, verbose: i
         label_clause = answer_clause("label-note") if values and not verbose else grounds_label
         label = label_clause.text(language)
         for index, ground in enumerate(_select_grounds(question, verbose=verbose)):
-            yield format_labelled_text("" if index else label, ground.in_language(language))
+            yield _format_labelled_text("" if index else label, ground.in_language(language))
     yield from _format_law_questions(question, language)
+
+
+def _format_question(question: Asked, language: Language) -> Block:
+    """Format the question in bold. A table has no sentence to carry the mark of assumed law, so its question does."""
+    is_marked = question.table is not None and question.table.is_law_assumed
+    mark = assumed_clause("marked", what="").text(language) if is_marked else ""
+    return HangingLine("", (StyledText(question.question.in_language(language), "strong"), StyledText(mark, "doubt")))
 
 
 def _format_sentence(question: Asked, language: Language) -> Iterator[Block]:
@@ -132,12 +140,12 @@ def _format_law_questions(answered: Asked, language: Language) -> Iterator[Block
         first = questions[0]
         offices = join_with_and(make_literal_clause(question.office_name) for question in questions)
         heading = question_clause("law-question", offices=offices, question=first.question)
-        yield format_labelled_text(label, heading.text(language))
+        yield _format_labelled_text(label, heading.text(language))
         yield from _format_replies(first, language)
         label = ""
 
     if answered.assume_yaml:
-        yield format_labelled_text("", question_clause("state-the-law").text(language))
+        yield _format_labelled_text("", question_clause("state-the-law").text(language))
         # Not indented and not wrapped, so that it can be pasted.
         yield from map(Paragraph, answered.assume_yaml.splitlines())
 
@@ -157,13 +165,13 @@ def _format_notes(remarks: Iterable[LocalizedText], language: Language) -> Itera
     """Format each remark as a note."""
     for remark in remarks:
         label = answer_clause("label-note").text(language)
-        yield format_labelled_text(label, StyledText(remark.in_language(language), "doubt"))
+        yield _format_labelled_text(label, StyledText(remark.in_language(language), "doubt"))
 
 
 def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
     """List the steps by id, with their outcomes and reason codes."""
     time_width = max((len(step.when.en) for step in steps), default=0)
-    id_width = compute_id_width(step.step for step in steps)
+    id_width = _compute_id_width(step.step for step in steps)
     for step in steps:
         time = StyledText(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
         outcome = StyledText(step.became.in_language(language), STEP_TONES[step.tone])
@@ -171,13 +179,13 @@ def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Bloc
         yield HangingLine((time, f"{escape_controls(step.step):<{id_width}}  "), (outcome, StyledText(origin, "faint")))
 
 
-def format_labelled_text(label: str, text: Content, label_width: int = _LABEL_WIDTH) -> HangingLine:
+def _format_labelled_text(label: str, text: Content) -> HangingLine:
     """Format a text with a faint label in the left margin."""
-    padding = " " * (label_width - count_columns(label))
+    padding = " " * (_LABEL_WIDTH - count_columns(label))
     return HangingLine(StyledText(f"  {label}{padding}  ", "faint"), text)
 
 
-def compute_id_width(ids: Iterable[str]) -> int:
+def _compute_id_width(ids: Iterable[str]) -> int:
     """Compute the width of a column of ids: that of the longest, up to a limit."""
     max_length = max((len(escape_controls(identifier)) for identifier in ids), default=0)
     return min(_MAX_ID_WIDTH, max_length)
