@@ -49,10 +49,17 @@ def tabulate_answer(run: RunFacts, question: Question, reply: QuestionReply) -> 
         return None
 
     rivals = tuple(_list_rivals(run, question, reply, table))
+    if all(row.ground for row in table.rows):
+        stated_grounds += filter(_is_ruling, reply.grounds)
     notes = _select_notes(question, reply, stated_grounds, rivals)
     rows = tuple(_mark_fork(run, row) for row in _mark_assumptions(run, question, reply, table.rows))
     is_law_assumed = run.scenario.is_law_assumed
     return replace(table, rows=rows, rivals=rivals, notes=tuple(map(as_sentence, notes)), is_law_assumed=is_law_assumed)
+
+
+def _is_ruling(ground: Sentence) -> bool:
+    """Return whether a ground explains the effect of an act at some offices."""
+    return any("effects" in clause.arguments for clause in iter_clauses(ground))
 
 
 def _list_rivals(
@@ -87,10 +94,9 @@ def _select_notes(
     delayed_requests: set[object] = set()
     for ground in reply.grounds:
         clauses = list(iter_clauses(ground))
-        is_ruling = any("effects" in clause.arguments for clause in clauses)
         is_stated = ground in stated_grounds or any(clause.key in stated_keys for clause in clauses)
         requests = {clause.arguments["request"] for clause in clauses if "request" in clause.arguments}
-        if not is_ruling and not is_stated and delayed_requests.isdisjoint(requests):
+        if not is_stated and delayed_requests.isdisjoint(requests):
             grounds.append(ground)
             delayed_requests |= requests
 

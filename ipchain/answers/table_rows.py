@@ -170,10 +170,13 @@ def _describe_recordal(run: RunFacts, effect: EffectShown) -> Sentence:
         return case_clause("not-yet")
     if not effect.entered_on:
         return case_clause("refused" if run.get_step_or_entry_outcome(effect.act) == "refused" else "no")
+    lacks_recordal = effect.reason in REASONS_FOR_LACK_OF_RECORDAL
     if effect.route == "own":
         # An entry on another ledger is this office's own only once it has recognised it.
-        return case_clause("no" if effect.reason in REASONS_FOR_LACK_OF_RECORDAL else "yes")
-    return case_clause("recorded-at", office=run.names.office(effect.recorded_at))
+        return case_clause("no" if lacks_recordal else "yes")
+    return case_clause(
+        "recorded-only-at" if lacks_recordal else "recorded-at", office=run.names.office(effect.recorded_at)
+    )
 
 
 def format_short_date(day: date) -> Sentence:
@@ -218,7 +221,10 @@ def _describe_owners_of_record(run: RunFacts, right: Right, office: OfficeId, ow
     assignments = list_assignment_effects(run, right, office)
     if owners == "contested" and any(run.step_flaws.get(row.act) == "ledgers-differ" for row in assignments):
         return case_clause("copies-differ")
-    return describe_owners(run, right.title.list_owners(), right, office)
+    owners_of_record = right.title.list_owners()
+    if not isinstance(owners, str) and set(owners) == set(owners_of_record):
+        owners_of_record = owners  # in the same order
+    return describe_owners(run, owners_of_record, right, office)
 
 
 def _explain_open_title(run: RunFacts, right: Right, office: OfficeId, standing: str) -> ShortGround:
@@ -245,12 +251,15 @@ def _explain_open_title(run: RunFacts, right: Right, office: OfficeId, standing:
 
 def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners) -> ShortGround:
     """Give the ruling on the assignment that decides who owns the right."""
-    all_rows = list_assignment_effects(run, right, office)
+    foreign_ids = _find_assignments_of_other_divisions(run, right)
+    all_rows = [row for row in list_assignment_effects(run, right, office) if row.act not in foreign_ids]
     rows = [row for row in all_rows if effects.has_reportable_effect(run, row.act)]
     if not rows:
         if run.legal_state.list_owner_corrections(right.id):
             return ShortGround(case_clause("ground-corrected"))
-        return ShortGround(case_clause("ground-refused" if all_rows else "ground-never-assigned"))
+        if all_rows:
+            return ShortGround(case_clause("ground-refused"))
+        return ShortGround(case_clause("ground-remainder" if foreign_ids else "ground-never-assigned"))
 
     row = _find_deciding_assignment(run, rows, owners)
     if since := find_applicant_since(run, row):
@@ -260,6 +269,8 @@ def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners
 
     ground = explain_ruling(run, row)
     if _get_assignee(run, row) not in {party for party, _, _ in owners}:
+        if row.validity != "not-passed" and row.reason != "outranked":
+            return ShortGround()  # the title has returned by other means, which the notes give
         assignee = run.names.party(_get_assignee(run, row))
         key = "ground-unrecorded" if row.reason == "not-made-without-entry" else "ground-of-assignment"
         ground = ground._replace(text=case_clause(key, party=assignee, rule=ground.text))
@@ -270,6 +281,20 @@ def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners
     if not is_undone and owner_is_unverified(run, office, right.id) and "unverified" not in ground.caveats:
         return ground._replace(caveats=(*ground.caveats, "unverified"))
     return ground
+
+
+def _find_assignments_of_other_divisions(run: RunFacts, right: Right) -> set[str]:
+    """Find the assignments that split off another division, and those of the parent after this one had left it."""
+    step_ids = set()
+    for ledger in run.ledgers.values() or (run,):
+        has_left_parent = False
+        for act in ledger.ledger_legal_state.list_dealings_in_family(right.id):
+            is_own_origin = f"{right.id}/".startswith(f"{act.divided_right}/")
+            is_on_parent = act.reference in run.steps and run.steps[act.reference].right != right.id
+            if (act.divided_right and not is_own_origin) or (has_left_parent and is_on_parent):
+                step_ids.add(act.reference)
+            has_left_parent = has_left_parent or act.divided_right == right.id
+    return step_ids
 
 
 def _find_deciding_assignment(run: RunFacts, rows: Sequence[EffectShown], owners: Owners) -> EffectShown:

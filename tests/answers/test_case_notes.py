@@ -1,11 +1,12 @@
 """A legal answer is a table: each jurisdiction has its value, its ground, its citation and its caveats."""
 
+import random
 from datetime import date
 from io import StringIO
 from pathlib import Path
 
 import pytest
-from drawn_stories import played
+from drawn_stories import played, questions_on, story_of
 from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
 from wording import pattern, wording
 
@@ -76,6 +77,16 @@ def test_an_owner_in_law_stands_beside_the_owner_on_the_ledger_with_the_deciding
     assert rows["GB"].ground.en.startswith("title has passed")
 
 
+@pytest.mark.slow
+def test_a_partial_assignment_explains_only_the_division_that_it_split_off():
+    partial = {"assign": ASSIGNMENT["assign"] | {"part_of": [25]}}
+    facts = run_steps({"register": MARK | {"nice_classes": [9, 25]}}, YEAR, partial)
+    remainder, division = ask(facts, owner="nova").table.rows
+    assert (remainder.value.en, remainder.ground.en) == ("Ann", wording("case-note.ground-remainder"))
+    assert (division.value.en, division.ground.en) == ("Bob", wording("legal.declaratory"))
+    assert [row.scope.en for row in (remainder, division)] == ["class 9", "class 25"]
+
+
 def test_a_status_has_its_last_day_and_the_rule_on_the_term(assigned):
     row = index_rows(ask(assigned, status="nova"))["DE"]
     assert (row.value.en, [detail.en for detail in row.details]) == ("yes", ["until 2 Mar 2036"])
@@ -89,6 +100,7 @@ def test_only_the_verbose_answer_has_the_sentence(assigned):
     assert opening in render(format_explained_question(answered, verbose=1))
 
 
+@pytest.mark.slow
 def test_assumed_law_marks_only_the_jurisdiction_that_it_bears_on():
     facts = run_steps(FILING, EXTENSION, YEAR, ASSIGNMENT, assume={"JP": {"transfer.effect": "declaratory"}})
     rows = index_rows(ask(facts, legal_effect="sale"))
@@ -228,3 +240,23 @@ def test_a_forked_ledger_gives_no_single_owner_and_marks_other_values():
     (owner,) = ask(facts, owner="nova").table.rows
     assert (owner.value.en, owner.record.en) == (wording("case-note.contested"), wording("case-note.copies-differ"))
     assert "forked" in ask(facts, status="nova").table.rows[0].caveats
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(6))
+def test_on_a_drawn_story_the_rows_agree_with_the_value_and_have_a_ground(seed):
+    facts = RunFacts(played(story_of(seed)))
+    questions = questions_on(facts.scenario, random.Random(seed))
+    answers = [ask(facts, **slots) for slots in questions if slots.keys() & {"owner", "legal_effect", "status"}]
+    tabulated_answers = [answered for answered in answers if answered.table]
+    assert tabulated_answers
+
+    for answered in tabulated_answers:
+        assert max(map(count_columns, render(format_explained_question(answered)).splitlines())) <= 80
+        for row in answered.table.rows:
+            assert row.ground or answered.table.notes
+            if answered.kind == "owner":
+                owners = answered.value[row.right]["in_law"][row.office]
+                assert row.tone == "doubt" if isinstance(owners, str) else all(map(row.value.en.__contains__, owners))
+            elif answered.kind == "legal_effect":
+                assert (row.value.en == "yes") == (answered.value[row.office] == "in-effect")

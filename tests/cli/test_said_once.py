@@ -63,7 +63,8 @@ def read_file(folder, name):
 
 def test_without_ask_every_format_leads_with_the_subject_of_the_expectation(report):
     terminal, folder = report(EARLY_RENEWAL + REFUSED)
-    assert terminal.startswith(f"May an EU mark be renewed nine years early? {REFUSAL}")
+    assert REFUSAL not in terminal, "the terminal answers only a question"
+    terminal, folder = report(EARLY_RENEWAL + REFUSED, "-v")
     header = read_file(folder, "report.html").partition("</header>")[0]
     for text in (terminal, read_file(folder, "summary.md"), header):
         assert REFUSAL in text
@@ -108,7 +109,7 @@ def test_the_workbench_shows_statements_for_a_file_without_ask():
 def test_a_written_question_keeps_its_yes_with_the_grounds_below_it(report):
     terminal, folder = report(EARLY_RENEWAL + "ask: {status: nova}\n")
     because = wording("ask.label-because")
-    assert pattern("ask.verdict", verdict="yes", what=f"{IN_FORCE}. {because} {capitalize(RENEWAL)}").search(terminal)
+    assert terminal.index(wording("case-note.until", day="14 Jan 2036")) < terminal.index(capitalize(RENEWAL))
     markdown = read_file(folder, "summary.md")
     assert markdown.index(capitalize(because)) < markdown.index("| Time")
 
@@ -126,7 +127,7 @@ def test_a_vote_precedes_its_effect_and_is_no_cause_worth_stating(report):
     terminal, folder = report(ADMISSION)
     assert terminal.index(": adopted.") < terminal.index(wording("timeline.admit-office", office="KIPO"))
     assert "Governance" in terminal
-    assert wording("ask.label-but-for") not in terminal
+    assert wording("case-note.reruns") not in terminal
     (cause,) = json.loads(read_file(folder, "summary.json"))["answer"]["questions"][0]["but_for"]
     assert cause["finding"] == "decides"
 
@@ -134,8 +135,7 @@ def test_a_vote_precedes_its_effect_and_is_no_cause_worth_stating(report):
 def test_several_jurisdictions_make_a_list_that_no_footnote_repeats(report):
     terminal, folder = report("licence-record-matrix")
     item = as_sentence(wording("ask.full-where-not-created", offices="in Japan and Russia", subject=wording("ask.it")))
-    assert f"- {item}" in terminal
-    assert terminal.count("Japan and Russia") == 1
+    assert terminal.count("Japan, Russia") == 1
     assert f"- **{item}**" in read_file(folder, "summary.md")
     assert f"<li>{item}</li>" in read_file(folder, "report.html")
 
@@ -148,18 +148,19 @@ def test_several_jurisdictions_make_a_list_that_no_footnote_repeats(report):
 def test_a_ground_is_not_repeated_as_a_note_or_footnote(report, name, fact):
     terminal, _ = report(name)
     assert terminal.count(fact) == 1
-    assert " note " not in terminal
 
 
 def test_a_refusal_is_stated_once_among_several_statements(report):
-    terminal, _ = report("cn-pledged")
-    answer = terminal[: terminal.index(wording("timeline.copies", offices="CNIPA", count=1))]
+    terminal, folder = report("cn-pledged")
+    statements = json.loads(read_file(folder, "summary.json"))["answer"]["statements"]
+    answer = " ".join(text["en"] for statement in statements for text in (statement["answer"], *statement["because"]))
     refusal = wording("law-refusals.consent-missing", parties="Vesta")
-    assert answer.count(refusal) == 2, "of the licence and of the assignment"
+    assert answer.count(refusal) == terminal.count(refusal) == 2, "of the licence and of the assignment"
     accepted = wording("ask.holds-did-enter", office="CNIPA", act="the assignment")
     assert pattern("ask.on-occasion", occasion=wording("ask.occasion-again"), clause=accepted).search(answer)
     assert not pattern("law.consent-lacking").search(terminal)
 
 
 def test_a_statement_is_not_repeated_as_a_note(report):
-    assert report("us-royalty-after-expiry")[0].count("owes 4,000 USD") == 1
+    _, folder = report("us-royalty-after-expiry")
+    assert read_file(folder, "summary.md").count("owes 4,000 USD") == 1

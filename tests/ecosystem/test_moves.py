@@ -410,12 +410,12 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
 @pytest.mark.slow
 def test_every_report_of_a_single_move_says_that_rights_are_territorial(tmp_path):
     (tmp_path / "one.ipchain.yaml").write_text(text_of(MOVES), encoding="utf-8")
-    code, said = command("run", "one.ipchain.yaml", cwd=tmp_path)
+    code, said = command("run", "one.ipchain.yaml", "-v", cwd=tmp_path)
     files = [tmp_path / "runs" / "one-1" / name for name in (*REPORTS, "ledgers/east/report.html")]
 
     assert code == 0
     title = wording("answer.act-move", right="the trade mark")
-    assert said.splitlines()[1].startswith(wording("ask.holds-did-move", office="JPO", act=title))
+    assert wording("ask.holds-did-move", office="JPO", act=title) in said
     arrival = pattern("answer.move-arrived", sender="west", office="JPO", receiver="east")
     assert re.search(rf"\n  {wording('ask.label-because')} +.*{arrival.pattern}", said)
     for report in (said, *(file.read_text(encoding="utf-8") for file in files)):

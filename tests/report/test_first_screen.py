@@ -193,7 +193,7 @@ def printed(answer, *, grounds, causes, verbose=0):
     because = tuple(make_literal_clause(f"ground-{number}" + " word" * 39).localize() for number in range(grounds))
     said = (make_literal_clause(f"cause-{number}" + " word" * 39).localize() for number in range(causes))
     but_for = tuple(Cause(change="it", finding="decides", value="no", said=one) for one in said)
-    questions = (replace(answer.questions[0], because=because, but_for=but_for),)
+    questions = (replace(answer.questions[0], because=because, but_for=but_for, table=None),)
     made = replace(summary((), "holds"), answer=replace(answer, questions=questions))
     stream = io.StringIO()
     TerminalRenderer(stream, colour=False).print_blocks(
@@ -203,14 +203,13 @@ def printed(answer, *, grounds, causes, verbose=0):
 
 
 @pytest.mark.parametrize(("grounds", "causes"), [(1, 0), (5, 0), (5, 1), (5, 4)])
-def test_the_main_grounds_and_every_cause_stand_between_the_answer_and_the_timeline(answer, grounds, causes):
-    first, _, rest = printed(answer, grounds=grounds, causes=causes).partition("\n\n")
-    _, question, reply, ground, *_ = first.splitlines()
-    assert (question, reply) == ("Who owns NOVA on 13 January 2026?", "Birch owns NOVA, both on the ledger and in law.")
+def test_an_answer_without_a_table_has_its_sentence_its_main_grounds_and_every_cause(answer, grounds, causes):
+    _, _, below = printed(answer, grounds=grounds, causes=causes).partition("Who owns NOVA on 13 January 2026?\n")
+    reply, ground, *_ = below.splitlines()
+    assert reply == "  Birch owns NOVA, both on the ledger and in law."
     assert "ground-0" in ground
-    assert "ground-2" not in first + rest
-    assert all(f"cause-{number}" in first for number in range(causes))
-    assert "The run ends" in rest
+    assert "ground-2" not in below
+    assert all(f"cause-{number}" in below for number in range(causes))
 
 
 def test_verbose_unfolds_every_ground(answer):

@@ -103,6 +103,10 @@ def test_an_amendment_is_named_only_if_all_smaller_ones_are_known_to_fail(result
     assert Cell(cell.case, trials, None).category == category
 
 
+def test_a_forgery_is_said_only_to_appear_effective():
+    assert "would appear effective" in load_section("en", "harmonisation")["risk-forgery"]
+
+
 def test_every_office_on_file_has_its_territory():
     assert set(list_table_offices()) == set(load_section("en", "territories"))
 

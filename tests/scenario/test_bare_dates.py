@@ -285,9 +285,9 @@ def test_a_late_upgrade_is_described_once_and_without_a_count_of_zero(print_run)
 @pytest.mark.parametrize(
     ("day", "other_day", "result"),
     [
-        ("2026-03-20", "2026-05-01", "lapse on 1 April 2026"),
-        ("2026-05-01", "2026-03-20", "adopted on 20 March 2026"),
-        ("", "2026-05-01", "lapse on 1 April 2026"),
+        ("2026-03-20", "2026-05-01", "lapsed on 1 April 2026"),
+        ("2026-05-01", "2026-03-20", "yes, on 20 March 2026"),
+        ("", "2026-05-01", "lapsed on 1 April 2026"),
     ],
 )
 def test_a_what_if_gives_a_step_another_date_between_jumps(day, other_day, result, print_run):
