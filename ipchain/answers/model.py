@@ -9,6 +9,7 @@ from typing import Annotated, Any, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.vote_model import VoteCount
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
@@ -60,7 +61,12 @@ class LawQuestion(Struct, frozen=True, kw_only=True):
     is_open: Annotated[bool, Meta(description="true if the replies are examples, as for a period or an amount")]
 
 
-Caveat = Literal["assumed", "inferred", "unverified", "unmodelled"]
+Caveat = Literal["assumed", "date-assumed", "inferred", "unverified", "unmodelled", "forked"]
+"""What limits a value.
+
+`assumed` is about the law, and `date-assumed` about the day of a recordal. A `forked` value follows one of several
+copies of the ledger that disagree on the right.
+"""
 
 
 class JurisdictionAnswer(Struct, frozen=True, kw_only=True):
@@ -103,6 +109,7 @@ class JurisdictionTable(Struct, frozen=True, kw_only=True):
     rows: tuple[JurisdictionAnswer, ...]
     rivals: tuple[RivalAssignment, ...] = ()
     notes: Annotated[tuple[LocalizedText, ...], Meta(description="the main grounds that no row states")] = ()
+    is_law_assumed: Annotated[bool, Meta(description="the run assumes some law, even if no row is marked")] = False
 
 
 class QuestionReply(Struct, frozen=True):
@@ -127,6 +134,8 @@ class QuestionReply(Struct, frozen=True):
     few_samples: int = 0
     """The number of samples, if the value is a percentile of so few that it is their maximum."""
     not_bound: dict[str, list[str]] = {}
+    samples: int = 0
+    vote: VoteCount | None = None
     table: JurisdictionTable | None = None
 
 
@@ -250,6 +259,12 @@ class Asked(Struct, frozen=True, kw_only=True):
         tuple[LocalizedText, ...], Meta(description="an answer that differs between jurisdictions, as a list")
     ] = ()
     """The answer as one sentence for each group of jurisdictions; empty if it is the same for all."""
+    brief: Annotated[LocalizedText | None, Meta(description="the answer without its subject")] = None
+    """The answer without its subject, such as `Yes` or `1.2 s`; `None` in a run of a release before 0.6.0."""
+    samples: Annotated[int, Meta(description="of a percentile: its samples; otherwise 0")] = 0
+    """The number of samples behind a percentile; otherwise 0."""
+    vote: Annotated[VoteCount | None, Meta(description="of a question on a motion: ballots and rule")] = None
+    """The ballots on the motion that the question names, and the rule that applied to it; otherwise `None`."""
     table: Annotated[JurisdictionTable | None, Meta(description="of an owner, a status or a legal effect")] = None
     """The answer on an owner, a status or a legal effect by jurisdiction, each with its ground and citation."""
 

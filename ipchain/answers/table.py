@@ -14,6 +14,7 @@ from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.model import JurisdictionAnswer, JurisdictionTable, QuestionReply, RivalAssignment
 from ipchain.answers.owners_in_law import list_assignment_effects
 from ipchain.answers.rivals import list_rival_assignments
+from ipchain.answers.short_grounds import case_clause
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.scenario.sections.questions import Question
@@ -48,9 +49,17 @@ def tabulate_answer(run: RunFacts, question: Question, reply: QuestionReply) -> 
         return None
 
     rivals = tuple(_list_rivals(run, question, reply, table))
+    if all(row.ground for row in table.rows):
+        stated_grounds += filter(_is_ruling, reply.grounds)
     notes = _select_notes(question, reply, stated_grounds, rivals)
-    rows = tuple(_mark_assumptions(run, question, reply, table.rows))
-    return replace(table, rows=rows, rivals=rivals, notes=tuple(map(as_sentence, notes)))
+    rows = tuple(_mark_fork(run, row) for row in _mark_assumptions(run, question, reply, table.rows))
+    is_law_assumed = run.scenario.is_law_assumed
+    return replace(table, rows=rows, rivals=rivals, notes=tuple(map(as_sentence, notes)), is_law_assumed=is_law_assumed)
+
+
+def _is_ruling(ground: Sentence) -> bool:
+    """Return whether a ground explains the effect of an act at some offices."""
+    return any("effects" in clause.arguments for clause in iter_clauses(ground))
 
 
 def _list_rivals(
@@ -74,18 +83,22 @@ def _select_notes(
 ) -> list[Sentence]:
     """Select the main grounds among those that the table lacks, and every assumption that it does not name."""
     stated_keys = set(_KEYS_STATED_BY_ROWS)
+    if question.kind != "legal_effect":
+        stated_keys.add("fact-decides")
     if rivals:
         stated_keys |= _KEYS_STATED_BY_RIVALS
     if any(rival.is_receipt_assumed for rival in rivals):
         stated_keys.add("recordal-from-request")
 
     grounds = []
+    delayed_requests: set[object] = set()
     for ground in reply.grounds:
         clauses = list(iter_clauses(ground))
-        is_ruling = any("effects" in clause.arguments for clause in clauses)
         is_stated = ground in stated_grounds or any(clause.key in stated_keys for clause in clauses)
-        if not is_ruling and not is_stated:
+        requests = {clause.arguments["request"] for clause in clauses if "request" in clause.arguments}
+        if not is_stated and delayed_requests.isdisjoint(requests):
             grounds.append(ground)
+            delayed_requests |= requests
 
     main_positions = choose_main_grounds(question, replace(reply, grounds=tuple(grounds)))
     return [
@@ -99,12 +112,24 @@ def _mark_assumptions(
     run: RunFacts, question: Question, reply: QuestionReply, rows: Sequence[JurisdictionAnswer]
 ) -> Iterator[JurisdictionAnswer]:
     """Mark the rows on which an assumed fact of law bears, or an assumption on the days of a recordal."""
-    offices = {office for ground in reply.grounds for office in _list_assuming_offices(ground)}
-    if run.scenario.is_law_assumed:
-        offices.update(fact.office for fact in select_relevant_facts(run, question))
+    offices_with_assumed_day = {office for ground in reply.grounds for office in _list_assuming_offices(ground)}
+    assumed_facts = select_relevant_facts(run, question) if run.scenario.is_law_assumed else []
+    offices_with_assumed_law = {fact.office for fact in assumed_facts}
     for row in rows:
-        is_unmarked = row.office in offices and "assumed" not in row.caveats
-        yield replace(row, caveats=("assumed", *row.caveats)) if is_unmarked else row
+        caveats = row.caveats
+        if row.office in offices_with_assumed_day:
+            caveats = ("date-assumed", *caveats)
+        if row.office in offices_with_assumed_law and "assumed" not in caveats:
+            caveats = ("assumed", *caveats)
+        yield replace(row, caveats=caveats)
+
+
+def _mark_fork(run: RunFacts, row: JurisdictionAnswer) -> JurisdictionAnswer:
+    """Mark a value that follows one copy of a forked ledger, unless it says itself that it is contested."""
+    steps = run.list_steps_on(row.right.partition("/")[0])
+    is_forked = any(run.step_flaws.get(step.id) == "ledgers-differ" for step in steps)
+    is_contested = row.value == case_clause("contested").localize()
+    return replace(row, caveats=(*row.caveats, "forked")) if is_forked and not is_contested else row
 
 
 def _list_assuming_offices(ground: Sentence) -> list[object]:

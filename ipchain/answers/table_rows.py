@@ -24,6 +24,7 @@ from ipchain.answers.short_grounds import (
     explain_unknown_law,
 )
 from ipchain.answers.unverified import owner_is_unverified
+from ipchain.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights.legal_effect import FLAWS, INTERNATIONAL_BUREAU
@@ -169,9 +170,13 @@ def _describe_recordal(run: RunFacts, effect: EffectShown) -> Sentence:
         return case_clause("not-yet")
     if not effect.entered_on:
         return case_clause("refused" if run.get_step_or_entry_outcome(effect.act) == "refused" else "no")
-    if effect.recorded_at == effect.office:
-        return case_clause("yes")
-    return case_clause("recorded-at", office=run.names.office(effect.recorded_at))
+    lacks_recordal = effect.reason in REASONS_FOR_LACK_OF_RECORDAL
+    if effect.route == "own":
+        # An entry on another ledger is this office's own only once it has recognised it.
+        return case_clause("no" if lacks_recordal else "yes")
+    return case_clause(
+        "recorded-only-at" if lacks_recordal else "recorded-at", office=run.names.office(effect.recorded_at)
+    )
 
 
 def format_short_date(day: date) -> Sentence:
@@ -216,7 +221,10 @@ def _describe_owners_of_record(run: RunFacts, right: Right, office: OfficeId, ow
     assignments = list_assignment_effects(run, right, office)
     if owners == "contested" and any(run.step_flaws.get(row.act) == "ledgers-differ" for row in assignments):
         return case_clause("copies-differ")
-    return describe_owners(run, right.title.list_owners(), right, office)
+    owners_of_record = right.title.list_owners()
+    if not isinstance(owners, str) and set(owners) == set(owners_of_record):
+        owners_of_record = owners  # in the same order
+    return describe_owners(run, owners_of_record, right, office)
 
 
 def _explain_open_title(run: RunFacts, right: Right, office: OfficeId, standing: str) -> ShortGround:
@@ -243,12 +251,15 @@ def _explain_open_title(run: RunFacts, right: Right, office: OfficeId, standing:
 
 def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners) -> ShortGround:
     """Give the ruling on the assignment that decides who owns the right."""
-    all_rows = list_assignment_effects(run, right, office)
+    foreign_ids = _find_assignments_of_other_divisions(run, right)
+    all_rows = [row for row in list_assignment_effects(run, right, office) if row.act not in foreign_ids]
     rows = [row for row in all_rows if effects.has_reportable_effect(run, row.act)]
     if not rows:
         if run.legal_state.list_owner_corrections(right.id):
             return ShortGround(case_clause("ground-corrected"))
-        return ShortGround(case_clause("ground-refused" if all_rows else "ground-never-assigned"))
+        if all_rows:
+            return ShortGround(case_clause("ground-refused"))
+        return ShortGround(case_clause("ground-remainder" if foreign_ids else "ground-never-assigned"))
 
     row = _find_deciding_assignment(run, rows, owners)
     if since := find_applicant_since(run, row):
@@ -258,15 +269,32 @@ def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners
 
     ground = explain_ruling(run, row)
     if _get_assignee(run, row) not in {party for party, _, _ in owners}:
+        if row.validity != "not-passed" and row.reason != "outranked":
+            return ShortGround()  # the title has returned by other means, which the notes give
         assignee = run.names.party(_get_assignee(run, row))
         key = "ground-unrecorded" if row.reason == "not-made-without-entry" else "ground-of-assignment"
         ground = ground._replace(text=case_clause(key, party=assignee, rule=ground.text))
     elif row.has_effect != "yes":
         key = "ground-passed-unrecorded" if row.reason == "not-against-others-without-entry" else "ground-passed"
         ground = ground._replace(text=case_clause(key, rule=ground.text))
-    if owner_is_unverified(run, office, right.id) and "unverified" not in ground.caveats:
+    is_undone = effects.is_assignment_undone(run, run.steps[row.act])
+    if not is_undone and owner_is_unverified(run, office, right.id) and "unverified" not in ground.caveats:
         return ground._replace(caveats=(*ground.caveats, "unverified"))
     return ground
+
+
+def _find_assignments_of_other_divisions(run: RunFacts, right: Right) -> set[str]:
+    """Find the assignments that split off another division, and those of the parent after this one had left it."""
+    step_ids = set()
+    for ledger in run.ledgers.values() or (run,):
+        has_left_parent = False
+        for act in ledger.ledger_legal_state.list_dealings_in_family(right.id):
+            is_own_origin = f"{right.id}/".startswith(f"{act.divided_right}/")
+            is_on_parent = act.reference in run.steps and run.steps[act.reference].right != right.id
+            if (act.divided_right and not is_own_origin) or (has_left_parent and is_on_parent):
+                step_ids.add(act.reference)
+            has_left_parent = has_left_parent or act.divided_right == right.id
+    return step_ids
 
 
 def _find_deciding_assignment(run: RunFacts, rows: Sequence[EffectShown], owners: Owners) -> EffectShown:
@@ -294,12 +322,14 @@ def _get_assignee(run: RunFacts, row: EffectShown) -> str:
 
 
 def list_status_rows(run: RunFacts, question: Question, reply: QuestionReply) -> Iterator[JurisdictionAnswer]:
-    """Yield for each office whether the right is in force there. Each division has a row of its own."""
+    """Yield for each office whether the right is in force there. Divisions have rows only if their status differs."""
     parts_by_office = on_rights.group_parts_by_office(run, question.right)
     for office, status in reply.value.items():
         parts = parts_by_office.get(office) or on_rights.group_parts_by_office(run, question.right, office).get(office)
         if parts and (status["is"] != "unknown" or status["classes"]):
-            yield from (_build_status_row(run, right, part, is_divided=len(parts) > 1) for right, part in parts)
+            is_divided = len({on_rights.describe_part_status(run, right, part)[1] for right, part in parts}) > 1
+            for right, part in parts if is_divided else parts[:1]:
+                yield _build_status_row(run, right, part, is_divided=is_divided)
         elif status["is"] == "unknown":
             limit = scope.find_limits(run, question).get(office)
             missing_facts = tuple(fact for fact in reply.missing_facts if fact[0] == office)
@@ -315,6 +345,9 @@ def _build_status_row(run: RunFacts, right: Right, part: RegisterPart, *, is_div
     value, *details = split_answer(answer)
     if answer.key == "only-classes":
         value, *details = split_answer(on_rights.decide_in_force(run, right, part)[2])
+    if status["is"] == "yes" and status["day"]:
+        value = case_clause("yes")
+        details.insert(0, case_clause("until", day=format_short_date(date.fromisoformat(status["day"]))))
     if part.office == EPO and status["is"] == "yes":
         details.append(scope.scope_clause("national-upkeep"))
 
