@@ -98,7 +98,8 @@ def test_every_report_of_a_failed_run_names_the_check_before_any_answer(tmp_path
     for element in ("failure", "system-out"):
         assert build.junit.find(f".//{element}").text.startswith(failure)
     assert failure in build.job_summary.replace("\\", "").partition(answer)[0]
-    assert build.terminal.splitlines()[1].split()[:4] == ["FAILED", "quick", "commit_latency.max", "measured"]
+    assert "\n  FAILED     quick · commit_latency.max " in build.terminal
+    assert answer not in build.terminal
 
 
 @pytest.mark.slow

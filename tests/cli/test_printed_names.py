@@ -153,7 +153,7 @@ def test_no_result_shows_an_id(tmp_path, text, language):
 def test_python_shows_no_id(tmp_path):
     write(tmp_path, story=FORK + "expect: [{limit: {metric: time_to_final, below: 1 ms}}]\n")
     result = ipchain.run(tmp_path / "story.ipchain.yaml")
-    with pytest.raises(AssertionError, match=r"check-1 does not hold: commit_latency\.p95 measured") as failure:
+    with pytest.raises(AssertionError, match=r"check-1 does not hold: commit_latency\.p95: expected") as failure:
         result.assert_holds()
     assert "FAILED" in repr(result)
     assert "failed (should)  agreement" in str(failure.value)
@@ -166,8 +166,10 @@ def test_python_shows_no_id(tmp_path):
 @pytest.mark.slow
 def test_the_line_after_failed_names_the_metric(tmp_path):
     output = run(tmp_path, LIMITS).out
-    assert "check-1 does not hold: commit_latency.p95 measured " in output
-    assert "check-2 does not hold: committed_entries measured " in output
+    assert re.findall(r"(?m)^  FAILED +(\S+) +story.ipchain.yaml:", output) == [
+        "commit_latency.p95",
+        "committed_entries",
+    ]
     assert "HOLDS" not in output
 
 
@@ -180,8 +182,8 @@ def test_a_failed_outcome_is_observed_in_chinese(tmp_path):
         "expect: [{outcome: {step: filing, is: refused}}]\n"
     )
     output = run(tmp_path, text.replace("offices: 4", "offices: [EM, JP, US]"), "--lang", "zh").out
-    outcome = pattern("observed.observed:outcome", "zh", word=wording("word-outcome.final", "zh"))
-    assert pattern("summaries.does-not-hold", "zh", check="check-1", observed=outcome).search(output)
+    outcome = pattern("check-observed.observed:outcome", "zh", word=wording("word-outcome.final", "zh"))
+    assert outcome.search(output)
     assert "confirmed after" not in output
 
 
@@ -194,6 +196,7 @@ def test_a_summary_stores_ids_and_ends_with_terms_and_one_without_terms_is_shown
     assert (terms["same-ledger"], terms["one-owner"], terms["check-1"]) == ("agreement", "one-owner", "")
 
     for row in (*summary["metrics"], *summary["checks"]):
+        row.pop("values", None)
         row.pop("outcome", None)
         assert row.popitem()[0] == "term"
         row.pop("failure", None)
@@ -218,8 +221,8 @@ def test_what_the_author_named_is_not_translated_or_confused_with_a_built_in(tmp
     rows = {(name, verdict) for verdict, name in re.findall(r"(?m)^  (HOLDS|FAILED) +(\S+)", output)}
     assert {("agreement", "FAILED"), ("nothing-lost", "FAILED"), ("authenticity", "FAILED")} <= rows
     assert {("same-ledger", "HOLDS"), ("durability", "HOLDS"), ("signed-by-its-office", "HOLDS")} <= rows
-    assert "weakest_link.mean measured 3" in output
-    assert "time_to_final.p95 measured" in output
+    assert re.search(r"· weakest_link\.mean .*\n.*\n +observed +3\n", output)
+    assert "· time_to_final.p95 " in output
 
     terms = [metric["term"] for metric in read_summary(tmp_path)["metrics"]]
     assert len(terms) == len(set(terms))

@@ -52,10 +52,9 @@ def test_0_everything_holds(here):
 def test_1_something_does_not_hold(here):
     said = ipchain("run", "broken.ipchain.yaml", cwd=here)
     assert said.code == 1, said
-    opening, line = (line for line in said.out.splitlines() if "too-fast" in line)
-    assert opening == said.out.splitlines()[2]
+    (line,) = (line for line in said.out.splitlines() if "too-fast" in line)
     assert line.startswith("  FAILED")
-    assert line.endswith(f"line {LINE}")
+    assert line.endswith(f"broken.ipchain.yaml:{LINE}")
     assert "FAILED          " + wording("answer.expected-not", counts="1 of 2 expectations hold") in said.out
 
 
@@ -71,7 +70,7 @@ def test_2_a_wrong_scenario_runs_nothing(here):
 def test_3_a_must_was_not_tested(here):
     said = ipchain("run", "untested.ipchain.yaml", cwd=here)
     assert said.code == 3, said
-    assert "NOT TESTED  no-certificates" in said.out
+    assert "NOT TESTED no-certificates" in said.out
 
 
 def test_4_a_disk_problem_is_found_before_anything_runs(here):

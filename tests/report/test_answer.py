@@ -33,7 +33,7 @@ from ipchain.report.markdown import format_run_markdown, format_runs_markdown, l
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.report.terminal.batch import format_run_in_batch
+from ipchain.report.terminal.batch import build_run_row, conclude_batch
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_conclusion, format_single_run
 from ipchain.scenario.completing.questions import list_questions
@@ -111,13 +111,8 @@ def shown(result, language="en"):
     return PrintableRun(summary, Path("runs/story-1"), "new", "ipchain run story", 1, language)
 
 
-def terminal(*runs):
-    lines = (
-        format_single_run(runs[0], verbose=0)
-        if len(runs) == 1
-        else (x for r in runs for x in format_run_in_batch(r, verbose=0))
-    )
-    return spoken([*lines, *format_conclusion(runs, "holds", 0)]).splitlines()
+def terminal(run):
+    return spoken([*format_single_run(run, verbose=0), *format_conclusion(run, 0)]).splitlines()
 
 
 # ---- shipped scenarios ---------------------------------------------------------------------------
@@ -281,7 +276,7 @@ def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
     lines = terminal(one)
     assert lines[1].startswith(split)
     assert lines[-1] == wording("run-summary.repeated-failure", failure=split)
-    several = terminal(one, shown(played(FILED)))
+    several = spoken(conclude_batch([build_run_row(one), build_run_row(shown(played(FILED)))], 0, "en")).splitlines()
     assert says(several[-1], "runs-split", count=1)
     markdown = format_run_markdown(one.summary, "x")
     assert not [line for line in (*lines, several[-2], *markdown.split("##")[0].splitlines()) if "HOLDS" in line]

@@ -121,12 +121,13 @@ def test_a_failed_limit_takes_the_headline_the_tab_and_its_tile_and_the_answer_f
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
-def test_any_other_failed_check_gives_its_requirement_and_what_was_observed(language):
+def test_any_other_failed_check_gives_its_subject_and_its_values(language):
     data = run_sale(WRONG_OWNER)
     (check,) = data.must_hold.expectations
     page = read_page(data, language)
-    assert read_class(page, "headline")[0].endswith(check.required.in_language(language))
-    assert check.observed.in_language(language) in read_class(page, "explanation")[0]
+    assert read_class(page, "headline")[0].endswith(check.values.subject.in_language(language))
+    explanation = read_class(page, "explanation")[0]
+    assert re.search(f"Ann.*{check.values.observed.in_language(language)}", explanation)
 
 
 def test_a_failed_optional_check_leaves_the_headline_to_the_answer():

@@ -130,7 +130,7 @@ def test_what_holds_passes_and_what_does_not_or_was_not_tested_fails(tests, pyte
     assert broken[0].startswith("too-fast-1 does not hold: commit_latency.")
     assert cases["broken[seed=5]"].find("failure").get("message").startswith("too-fast-1 does not hold")
     assert "FAILED untested.ipchain.yaml::untested[seed=5] - no-sale was not tested" in said
-    assert broken[2].strip() == "failed  too-fast-1"
+    assert broken[2].strip() == "failed  too-fast-1 · commit_latency.max"
     assert "broken.ipchain.yaml:15 > - {id: too-fast-1" in "\n".join(broken)
     assert broken[-1] == "Reproduce: ipchain run broken.ipchain.yaml --seed 5"
     assert "not tested  no-sale" in cases["untested[seed=5]"].find("failure").text
