@@ -25,7 +25,6 @@ from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import Summary
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.scenario.completing.questions import list_questions
-from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
@@ -183,17 +182,10 @@ def run_and_save(
         saved.diagram,
         saved.data,
         saved.ledger_data,
-        _name_scenario_file(scenario),
+        scenario.path,
     )
     exit_code = Exit.INTERRUPTED if is_interrupted else find_run_exit_code(saved.summary)
     return FinishedRun(planned, display_data, exit_code)
-
-
-def _name_scenario_file(scenario: Scenario) -> str:
-    """Name the file for `file:line`. A scenario that ships with ipchain has its file's name, not its long path."""
-    path = Path(scenario.path)
-    is_shipped = path.is_relative_to(str(find_shipped_folder("scenarios")))
-    return path.name if is_shipped else scenario.path
 
 
 def find_run_exit_code(summary: Summary) -> Exit:

@@ -22,7 +22,7 @@ def test_a_folder_has_a_row_for_each_run_and_comparison_then_the_failures(tmp_pa
     ]
     assert untested[1].startswith("  NOT TESTED no-certificates")
     assert re.fullmatch(r"  FAILED +too-fast .* broken.ipchain.yaml:\d+", broken[1])
-    assert (result.code, re.findall(r"\d+", tally[0])) == (1, ["1", "4", "3", "1", "1", "2", "1"])
+    assert (result.code, re.findall(r"\d+", tally[0])) == (1, ["1", "4", "1", "2", "1"])
     assert ipchain(*broken[-1].split()[2:], cwd=tmp_path).code == 1
 
     quiet = ipchain("run", ".", "--jobs", "1", "-q", cwd=tmp_path).out

@@ -5,6 +5,7 @@ import re
 from pathlib import Path
 
 import pytest
+from msgspec.structs import replace
 from results import EVERY_KIND, check, summary
 
 from ipchain.checkers.verdict import CheckValues
@@ -61,6 +62,11 @@ def test_an_untested_check_says_what_it_needs_and_keeps_the_id_of_its_author():
         "             observed  556",
         "             try       more load",
     ]
+
+
+def test_an_expectation_from_an_override_does_not_point_into_the_file():
+    origin = replace(summary().made_from, overrides=("expect=[agreement]",))
+    assert render_checks(check("check-1", "does-not-hold", line=1), made_from=origin)[0].endswith(" --set:1")
 
 
 def test_passing_and_idle_checks_appear_only_if_verbose():

@@ -213,15 +213,11 @@ def conclude_batch(rows: Sequence[BatchRow], exit_code: int, language: Language)
 
 
 def _count_verdicts(rows: Sequence[BatchRow], label: str) -> Sentence:
-    comparison_count = sum(row.is_comparison for row in rows)
-    run_count = len(rows) - comparison_count
-    facts = {"count": sum(row.label == label for row in rows), "total": len(rows)}
-    if run_count and comparison_count:
-        tally = LABELS("scenarios", runs=run_count, comparisons=comparison_count, **facts)
-    else:
-        tally = LABELS("runs" if run_count else "comparisons", **facts)
+    kinds = {"comparisons" if row.is_comparison else "runs" for row in rows}
+    count = sum(row.label == label for row in rows)
+    tally = LABELS(kinds.pop() if len(kinds) == 1 else "results", count=count, total=len(rows))
     if label == VERDICT_LABELS["holds"]:
-        tally = LABELS("all-hold", tally=tally, count=facts["count"])
+        tally = LABELS("all-hold", tally=tally, count=count)
 
     other_labels = sorted((row.label for row in rows if row.label != label), key=_WORST_FIRST.index)
     counts = Counter(_VERDICT_BY_LABEL.get(other_label, "failed-ledger") for other_label in other_labels)

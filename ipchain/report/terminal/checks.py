@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from ipchain.diagram.model import Diagram
+from ipchain.problems import OVERRIDE_SOURCE
 from ipchain.report.check_values import LABELS, LabelledValue, label_values
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, SpreadLine, StyledText
 from ipchain.report.document.terminal import BLANK, Tone, count_columns
@@ -52,7 +53,7 @@ def format_run_checks(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     side_effects = [] if verbose else _find_side_effects(checks, strict=strict)
     for check in checks:
         if check not in side_effects:
-            yield from format_check(check, run.scenario_file, run.language, verbose=verbose, strict=strict)
+            yield from format_check(check, _find_source(check, run), run.language, verbose=verbose, strict=strict)
     if side_effects:
         names = LABELS("remarks", remarks=tuple(check.printed_name for check in side_effects)).text(run.language)
         location = _format_location(side_effects[0], "", run.language, strict=strict)
@@ -85,6 +86,12 @@ def format_values(values: Iterable[LabelledValue], tone: Tone = "") -> Iterator[
         padding = " " * (_LABEL_WIDTH - count_columns(label))
         styled_label = StyledText(f"{_VALUE_INDENT}{label}{padding}", "faint")
         yield HangingLine(styled_label, StyledText(text, tone if field == "observed" else ""))
+
+
+def _find_source(check: Judged, run: PrintableRun) -> str:
+    """Find what the check's line refers to. An expectation that an override wrote is on that override's only line."""
+    is_overridden = any(override.startswith(("expect", "steps")) for override in run.summary.made_from.overrides)
+    return OVERRIDE_SOURCE if is_overridden and check.line == 1 else run.scenario_file
 
 
 def _find_side_effects(checks: Sequence[Judged], *, strict: bool) -> list[Judged]:
