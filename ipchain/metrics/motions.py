@@ -13,7 +13,7 @@ from datetime import date
 from fractions import Fraction
 from functools import partial
 from math import lcm
-from typing import Final
+from typing import Final, NamedTuple
 
 from msgspec import Struct, field
 
@@ -62,6 +62,9 @@ class Motion(Struct):
     ledger_wait_us: Micros = 0
     """The ledger time from its opening to its decision."""
     has_seen_jump: bool = False
+    name: str = ""
+    ballot_requests: list[Requested] = field(default_factory=list)
+    """Every ballot that was submitted, in order, whether or not it was accepted."""
 
     @property
     def participation(self) -> Fraction:
@@ -93,7 +96,9 @@ class MotionTracker:
         """Note that a motion was requested, or made progress at an office."""
         if type(event) is Requested:
             if event.verb == "propose":
-                self._by_name[event.request] = Motion(event.office, event.due)
+                self._by_name[event.request] = Motion(event.office, event.due, name=event.request)
+            elif event.verb == "vote" and event.right in self._by_name:
+                self._by_name[event.right].ballot_requests.append(event)
         elif type(event) is StepDecided:
             if event.step in self._by_name and event.outcome == "refused":
                 self._by_name[event.step].is_refused = True
@@ -223,30 +228,42 @@ def build_voting_records(motions: Iterable[Motion]) -> dict[OfficeId, OfficeVoti
 
 
 def measure_losing_share(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> Reading:
-    """Measure the share of each office's yes and no ballots that lost. The statistic is over the offices.
-
-    Its range allows each office to win or to lose all motions that are still open.
-    """
+    """Measure the share of each office's accepted yes and no ballots that lost. The statistic is over the offices."""
     selected = [motion for motion in motions if sample_filter.covers(motion.due_at)]
-    open_count = sum(not motion.outcome for motion in selected)
-    records_by_office = {office: OfficeVotingRecord() for motion in selected for office in motion.votes_by_office}
-    records_by_office |= build_voting_records(selected)
-    records = [record for office, record in records_by_office.items() if sample_filter.office in {None, office}]
-    ballot_count = sum(record.sided for record in records)
-    if not ballot_count:
+    shares = {office: OfficeShare(0, 0) for motion in selected for office in motion.votes_by_office}
+    for office, record in build_voting_records(selected).items():
+        shares[office] = OfficeShare(record.lost, record.sided)
+    return read_office_shares(stat, shares, sum(not motion.outcome for motion in selected), sample_filter.office)
+
+
+class OfficeShare(NamedTuple):
+    """An office's share of the closed motions, such as those that it lost: `part` out of `total`."""
+
+    part: int
+    total: int
+
+
+def read_office_shares(
+    stat: str, share_by_office: Mapping[OfficeId, OfficeShare], open_count: int, only_office: OfficeId | None
+) -> Reading:
+    """Take a statistic over the offices' shares. Its range allows each office to win or to lose all open motions."""
+    shares = [share for office, share in share_by_office.items() if only_office in {None, office}]
+    sample_count = sum(share.total for share in shares)
+    if not sample_count:
         return Reading(None, 0, open_count)
 
-    value = _summarise_shares(stat, [Fraction(record.lost, record.sided) for record in records if record.sided])
+    value = summarise_shares(stat, [Fraction(share.part, share.total) for share in shares if share.total])
     if not open_count:
-        return Reading(value, ballot_count)
+        return Reading(value, sample_count)
     lowest, highest = (
-        _summarise_shares(stat, [Fraction(record.lost + losses, record.sided + open_count) for record in records])
-        for losses in (0, open_count)
+        summarise_shares(stat, [Fraction(share.part + added, share.total + open_count) for share in shares])
+        for added in (0, open_count)
     )
-    return Reading(value, ballot_count, open_count, (lowest, highest))
+    return Reading(value, sample_count, open_count, (lowest, highest))
 
 
-def _summarise_shares(stat: str, shares: Sequence[Fraction]) -> Fraction:
+def summarise_shares(stat: str, shares: Sequence[Fraction]) -> Fraction:
+    """Take the maximum, the minimum, or else the mean of at least one share."""
     if stat == "max":
         return max(shares)
     if stat == "min":

@@ -62,7 +62,7 @@ class SignFlip:
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """One cell against the baseline in one metric. `test` is None if there are no pairs."""
+    """One cell against the baseline in one metric. `test` is None if there are no pairs, or the metric is exact."""
 
     pairs: Pairs
     difference: Estimate

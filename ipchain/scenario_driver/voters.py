@@ -1,7 +1,6 @@
 """Simulate governance under load: propose a series of motions, and submit the ballots of the offices' voters.
 
-Each office and each bloc has a random stream of its own for each motion, and always draws the same numbers from it. So
-all cells of a comparison see the same motions, and an office that votes at one turnout votes at every higher one.
+`ipchain.scenario.voter_draws` makes the random draws.
 An office that is down or cut off votes when it learns of a motion, if that is still open.
 """
 
@@ -18,6 +17,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.sections.voters import LOAD_MOTION_PREFIX, RANDOM_VOTER_MODEL, Voting
+from ipchain.scenario.voter_draws import BlocPosition, VoterDraws, draw_stance
 from ipchain.scenario_driver.distributions import TABLE_UNIT, compute_exponential_quantile
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load import LOAD_MODELS, LoadContext, Submit
@@ -82,26 +82,12 @@ def drawn_vote(motion: VoterContext) -> Vote | None:
     Args:
         motion: The motion and the office's probabilities.
     """
-    # All four are always drawn, so that changing one probability leaves the other draws as they are.
-    takes_part = _draw_bool(motion.turnout, motion.random)
-    abstains = _draw_bool(motion.abstain, motion.random)
-    follows_bloc = _draw_bool(motion.cohesion, motion.random)
-    supports = _draw_bool(motion.support, motion.random)
-    if not takes_part:
+    bloc = BlocPosition(motion.bloc, motion.line, motion.cohesion)
+    stance = draw_stance(motion.random, bloc, turnout=motion.turnout, abstain=motion.abstain, support=motion.support)
+    if not stance.takes_part:
         return None
-
-    if abstains:
-        choice = "abstain"
-    elif motion.line and follows_bloc:
-        choice = motion.line
-    else:
-        choice = "yes" if supports else "no"
+    choice = "abstain" if stance.abstains else stance.preference
     return Vote(choice, motion.delay_us * compute_exponential_quantile(motion.random.one16()) // TABLE_UNIT)
-
-
-def _draw_bool(probability: Fraction, stream: RandomStream) -> bool:
-    """Return True with this probability. It always takes exactly one draw, even for 0 or 1."""
-    return stream.one32() * probability.denominator < probability.numerator << 32
 
 
 class Voters:
@@ -111,7 +97,7 @@ class Voters:
         self._world = world
         self._voting = voting
         self._submit = submit
-        self._blocs = {office: name for name, bloc in voting.blocs.items() for office in bloc.offices}
+        self._draws = VoterDraws(voting, world.scenario.seed)
         plugins = {voter.model: world.scenario.plugin(voter.model) for voter in voting.voters.values()}
         self._models: dict[str, VoterModel] = {name: plugin.code() for name, plugin in plugins.items() if plugin}
         self._models[RANDOM_VOTER_MODEL] = drawn_vote
@@ -154,23 +140,15 @@ class Voters:
 
     def _cast(self, office: OfficeId, ballot: Ballot, due: Micros, now: Micros) -> None:
         reference = f"{ballot.motion}/{office}"
-        self._world.record(now, Requested(reference, False, office, "vote", ballot.motion, due))
+        choice = "" if self._voting.voters[office].model == RANDOM_VOTER_MODEL else ballot.choice
+        self._world.record(now, Requested(reference, False, office, "vote", ballot.motion, due, choice=choice))
         self._submit(now, office, reference, ballot)
 
     def _ask_voter(self, opened: MotionOpened) -> Vote | None:
         """Ask the office's voter model for its vote, or None. Raises PluginError for an invalid answer."""
         office = opened.office
-        seed = self._world.scenario.seed
         voter = self._voting.voters[office]
-
-        bloc_name = self._blocs.get(office, "")
-        bloc_choice = ""
-        cohesion = Fraction(0)
-        if bloc := self._voting.blocs.get(bloc_name):
-            bloc_supports = _draw_bool(bloc.support, RandomStream(seed, f"bloc:{opened.motion}:{bloc_name}"))
-            bloc_choice = "yes" if bloc_supports else "no"
-            cohesion = bloc.cohesion
-
+        bloc = self._draws.draw_bloc_position(opened.motion, office)
         context = VoterContext(
             office=office,
             number=int(opened.motion.removeprefix(LOAD_MOTION_PREFIX)),
@@ -180,10 +158,10 @@ class Voters:
             delay_us=voter.delay_us,
             support=voter.support,
             abstain=voter.abstain,
-            bloc=bloc_name,
-            line=bloc_choice,
-            cohesion=cohesion,
-            random=RandomStream(seed, f"voter:{opened.motion}:{office}"),
+            bloc=bloc.name,
+            line=bloc.line,
+            cohesion=bloc.cohesion,
+            random=self._draws.open_stream(opened.motion, office),
         )
         model = self._models[voter.model]
         answer = call_plugin(voter.model, model, context)

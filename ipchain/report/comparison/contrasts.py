@@ -19,6 +19,7 @@ from fractions import Fraction
 from typing import Final, Literal
 
 from ipchain.metrics.paired_difference import adjust_by_holm, compute_min_adjusted_p, count_pairs_needed
+from ipchain.metrics.statistics import Why
 from ipchain.report.comparison.leading import get_leading_estimate
 from ipchain.report.comparison.summary import (
     ComparisonSummary,
@@ -143,7 +144,8 @@ def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
 
     groups: dict[_ContrastKey, dict[str, list[_TestedDifference]]] = {}
     for index, (key, metric_name, difference) in enumerate(differences):
-        is_significant = adjusted_p_values.get(str(index), 1) <= significance_level
+        is_exact = difference.mean.no_interval == Why.EXACT.value  # it needs no test
+        is_significant = is_exact or adjusted_p_values.get(str(index), 1) <= significance_level
         groups.setdefault(key, {}).setdefault(metric_name, []).append((difference, is_significant))
 
     metrics = select_reported_metrics(summary)

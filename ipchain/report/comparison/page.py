@@ -20,6 +20,7 @@ from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, describe_student_t, find_interval_methods
 from ipchain.report.comparison.page_curves import draw_curves, select_drawn_cells
 from ipchain.report.comparison.page_header import build_header
+from ipchain.report.comparison.page_offices import draw_office_charts
 from ipchain.report.comparison.page_tables import build_page_tables, is_narrowed
 from ipchain.report.comparison.qualifications import describe_few_samples
 from ipchain.report.comparison.questions import answer_question_over_runs
@@ -65,10 +66,11 @@ def build_comparison_sheet(page_data: ComparisonPageData, language: Language) ->
     header, remarks = build_header(page_data, answer, words)
     tables = build_page_tables(page_data, words)
     curves = tuple(draw_curves(page_data, words))
+    plots = page_figures.draw_plots(page_data, words, is_beside_curves=bool(curves))
     sheet = SheetPage(
         header=header,
         remarks=remarks,
-        tables=(*tables.first, *curves, *page_figures.draw_plots(page_data, words, is_beside_curves=bool(curves))),
+        tables=(*tables.first, *curves, *plots, *draw_office_charts(summary, words)),
         folded_tables=[tables.full] if tables.full else [],
         footer=words.say("comparison.made-by", version=origin.ipchain),
         print_header=f"{origin.scenario} · {summary.runs_sha256[:16]}",

@@ -73,6 +73,7 @@ from ipchain.vocabulary import to_name
 _NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
     Why.TOO_FEW.value: "comparison.why-too-few",
     Why.ALL_EQUAL.value: "comparison.why-all-equal",
+    Why.EXACT.value: "comparison.why-exact",
     Why.FEW_DIFFER.value: "comparison.why-few-differ",
     Why.BEYOND_RESAMPLES.value: "comparison.why-beyond",
     Why.TOO_SKEWED.value: "comparison.why-skewed",
@@ -145,7 +146,7 @@ def _find_plotted_metric(name: str, summary: ComparisonSummary, words: Localizer
     """Find a metric that is compared, or else one that is only asked for, which has no intervals."""
     for metric in summary.figures:
         if metric.name == name:
-            values = _collect_leading_estimates(metric)
+            values = collect_leading_estimates(metric)
             return _PlottedMetric(name_compared_metric(metric, words), metric.unit, metric.leading, values)
 
     for question in summary.questions:
@@ -192,7 +193,7 @@ def _describe_median_points(axes: Sequence[tuple[str, Estimator]], words: Locali
     return words.sentences(describe_estimators(axes, words), words.say("comparison.thin-lines"))
 
 
-def _collect_leading_estimates(metric: FigureTold) -> dict[str, ValueWithInterval]:
+def collect_leading_estimates(metric: FigureTold) -> dict[str, ValueWithInterval]:
     """Collect the leading estimate of each cell that has one."""
     estimates = {}
     for estimate in metric.cells:

@@ -1,0 +1,99 @@
+"""Draws the charts by office of a comparison: a metric that is compared at several offices, across the variants.
+
+The variants of the longest axis stand side by side, and each office is a series. Each combination of the other axes
+gets a chart of its own.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
+from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
+from ipchain.report.comparison.page_figures import build_cell_display_names, collect_leading_estimates
+from ipchain.report.comparison.summary import AxisTold, CellTold, ComparisonSummary, FigureTold
+from ipchain.report.comparison.variants import VariantNamer
+from ipchain.report.comparison.wording import find_printed_stat, format_metric_title
+from ipchain.report.document.blocks import ChartBlock
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.reading.translation import translate_setting
+from ipchain.vocabulary import to_name
+
+_MAX_CHARTS_PER_METRIC: Final = 4
+"""A metric that would need more gets none, because a selection would mislead. The tables have all values."""
+
+_Series = Mapping[str, Sequence[ScatterPoint]]
+"""The points of each office."""
+
+
+def draw_office_charts(summary: ComparisonSummary, words: Localizer) -> Iterator[ChartBlock]:
+    """Draw each metric that is compared at two offices or more."""
+    axis = max(summary.axes, key=lambda candidate: len(candidate.variants), default=None)
+    if axis is None or len(axis.variants) < 2:
+        return
+
+    scope_by_cell = build_cell_display_names(summary, words, without=axis.key)
+    cells_by_scope: dict[str, list[CellTold]] = {}
+    for cell in summary.cells:
+        cells_by_scope.setdefault(scope_by_cell[cell.name], []).append(cell)
+
+    chart_count = 0
+    for metrics in _group_by_metric(summary.figures):
+        series_by_scope = {scope: _collect_series(metrics, cells, axis) for scope, cells in cells_by_scope.items()}
+        first_series, *other_series = series_by_scope.values()
+        if all(series == first_series for series in other_series):
+            series_by_scope = {"": first_series}
+        if len(series_by_scope) > _MAX_CHARTS_PER_METRIC:
+            continue
+
+        for scope, series in series_by_scope.items():
+            if series:
+                chart_count += 1
+                chart = _draw_chart(f"offices-{chart_count}", metrics, series, axis, summary, words)
+                yield replace(chart, subtitle=scope)
+
+
+def _group_by_metric(metrics: Sequence[FigureTold]) -> list[list[FigureTold]]:
+    """Group the metrics that differ only in their office."""
+    groups: dict[tuple[str, ...], list[FigureTold]] = {}
+    for metric in metrics:
+        if metric.at_office:
+            groups.setdefault((metric.metric, metric.stat, metric.of, metric.except_hit_by), []).append(metric)
+    return [group for group in groups.values() if len(group) > 1]
+
+
+def _collect_series(metrics: Sequence[FigureTold], cells: Sequence[CellTold], axis: AxisTold) -> _Series:
+    series: dict[str, list[ScatterPoint]] = {}
+    for metric in metrics:
+        estimates = collect_leading_estimates(metric)
+        for cell in cells:
+            if cell.name in estimates:
+                position = ValueWithInterval(axis.variants.index(cell.choice[axis.key]))
+                has_failed = cell.verdict == "does-not-hold"
+                point = ScatterPoint(metric.at_office, "", position, estimates[cell.name], has_failed)
+                series.setdefault(metric.at_office, []).append(point)
+    return series
+
+
+def _draw_chart(
+    chart_id: str,
+    metrics: Sequence[FigureTold],
+    series: _Series,
+    axis: AxisTold,
+    summary: ComparisonSummary,
+    words: Localizer,
+) -> ChartBlock:
+    variants = VariantNamer(summary, words)
+    labels = [variants.label_variant(axis.key, variant) for variant in axis.variants]
+    x_axis = ScatterAxis(
+        translate_setting(axis.key, to_name), "", setting_values=dict(enumerate(labels)), is_categorical=True
+    )
+    metric = metrics[0]
+    name = format_metric_title(replace(metric, at_office="", stat=find_printed_stat(metric)), words)
+    title = words.say("comparison.title-by-office", figure=name)
+    note = words.say("comparison.medians-by-office" if metric.leading == "median" else "comparison.means-by-office")
+    chart = draw_scatter(chart_id, title, x_axis, ScatterAxis(name, metric.unit), series, "", words, points_note=note)
+
+    assumption = describe_student_t(find_interval_methods(metrics), summary.confidence, words)
+    return replace(chart, note=words.sentences(chart.note, assumption))
