@@ -29,6 +29,7 @@ const INITIAL_BY_KIND: Record<string, string> = {
   "legal-term": "1 year",
   "voting-period": "10 s",
   share: "50 %",
+  quota: "majority",
   whole: "1",
   "nice-class": "9",
   slowing: "+1 s",

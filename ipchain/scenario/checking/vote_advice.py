@@ -146,7 +146,7 @@ def warn_of_rival_majorities(top: ParsedMapping, scenario: Scenario, report: Pro
                 for group in groups
             )
             message = f"two groups without a common member can both win: {first} against {second}"
-            report.add("W650", position, message, "", "Ask for more than half: 'quota: 1/2' with 'more_than: yes'.")
+            report.add("W650", position, message, "", "Ask for more than half: 'rule: majority'.")
             break
 
 

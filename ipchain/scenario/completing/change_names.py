@@ -16,6 +16,7 @@ from ipchain.scenario.data.assumed_law import ALL_OFFICES, AssumedFact
 from ipchain.scenario.data.office_law import find_fact_parser
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_legal_term
+from ipchain.scenario.reading.named_rules import NAMED_RULES
 from ipchain.scenario.reading.translation import respell_override, translate_event_path
 from ipchain.scenario.sections.faults import FAULT, Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
 from ipchain.scenario.sections.steps import STEP, Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
@@ -163,6 +164,9 @@ def _describe_assumption(change: CounterfactualChange, names: RunNames) -> Sente
 def _describe_setting_change(change: CounterfactualChange) -> Sentence:
     if change.key == "governance" and (equal_votes := _EQUAL_VOTES.fullmatch(change.value)):
         return _say("equal-votes-with-quota", quota=equal_votes[1].strip())
+    if change.key in {"governance", "governance.quota"} and change.value in NAMED_RULES:
+        key = "equal-votes-with-quota" if change.key == "governance" else "quota"
+        return _say(key, quota=_say(f"rule-{change.value}"))
     if change.key == "governance.quota":
         return _say("quota", quota=change.value)
 

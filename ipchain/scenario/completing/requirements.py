@@ -39,7 +39,7 @@ from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Ow
 from ipchain.scenario.sections.membership import Membership
 from ipchain.scenario.sections.metric_bounds import format_metric_bound
 from ipchain.scenario.sections.metric_grammar import is_message_kind
-from ipchain.scenario.sections.metric_words import ALL_METRICS, OFFICE_COST_METRICS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS_OVER_OFFICES, OFFICE_COST_METRICS
 from ipchain.scenario.sections.steps import Extend
 from ipchain.sentences.amounts import Unit, format_currency_amount, format_metric_value
 from ipchain.sentences.sentence import Section, Sentence
@@ -249,7 +249,7 @@ def describe_limited_metric(check: Limit, names: DisplayNames) -> Sentence:
         phrase = _say("for-verb", what=phrase, verb=check.of)
 
     # A total or a mean is the metric itself; a percentile must be named.
-    is_single_sample = check.at_office is not None and check.metric in OFFICE_COST_METRICS
+    is_single_sample = check.at_office is not None and check.metric in {*OFFICE_COST_METRICS, *METRICS_OVER_OFFICES}
     is_implied_statistic = check.stat == metric.default_stat and check.stat in {"mean", "total"}
     if is_message_kind(check.stat):
         phrase = _say("of-message-kind", what=phrase, kind=check.stat)

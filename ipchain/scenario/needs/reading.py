@@ -80,6 +80,7 @@ _RULE: Final = KeyGroup(
         for key in GOVERNANCE.fields
         if key.name in {"model", "quota", "more_than", "quota_of", "present", "veto", "weights"}
     ),
+    main_key="quota",
 )
 _VALIDATORS: Final = Key(
     "validators",
@@ -272,7 +273,7 @@ def _parse_voting_rule(
         message = (
             f"two groups can both reach this quota: {format_short_list(rivals[0])}; and {format_short_list(rivals[1])}"
         )
-        report.add("E611", rule.locate_key("quota"), message, "write 'quota: 1/2, more_than: yes', or a higher quota")
+        report.add("E611", rule.locate_key("quota"), message, "write 'rule: majority', or a higher quota")
     return constitution
 
 

@@ -2,14 +2,19 @@
 
     consensus: pbft      ->  consensus: {model: pbft}
     crash: [EM, GB]      ->  crash: {office: [EM, GB]}
+    governance: majority ->  governance: {model: one-office-one-vote, quota: majority}
     offices: [EM, GB]    ->  offices: {EM: {}, GB: {}}
 
 Not here: the abbreviations that the reader does not accept, which are always expanded (`abbreviations`).
 """
 
 from ipchain.scenario.reading.binding import Key, KeyGroup, ListOf, MappingOf, Shape, ShapeByYamlForm, TaggedGroup
+from ipchain.scenario.reading.corrections import find_equivalent_keyword
+from ipchain.scenario.reading.named_rules import NAMED_RULES
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.party_lists import expand_parties
+from ipchain.scenario.reading.translation import ValueTranslator
+from ipchain.scenario.sections.governance import DEFAULT_GOVERNANCE_MODEL, GOVERNANCE_SHORTHANDS
 from ipchain.scenario.sections.top_level import PARTIES
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 
@@ -39,8 +44,11 @@ def is_roster(shape: Shape | None) -> bool:
     return shape.list_shape is not None and isinstance(shape.mapping_shape, MappingOf)
 
 
-def to_long_form(node: Node, shape: Shape | None) -> Node:
-    """Return the group that the value is short for, or else the value. New keys get the position of the value."""
+def to_long_form(node: Node, shape: Shape | None, top: Node | None = None) -> Node:
+    """Return the group that the value is short for, or else the value. New keys get the position of the value.
+
+    `top` is the tree of the scenario, whose plugins take precedence over the names of voting rules.
+    """
     if isinstance(node, MapNode) or not isinstance(shape, ShapeByYamlForm):
         return node
     if shape is PARTIES:
@@ -48,10 +56,20 @@ def to_long_form(node: Node, shape: Shape | None) -> Node:
     if is_roster(shape):
         return _expand_names(node)
 
+    if shape.scalar_shape is GOVERNANCE_SHORTHANDS and _names_voting_rule(node, top):
+        model = Entry(ScalarNode(node.spot, "model"), ScalarNode(node.spot, DEFAULT_GOVERNANCE_MODEL))
+        return MapNode(node.spot, (model, Entry(ScalarNode(node.spot, "quota"), node)))
+
     key = _find_implied_key(node, shape)
     if key is None:
         return node
     return MapNode(node.spot, (Entry(ScalarNode(node.spot, key.name), node),))
+
+
+def _names_voting_rule(node: Node, top: Node | None) -> bool:
+    if not isinstance(node, ScalarNode) or not find_equivalent_keyword(node.text, NAMED_RULES):
+        return False
+    return not ValueTranslator(top).names_plugin(GOVERNANCE_SHORTHANDS.noun, node.text)
 
 
 def _expand_names(node: Node) -> Node:

@@ -1,7 +1,7 @@
 """The rule by which a change is merged into a scenario: by `extends`, `--set`, `Scenario.set`, `sweep` or `but_for`.
 
 1. Short forms are written out, so `consensus: pbft` changes only the protocol.
-2. Groups merge by key. A key replaces those that it excludes.
+2. Groups merge by key. A key replaces those that it excludes, and a named voting rule also replaces `more_than`.
 3. Lists of groups merge by id: a complete entry replaces that of its id, and an incomplete one is merged into it.
 4. Any other value replaces the old one, and so does a list whose entries lack ids. At the end of a path, so do `{}`
    and a list of complete entries: that is the only way to remove something. Offices of which one has no details, as
@@ -32,6 +32,7 @@ from ipchain.scenario.reading.dropped_values import (
 )
 from ipchain.scenario.reading.long_forms import get_group_shape, get_item_shape, is_roster, lists_groups, to_long_form
 from ipchain.scenario.reading.model_settings import MODEL_KEY, find_foreign_settings, has_models
+from ipchain.scenario.reading.named_rules import NAMED_RULES
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.party_lists import expand_parties
 from ipchain.scenario.reading.reader import NOTE_PREFIX
@@ -53,6 +54,8 @@ _TEXT_KEYS: Final = ("text", "withheld")
 
 _START_KEYS: Final = ("at", "after", *(key for key, meaning in FAULT_DATE_KEYS.items() if meaning == "at"))
 """A fault needs one of these."""
+
+_QUOTA_KEY: Final = "quota"
 
 _REPEAT: Final = "Repeat what should stay."
 
@@ -79,15 +82,19 @@ class Merger:
         self._report = report
         self._model_changes: dict[KeyPath, _ModelChange] = {}
         self._changed_paths: set[KeyPath] = set()
+        self._top: Node | None = None
+        """What is being merged, for the names of its plugins."""
 
     def merge_file(self, base: MapNode, derived: MapNode) -> MapNode:
         """Merge a file over the file that it extends."""
+        self._top = ListNode(base.spot, (base, derived))
         return self._merge_groups(base, derived, TOP_LEVEL_KEYS, ())
 
     def set_path(
         self, tree: Node, path: Sequence[str], value: Node, position: Position, shape: Shape = TOP_LEVEL_KEYS
     ) -> Node:
         """Merge a value in at a path of key ids. New keys and errors get `position`, where the path is written."""
+        self._top = tree
         return self._set_below(tree, shape, (), tuple(path), value, position)
 
     def finish(self, tree: Node) -> Node:
@@ -118,7 +125,7 @@ class Merger:
         elif shape is PARTIES:
             node = expand_parties(node, self._report)
         elif not (isinstance(node, ListNode) and key.isdigit()):
-            node = to_long_form(node, shape)
+            node = to_long_form(node, shape, self._top)
         if isinstance(node, ScalarNode):  # the reader reports that this value takes no keys
             node = MapNode(node.spot, (Entry(ScalarNode(node.spot, MODEL_KEY), node),))
         if isinstance(node, ListNode):
@@ -127,6 +134,8 @@ class Merger:
         group_shape = get_group_shape(shape)
         key_node = ScalarNode(position, key)
         node = self._remove_excluded_keys(node, [key_node], group_shape, path)
+        if rest == (_QUOTA_KEY,):
+            node = self._remove_more_than(node, value, path)
         entry = _find_same_key(node, key, group_shape)
         child_shape = find_child_shape(group_shape, key)
         child = self._set_below(entry.value if entry else None, child_shape, (*path, key), rest[1:], value, position)
@@ -177,7 +186,7 @@ class Merger:
 
     def _note_new_value(self, value: Node, shape: Shape | None, path: KeyPath) -> None:
         """Record the model of a section that the scenario lacks, since a later change may add a setting to it."""
-        group = to_long_form(value, shape)
+        group = to_long_form(value, shape, self._top)
         if isinstance(group, MapNode) and group.get(MODEL_KEY) is not None:
             self._note_model_change(get_group_shape(shape), path, group.keys())
 
@@ -203,8 +212,8 @@ class Merger:
             message = f"this value of '{format_path(path)}' drops the values that were swept there"
             self._report.add(REPLACED_VALUES_CODE, position, message, "", "To sweep both, join the keys with a dot.")
 
-        old_group = to_long_form(old, shape)
-        new_group = new if is_roster(shape) else to_long_form(new, shape)
+        old_group = to_long_form(old, shape, self._top)
+        new_group = new if is_roster(shape) else to_long_form(new, shape, self._top)
         if not isinstance(old_group, MapNode) or not isinstance(new_group, MapNode):
             self._report_replaced(find_dropped_values(old, new, shape, path), path, position)
             return new
@@ -216,6 +225,7 @@ class Merger:
     def _merge_groups(self, old: MapNode, new: MapNode, shape: Shape | None, path: KeyPath) -> MapNode:
         """Merge by key, also where an office or a key is spelt differently. Keys that `old` lacks come last."""
         old = self._remove_excluded_keys(old, [entry.key for entry in new.entries], shape, path)
+        old = self._remove_more_than(old, new.get(_QUOTA_KEY), path)
         unmerged_entries = {entry.key.text: entry for entry in new.entries}
         entries = []
         for old_entry in old.entries:
@@ -322,6 +332,12 @@ class Merger:
                     self._report_replaced(dropped, (*path, new_key.text), new_key.spot, "The two exclude each other.")
                 group = remove_key(group, entry.key.text)
         return group
+
+    def _remove_more_than(self, group: MapNode, new_quota: Node | None, path: KeyPath) -> MapNode:
+        """Remove the `more_than` of the old quota if the new one is a named rule, unless another change has set it."""
+        is_named = isinstance(new_quota, ScalarNode) and find_equivalent_keyword(new_quota.text, NAMED_RULES)
+        is_changed = (*path, "more_than") in self._changed_paths
+        return remove_key(group, "more_than") if is_named and not is_changed else group
 
     def _note_model_change(self, shape: Shape | None, path: KeyPath, own_keys: Iterable[str]) -> None:
         if isinstance(shape, KeyGroup) and has_models(shape):

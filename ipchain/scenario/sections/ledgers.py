@@ -35,7 +35,7 @@ from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_KEYWORDS, Consensus, write_consensus_lines
 from ipchain.scenario.sections.following import FOLLOWS, Follows
-from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_KEYWORDS, Governance, write_governance_lines
+from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_SHORTHANDS, Governance, write_governance_lines
 from ipchain.scenario.sections.identities import LEDGER_ROLE
 from ipchain.scenario.sections.network import Network, compute_delays
 from ipchain.scenario.sections.steps import assign_ids
@@ -138,7 +138,7 @@ LEDGER: Final = KeyGroup(
         ),
         Key(
             "governance",
-            ShapeByYamlForm(scalar_shape=GOVERNANCE_KEYWORDS, mapping_shape=GOVERNANCE),
+            ShapeByYamlForm(scalar_shape=GOVERNANCE_SHORTHANDS, mapping_shape=GOVERNANCE),
             "its governance",
             default="the scenario's",
         ),
