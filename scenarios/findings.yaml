@@ -1122,3 +1122,81 @@ findings:
         where: {steps: day-1}
         values:
           same_day: {is: unknown, ask: {owner: nova}, pick: value.nova.in_law.EM}
+
+  - id: who-gains
+    stream: governance
+    claim: "Where most motions have wide support, unanimity serves a small office worse than having no vote."
+    gist: >-
+      Each office was assumed to make up its mind alone, and to support {support} of the motions. Under unanimity, any
+      of the {offices} offices stops a motion that the others want. A small office got its way more often when the
+      largest office decided alone, and most often under a majority of equal votes.
+    evidence: >-
+      Each of {offices} offices supported {support} of the motions. On average over {runs} runs, a small office got its
+      way on {majority} of them under a majority of equal votes, on {lead} when the largest office decided alone, and on
+      {unanimity} under unanimity. Weighted votes gave it {weighted}, and the largest office {weighted_largest}. At a
+      support of {even}, the order reverses: {unanimity_even} under unanimity, and {lead_even} without a vote.
+      The exact advantage of unanimity is then {edge}, the share of the motions on which all offices say yes.
+    limit: >-
+      Preferences are assumed, independent and sincere, and every motion counts the same. A veto may be worth most on a
+      few vital motions. Other seeds move the shares by several points, which is more than the advantage at even
+      support.
+    decide: "Which decisions should need unanimity?"
+    in_briefing: false
+    figure:
+      kind: table
+      title: Motions that end as a small office prefers
+      columns: ["Support {support}", "Support {even}"]
+      rows:
+        - {label: Majority, cells: ["{majority}", "{majority_even}"]}
+        - {label: Largest office decides, cells: ["{lead}", "{lead_even}"]}
+        - {label: Unanimity, cells: ["{unanimity}", "{unanimity_even}"]}
+    runs:
+      # The bounds enclose the exact values, which tests/metrics/test_success_share.py derives.
+      - run: who-gains
+        where: {governance: majority, voters: 80}
+        seeds: 1-5
+        vary: {leader: all, protocol: all}
+        values:
+          majority: {is: 81 %, ask: {metric: success_share at_office QO}, mean: true, between: [75 %, 88 %]}
+          runs: {is: 5, story: seed, runs: all}
+          offices: {is: 5, story: offices, count: all}
+          support: {is: 80 %, story: voting.voters.QO.support}
+      - run: who-gains
+        where: {governance: lead, voters: 80}
+        seeds: 1-5
+        vary: {leader: all, protocol: all}
+        values:
+          lead: {is: 66 %, ask: {metric: success_share at_office QO}, mean: true, between: [61 %, 75 %]}
+      - run: who-gains
+        where: {governance: unanimity, voters: 80}
+        seeds: 1-5
+        vary: {leader: all, protocol: all}
+        values:
+          unanimity: {is: 53 %, ask: {metric: success_share at_office QO}, mean: true, between: [45 %, 60 %]}
+      - run: who-gains
+        where: {governance: weighted, voters: 80}
+        seeds: 1-5
+        vary: {leader: all, protocol: all}
+        values:
+          weighted: {is: 65 %, ask: {metric: success_share at_office QO}, mean: true, between: [59 %, 74 %]}
+          weighted_largest: {is: 94 %, ask: {metric: success_share at_office QM}, mean: true, between: [87 %, 97 %]}
+      - run: who-gains
+        where: {governance: majority, voters: 50}
+        seeds: 1-5
+        vary: {leader: all, protocol: all}
+        values:
+          majority_even: {is: 66 %, ask: {metric: success_share at_office QO}, mean: true, between: [61 %, 76 %]}
+          even: {is: 50 %, story: voting.voters.QO.support}
+      - run: who-gains
+        where: {governance: lead, voters: 50}
+        seeds: 1-5
+        vary: {leader: all, protocol: all}
+        values:
+          lead_even: {is: 50 %, ask: {metric: success_share at_office QO}, mean: true, between: [42 %, 58 %]}
+      - run: who-gains
+        where: {governance: unanimity, voters: 50}
+        seeds: 1-5
+        vary: {leader: all, protocol: all}
+        values:
+          unanimity_even: {is: 54 %, ask: {metric: success_share at_office QO}, mean: true, between: [45 %, 61 %]}
+          edge: {is: 1/32, ask: {metric: power_to_act}}

@@ -33,6 +33,8 @@ compare:
     - banzhaf at_office QM
     - banzhaf at_office QN
     - banzhaf at_office QO
+  plots:
+    - {x: voters.support, y: success_share.mean at_office QO}
 
 expect:
   - {id: one-ledger, always: agreement, workstream: governance}

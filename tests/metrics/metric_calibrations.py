@@ -558,6 +558,37 @@ GOVERNANCE = (
         irrelevant_change=(PBFT,),
     ),
     Calibration(
+        "success_share",
+        "mean",
+        # AU and US never get their way, EM always does, and JP does unless the motion lapses.
+        Case(FOUR_MOTIONS, (0 + 0 + 1 + Fraction(2, 3)) / 4),
+        Case(FIVE_MOTIONS, (0 + 0 + 1 + Fraction(1, 4)) / 4),
+        irrelevant_change=(PBFT,),
+    ),
+    # With the weights 4, 3, 2 and 1, the coalitions 43, 432, 431, 421 and 4321 have the 7 votes. EM is decisive in all
+    # five, JP in the first three, US and AU in one. EM completes the majority in 14 of the 24 orders.
+    Calibration(
+        "banzhaf",
+        "max",
+        Case(FOUR_MOTIONS, Fraction(5, 5 + 3 + 1 + 1)),
+        Case((), Fraction(1, 4)),
+        irrelevant_change=(PBFT,),
+    ),
+    Calibration(
+        "shapley_shubik",
+        "max",
+        Case(FOUR_MOTIONS, Fraction(14, 24)),
+        Case((), Fraction(1, 4)),
+        irrelevant_change=(PBFT,),
+    ),
+    Calibration(
+        "power_to_act",
+        "mean",
+        Case(FOUR_MOTIONS, Fraction(5, 16)),
+        Case(("governance=unanimity",), Fraction(1, 16)),
+        irrelevant_change=(PBFT,),
+    ),
+    Calibration(
         "followed",
         "mean",
         Case((*LINKED_LEDGERS, format_decisions_sent(BY_TWO_OFFICES, BY_ONE_OFFICE)), Fraction(1, 2)),

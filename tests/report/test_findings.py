@@ -68,8 +68,8 @@ def test_the_runs_give_every_value_of_the_shipped_findings():
 
 @pytest.mark.broad
 def test_the_shipped_claims_survive_a_variation():
-    """A slice of `ipchain findings --vary 13`, without the two findings whose runs take longest."""
-    findings = [finding for name, finding in FINDINGS.items() if name not in {"quotas", "lying-office"}]
+    """A slice of `ipchain findings --vary 13`, without the three findings whose runs take longest."""
+    findings = [finding for name, finding in FINDINGS.items() if name not in {"quotas", "lying-office", "who-gains"}]
     results = check_variations(findings, 1)
 
     assert {result.finding for result in results} == {finding.id for finding in findings}
@@ -365,7 +365,7 @@ def test_every_stream_has_findings_and_they_are_numbered_in_order():
     streams = localize_findings("en").streams
     assert all(stream.findings for stream in streams)
     numbers = [finding.number for stream in streams for finding in stream.findings]
-    assert numbers == [*range(1, 13), 14], "13 is the harmonisation table, as in release 0.4.0"
+    assert numbers == [*range(1, 13), 14, 15], "13 is the harmonisation table, as in release 0.4.0"
 
 
 def test_the_manual_has_the_table_first_and_each_claim_with_what_was_varied():

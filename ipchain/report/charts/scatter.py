@@ -104,10 +104,11 @@ def draw_scatter(
     *,
     points_note: str = "",
     size: ChartSize = FULL_WIDTH,
+    finding: str = "",
 ) -> ChartBlock:
     """Plot at least one point, joining those of each line in order. `along` names the parameter that varies.
 
-    `points_note` says what the points are, unless they are means.
+    `points_note` says what the points are, unless they are means. The default `finding` names the extreme point.
     """
     points = [point for line_points in lines.values() for point in line_points]
     x_ranges = [point.x for point in points]
@@ -152,16 +153,16 @@ def draw_scatter(
     rows = [
         (
             point.name,
-            x.setting_values.get(point.x.value) or _format_value(point.x, x, words),
-            _format_value(point.y, y, words),
+            x.setting_values.get(point.x.value) or format_point_value(point.x, x.unit, words),
+            format_point_value(point.y, y.unit, words),
         )
         for point in points
     ]
-    if x.setting_values:
+    if not finding and x.setting_values:
         highest = max(range(len(points)), key=lambda index: points[index].y.value)
         name, x_text, y_text = rows[highest]
         finding = words.say("charts.scatter_finding", cell=name, across=y.name, x=y_text, up=x.name, y=x_text)
-    else:
+    elif not finding:
         rightmost = max(range(len(points)), key=lambda index: points[index].x.value)
         name, x_text, y_text = rows[rightmost]
         finding = words.say("charts.scatter_finding", cell=name, across=x.name, x=x_text, up=y.name, y=y_text)
@@ -178,8 +179,9 @@ def draw_scatter(
     return ChartBlock(id_, title, finding, svg, table, note, is_narrow=size != FULL_WIDTH)
 
 
-def _format_value(estimate: ValueWithInterval, axis: ScatterAxis, words: Localizer) -> str:
-    amount = format_rounded_amount(words, estimate.value, axis.unit, 3)
+def format_point_value(estimate: ValueWithInterval, unit: str, words: Localizer) -> str:
+    """Format a point's value on one axis, and say if it is a lower bound."""
+    amount = format_rounded_amount(words, estimate.value, unit, 3)
     return words.say("compared.at-least", amount=amount) if estimate.is_lower_bound else amount
 
 

@@ -70,7 +70,7 @@ def build_comparison_sheet(page_data: ComparisonPageData, language: Language) ->
     sheet = SheetPage(
         header=header,
         remarks=remarks,
-        tables=(*tables.first, *curves, *plots, *draw_office_charts(summary, words)),
+        tables=(*tables.first, *curves, *draw_office_charts(summary, words), *plots),
         folded_tables=[tables.full] if tables.full else [],
         footer=words.say("comparison.made-by", version=origin.ipchain),
         print_header=f"{origin.scenario} · {summary.runs_sha256[:16]}",

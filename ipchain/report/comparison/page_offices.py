@@ -5,11 +5,13 @@ gets a chart of its own.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
+from ipchain.report.charts.plot import NARROW, ChartSize
+from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter, format_point_value
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
 from ipchain.report.comparison.page_figures import build_cell_display_names, collect_leading_estimates
 from ipchain.report.comparison.summary import AxisTold, CellTold, ComparisonSummary, FigureTold
@@ -22,6 +24,8 @@ from ipchain.vocabulary import to_name
 
 _MAX_CHARTS_PER_METRIC: Final = 4
 """A metric that would need more gets none, because a selection would mislead. The tables have all values."""
+
+_SIZE: Final = ChartSize(600, NARROW.panel_height, NARROW.font_size)
 
 _Series = Mapping[str, Sequence[ScatterPoint]]
 """The points of each office."""
@@ -93,7 +97,36 @@ def _draw_chart(
     name = format_metric_title(replace(metric, at_office="", stat=find_printed_stat(metric)), words)
     title = words.say("comparison.title-by-office", figure=name)
     note = words.say("comparison.medians-by-office" if metric.leading == "median" else "comparison.means-by-office")
-    chart = draw_scatter(chart_id, title, x_axis, ScatterAxis(name, metric.unit), series, "", words, points_note=note)
+    y_axis = ScatterAxis(name, metric.unit)
+    finding = _describe_widest_gap(series, labels, metric.unit, words)
+    chart = draw_scatter(
+        chart_id, title, x_axis, y_axis, series, "", words, points_note=note, size=_SIZE, finding=finding
+    )
 
     assumption = describe_student_t(find_interval_methods(metrics), summary.confidence, words)
     return replace(chart, note=words.sentences(chart.note, assumption))
+
+
+def _describe_widest_gap(series: _Series, labels: Sequence[str], unit: str, words: Localizer) -> str:
+    """Name the variant under which the offices are furthest apart."""
+    points_by_variant: dict[str, list[ScatterPoint]] = {}
+    for point in chain.from_iterable(series.values()):
+        points_by_variant.setdefault(labels[int(point.x.value)], []).append(point)
+
+    def measure_gap(variant: str) -> float:
+        values = [point.y.value for point in points_by_variant[variant]]
+        return max(values) - min(values)
+
+    variant = max(points_by_variant, key=measure_gap)
+    points = sorted(points_by_variant[variant], key=lambda point: point.y.value)
+    lowest, highest = points[0], points[-1]
+    if not measure_gap(variant):
+        return words.say("comparison.offices-equal")
+    return words.say(
+        "comparison.offices-differ-most",
+        variant=variant,
+        low=format_point_value(lowest.y, unit, words),
+        low_office=lowest.name,
+        high=format_point_value(highest.y, unit, words),
+        high_office=highest.name,
+    )
