@@ -1,6 +1,6 @@
 """The metric `success_share`: how often motions end as an office prefers, whether or not its vote decides them.
 
-Unlike `losing_share`, it also counts an office that has no vote, or whose ballot comes after the decision. So it can
+Unlike `losing_share`, it also counts an office that is absent, has no vote, or whose ballot is refused. So it can
 compare constitutions. A motion that lapses counts as not adopted.
 
 Source: Rae 1969, "Decision-rules and individual values in constitutional choice". With independent preferences and

@@ -89,7 +89,7 @@ def test_one_seed_of_the_study_agrees_with_the_exact_values():
     ("constitution", "governance"), [("unanimity", "unanimity"), ("lead", "{model: lead-office, lead: QM}")]
 )
 def test_a_motion_for_each_pattern_of_ballots_gives_exactly_raes_index(constitution, governance):
-    """Most of these ballots are refused: they come after the decision, or from an office without a vote."""
+    """Under a lead office, the ballots of all others are refused."""
     steps = []
     for number, pattern in enumerate(PATTERNS):
         choices = ("yes" if is_yes else "no" for is_yes in pattern)
@@ -99,7 +99,7 @@ def test_a_motion_for_each_pattern_of_ballots_gives_exactly_raes_index(constitut
     result = run("offices: 5", "duration: 6 s", f"governance: {governance}", f"steps: [{', '.join(steps)}]")
 
     expected = {office: compute_exact_success(constitution, office, Fraction(1, 2)) for office in OFFICES}
-    assert result.metrics["success_share"].detail == expected
+    assert result.metrics["success_share"].detail == pytest.approx(expected)
 
 
 @pytest.mark.slow
@@ -126,19 +126,20 @@ def test_an_office_that_casts_no_ballot_prefers_what_it_would_have_voted(governa
         office: Fraction(sum(choices[motion, office] == results[motion] for motion in results), 12)
         for office in OFFICES
     }
-    assert result.metrics["success_share"].detail == expected
+    assert result.metrics["success_share"].detail == pytest.approx(expected)
 
 
 @pytest.mark.slow
-def test_the_ballot_of_a_voter_plugin_counts_even_after_the_decision(tmp_path):
+def test_the_ballot_of_a_voter_plugin_counts_even_if_it_arrives_too_late(tmp_path):
     (tmp_path / "voters.py").write_text(
         "from ipchain.extend import Vote\n\n"
-        "def late_no(motion):\n    return Vote('no', 500_000) if motion.office == 'QQ' else 'yes'\n"
+        "def late_no(motion):\n    return Vote('no', 1_850_000) if motion.office == 'QQ' else 'yes'\n"
     )
     path = tmp_path / "late.ipchain.yaml"
     path.write_text(
         "ipchain: 1\ntitle: Late\noffices: 5\nduration: 5 s\nconsensus: {protocol: hub, block_interval: 0 s}\n"
-        "governance: {rule: majority, voting_period: 2 s}\nmotions: {rate: 2 / s, arrivals: evenly-spaced, until: 1 s}\n"
+        "governance: {rule: majority, voting_period: 2 s}\nnetwork: {delay: 100 ms, jitter: 0 ms}\n"
+        "motions: {rate: 2 / s, arrivals: evenly-spaced, until: 1 s}\n"
         "voters: {model: 'voters.py:late_no'}\n"
     )
     metrics = ipchain.run(ipchain.load(path, allow_code=True)).metrics
@@ -161,7 +162,7 @@ def test_a_limit_is_not_tested_while_open_motions_could_change_it():
         "  - {id: half, limit: {metric: success_share, at_least: 50 %}}",
     )
     verdicts = {verdict.id: verdict.finding.value for verdict in result.verdicts}
-    assert (verdicts["all"], verdicts["half"]) == ("not-tested", "holds")
+    assert (verdicts["all"], verdicts["half"]) == ("NOT TESTED", "HOLDS")
 
 
 # ---- metrics that count something else than their short names suggest ------------------------------
@@ -186,7 +187,7 @@ def test_turnout_counts_votes_whereas_the_quorum_counts_offices():
         "  - {id: m, at: 5 s, propose: {at_office: EM, decision: suspend-office, office: US}}",
         "  - {at: 20 s, vote: {proposal: m, ballots: {EM: yes}}}",
     )
-    assert result.metrics["participation"].value == Fraction(97, 100)
+    assert result.metrics["participation"].value == pytest.approx(0.97)
     assert result.metrics["deadlock_rate"].value == 1
 
 

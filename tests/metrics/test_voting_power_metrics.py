@@ -121,4 +121,4 @@ def test_a_metric_at_several_offices_is_charted_once_if_the_other_axis_leaves_it
     values = [value.replace("\N{NO-BREAK SPACE}", " ") for _, _, value in chart.table.rows]
 
     assert [office for office, _, _ in chart.table.rows] == ["QM", "QM", "QP", "QP"]
-    assert values == ["25 %", "50 %", "25 %", "10 %"]
+    assert values == ["25.0 %", "50.0 %", "25.0 %", "10.0 %"]

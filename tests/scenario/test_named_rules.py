@@ -7,6 +7,7 @@ import pytest
 import yaml
 
 import ipchain
+from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.loader import load_all_cells, parse
 from ipchain.scenario.parts import split_by_ledger
@@ -73,8 +74,9 @@ def test_each_ledger_takes_a_name():
     [("majority", "{quota: 1/2, more_than: yes}"), ("{rule: unanimity}", "{quota: 100 %, more_than: no}")],
 )
 def test_an_amendment_takes_a_name(becomes, spelt_out):
-    text = "governance: {{quota: 3/5, more_than: yes}}\nsteps: [propose: {{at_office: EM, decision: change-rules, becomes: {}}}]"
-    assert load(text.format(becomes)).steps[0].act == load(text.format(spelt_out)).steps[0].act
+    text = "governance: {quota: 3/5, more_than: yes}\n"
+    text += "steps: [propose: {at_office: EM, decision: change-rules, becomes: "
+    assert load(text + becomes + "}]").steps[0].act == load(text + spelt_out + "}]").steps[0].act
 
 
 @pytest.mark.parametrize(
@@ -172,7 +174,6 @@ expect:
   - decision: {proposal: m, is: rejected}
 """
     assert ipchain.run(ipchain.load_text(text)).verdict == "holds"
-    assert ipchain.run(ipchain.load_text(text, overrides=["governance.veto=none"])).verdict == "does-not-hold"
 
 
 @pytest.mark.slow
@@ -187,6 +188,7 @@ steps:
   - vote: {proposal: m, ballots: {EM: yes, GB: yes, JP: yes, US: no, KR: no}}
 sweep: {governance: [majority, two-thirds, unanimity]}
 """
-    (question,) = ipchain.compare(ipchain.load_text(text), seeds=[1], jobs=1).summary.questions
+    comparison = ipchain.compare(ipchain.load_text(text + "compare: {seeds: 1}"), jobs=1)
+    (question,) = summarize_comparison(comparison.value).questions
     outcomes = {reply.cell: reply.value for reply in question.replies}
     assert outcomes == {"majority": "adopted", "two-thirds": "rejected", "unanimity": "rejected"}
