@@ -10,7 +10,7 @@ from ipchain.scenario.sections.steps.step import CROSS_LEDGER_STAGES
 from ipchain.scenario_driver.clients import Clients
 from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.faults import Faults
-from ipchain.scenario_driver.host import DriverHost
+from ipchain.scenario_driver.host import DriverHost, merge_listeners
 from ipchain.scenario_driver.missed_faults import MissedFaultDetector
 from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.scenario_driver.saturation import SaturationMonitor
@@ -41,7 +41,7 @@ class ScenarioDriver:
     @property
     def listeners(self) -> Listeners:
         """The events that the world must pass to the driver as they happen."""
-        return {**self._clients.listeners, **self._faults.listeners}
+        return merge_listeners((self._clients.listeners, self._faults.listeners))
 
     def begin(self) -> None:
         """Schedule the faults, then steps and load: at the same moment a fault comes first."""

@@ -221,7 +221,7 @@ governance: {quota: 50 %, open_for: 30 s}
 steps:
   - {id: m, at: 3 s, propose: {at_office: EM, decision: expel-office, office: LT}}
   - {id: n, at: 3 s, propose: {at_office: LT, decision: expel-office, office: EM}}
-  - {id: o, at: 3 s, propose: {at_office: IT, decision: suspend-office, office: PL}}
+  - {id: o, at: 3 s, propose: {at_office: IT, decision: suspend-office, office: PL, open_for: 2 s}}
   - {at: 8 s, vote: {proposal: m, ballots: {EM: yes, IT: yes}}}
   - {at: 8 s, vote: {proposal: n, ballots: {LT: yes, PL: yes}}}
 """

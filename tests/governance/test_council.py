@@ -80,7 +80,7 @@ def test_it_is_not_in_force_for_the_rest_of_its_own_block():
     )
     (next_block, *_) = ledger.block((A, Motion("next-block", Upgrade("3"))))
 
-    assert kinds(told)[-2:] == ["Opened", "Enacted"]
+    assert kinds(told)[-3:] == ["Opened", "Enacted", "Amended"]
     assert ledger.council.get_poll("same-block").electorate.rule == EQUAL.default
     assert next_block.poll.electorate.rule.quota == 1
 
@@ -120,7 +120,7 @@ def test_an_amendment_that_others_made_impossible_is_enacted_without_effect_and_
         (A, Ballot("first", "yes")),
         (B, Ballot("second", "yes")),
     )
-    first, second = told[-2:]
+    first, _amended, second = told[-3:]
 
     assert (first.obstacle, second.obstacle) == ("", "amendment-impossible")
     assert dict(ledger.council.constitution.model.weights) == {A: 0, B: 1}

@@ -25,6 +25,8 @@ from ipchain.governance.errors import (
 from ipchain.governance.motions import (
     KIND_OF,
     AdmitOffice,
+    AdmitWithVotes,
+    AmendRule,
     Ballot,
     ChangeRules,
     ChangeRulesWithQuorum,
@@ -277,6 +279,7 @@ def test_every_reason_is_given_by_some_test_here_and_has_a_sentence():
 
     # What is no act at all never reaches the record; the council refuses it.
     told = Path(__file__).read_text(encoding="utf-8") + '"unreadable"'
+    told += Path(__file__).with_name("test_named_changes.py").read_text(encoding="utf-8")
 
     assert [code for code in REASONS if f'"{code}"' not in told] == []
     assert all(VOTE_REASONS[code].endswith(".") for code in REASONS)
@@ -307,6 +310,7 @@ def test_a_record_is_never_changed_in_place():
 def test_every_kind_of_decision_has_its_motion_and_its_canonical_bytes():
     contents = [AdmitOffice(QX), SuspendOffice(QX), ReadmitOffice(QX), ChangeWeight(QX, 3), RULES, Upgrade("2")]
     contents += [RevokeEntry(DIGEST), ExpelOffice(QX), ChangeRulesWithQuorum(*astuple(RULES), (1, 2))]
+    contents += [AdmitWithVotes(QX, (("weights", 8),)), AmendRule("", veto=()), AmendRule("upgrade", quota=(3, 4))]
 
     assert {Motion("m", content).kind for content in contents} == set(KINDS)
     assert set(KIND_OF) == set(map(type, contents))

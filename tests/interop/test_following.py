@@ -9,6 +9,7 @@ from linked_ledgers import E1, E4, EAST, W1, W2, W3, W4, WEST, Ledger, carry, cr
 from ipchain.governance.constitution import KINDS, LeadOffice, Weighted
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import (
+    AmendRule,
     Ballot,
     ChangeRules,
     ChangeWeight,
@@ -111,6 +112,33 @@ def test_a_suspension_that_is_overtaken_by_the_readmission_has_no_effect():
     assert carry(west, east, 0) == "decision-replaced"
     assert west.do(W1, suspension) == "decision-replaced"
     assert suspended(east) == ()
+
+
+def linked_with_named_changes():
+    west, east = linked(default=Rule(veto=(E1,)))
+    for ledger in (west, east):
+        for office in ledger.offices.values():
+            office.state.council.set_law(has_named_changes=True)
+    return west, east
+
+
+def test_amendments_of_different_keys_are_followed_in_any_order_and_change_nothing_else():
+    west, east = linked_with_named_changes()
+    quota = adopt(west, "quota", AmendRule("", quota=(3, 4)))
+    period = adopt(west, "period", AmendRule("", period_us=SECOND))
+
+    assert [cross(west, east, W1, send) for send in (period, quota, quota)] == ["final", "final", "followed-before"]
+    assert east.first.state.council.constitution.default == Rule(Fraction(3, 4), veto=(E1,), period_us=SECOND)
+
+
+@pytest.mark.parametrize(("order", "second_answer"), [(1, "final"), (-1, "decision-replaced")])
+def test_an_amendment_never_undoes_a_key_of_a_newer_one(order, second_answer):
+    west, east = linked_with_named_changes()
+    older = adopt(west, "older", AmendRule("", quota=(3, 4), period_us=9 * SECOND))
+    newer = adopt(west, "newer", AmendRule("", period_us=SECOND))
+
+    assert [cross(west, east, W1, send) for send in (older, newer)[::order]] == ["final", second_answer]
+    assert east.first.state.council.constitution.default.period_us == SECOND
 
 
 def test_a_decision_that_the_receiver_s_constitution_cannot_take_is_refused():

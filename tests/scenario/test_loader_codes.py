@@ -163,6 +163,19 @@ CASES = [
     ),
     ("W651", "offices: 31\n⟦consensus⟧: pbft\nsteps: []", "may halt"),
     ("W652", "consensus: {heartbeat: 10 ms, election_timeout: ⟦[⟧1 s, 2 s]}\nnetwork: {disk: 500 ms}", "can wait"),
+    ("W655", "steps: [{propose: {at_office: EM, decision: suspend-office, office: RU, ⟦voting_period⟧: 3 s}}]", "shortens"),
+    ("W656", "consensus: {members: [EM, RU]}\ngovernance: {veto: [⟦AU⟧]}", "it has no veto"),
+    (
+        "W657",
+        (
+            "law: 2027-04\nsteps:\n"
+            "  - {id: a, propose: {at_office: EM, decision: change-rules, becomes: {quota: 3/4}}}\n"
+            "  - vote: {proposal: a, ballots: {EM: yes, RU: yes, AU: yes}}\n"
+            "  - {id: b, propose: {at_office: EM, decision: change-rules, becomes: ⟦{⟧veto: [RU]}}}\n"
+            "  - vote: {proposal: b, ballots: {EM: yes, RU: yes, AU: yes}}"
+        ),
+        "also resets 'quota'",
+    ),
     ("W660", "duration: 10 h\n⟦budget⟧: {wall_time: 1 s}", "its budget stops it"),
     ("W666", "expect: [{limit: {metric: leader_changes, stat: ⟦max⟧, at_most: 2}}]", "one value per run"),
     ("E412", "⟦links⟧: [{between: [west, east]}]", "needs several ledgers"),

@@ -380,6 +380,7 @@ class TimelineRecorder:
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
         elif step := self._find_waiting_step(event, ledger):
+            self._pending.pop((DecisionScheduled, event.motion), None)  # a notice without a period does not wait
             clause = self.prefix_ledger_name(ledger, decisions.describe_end_of_wait(event, step, self.names))
             self._note("membership", clause, "doubt" if event.obstacle else "done", event.motion)
         elif event.obstacle:
@@ -413,7 +414,10 @@ class TimelineRecorder:
         elif isinstance(event, MotionRecounted) and step and step.decision:
             clause = decisions.describe_recount(event, step.decision, self.names)
         if clause is not None:
-            self._note("membership", self.prefix_ledger_name(ledger, clause), subject=event.motion)
+            clause = self.prefix_ledger_name(ledger, clause)
+            self._pending[type(event), event.motion, *leavers] = TimelineEvent(
+                self._now, "membership", clause, subject=event.motion
+            )
 
     def _note_new_epoch(self, entry: RoundEntered, ledger: str) -> None:
         if epoch := self.ledgers[ledger].take_new_epoch(entry):

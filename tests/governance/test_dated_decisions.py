@@ -1,0 +1,177 @@
+"""Amendments, dates of entry into force and notices in scenario files: how they are read, written and run."""
+
+from datetime import datetime
+
+import pytest
+
+from ipchain.checkers.verdict import Finding
+from ipchain.experiment.runner import run
+from ipchain.governance.motions import AdmitOffice, AdmitWithVotes, AmendRule, ChangeRules
+from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.loader import apply_older_law, parse
+from ipchain.trace import DecisionEnacted, EntryExecuted
+
+HEAD = "ipchain: 1\ntitle: Decisions\n"
+FOUR = "offices: [EM, GB, JP, US]\n"
+ALL_YES = "{EM: yes, GB: yes, JP: yes, US: yes}"
+AMEND = "{id: amend, propose: {at_office: EM, decision: change-rules, becomes: {veto: none}}}"
+ADMIT = "{id: admit, propose: {at_office: EM, decision: admit-office, office: US}}"
+THREE_FOUNDERS = "consensus: {validators: [EM, GB, JP]}\n"
+
+DATED = f"""{FOUR}governance: {{veto: [JP], voting_period: 1 month, min_voting_period: 14 days, notice_period: 2 months}}
+steps:
+  - id: abolish
+    at: 2027-01-31
+    propose: {{at_office: EM, decision: change-rules, becomes: {{veto: none}}, in_force_from: 2027-04-01}}
+  - {{at: 2027-02-28, vote: {{proposal: abolish, ballots: {ALL_YES}}}}}
+  - {{id: leave, at: 2027-03-01, withdraw: {{office: US}}}}
+  - {{id: before, at: 2027-03-31, propose: {{at_office: EM, decision: suspend-office, office: GB}}}}
+  - vote: {{proposal: before, ballots: {{JP: no}}}}
+  - {{id: after, at: 2027-04-01, propose: {{at_office: EM, decision: suspend-office, office: GB}}}}
+  - vote: {{proposal: after, ballots: {{JP: no, EM: yes, GB: yes, US: yes}}}}
+expect:
+  - decision: {{proposal: before, is: rejected}}
+  - decision: {{proposal: after, is: adopted}}
+  - at_end: {{members: [EM, GB, JP], suspended: [GB]}}
+"""
+
+
+def read(text):
+    scenario, problems = parse(text if text.startswith(("ipchain", "#")) else HEAD + text, "decisions")
+    assert scenario is not None, problems
+    return scenario
+
+
+def list_codes(text):
+    return [problem.code for problem in parse(HEAD + text, "decisions")[1]]
+
+
+def list_broken(result):
+    return [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
+
+
+def find_enactments(result):
+    """The time at which the first office enacts each decision."""
+    return {event.motion: now for now, event in reversed(list(result.trace.only(DecisionEnacted)))}
+
+
+# ---- reading and writing ------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        FOUR + "governance: {veto: [US], decisions: {upgrade: {voting_period: 3 min}, expel-office: {more_than: yes}}}",
+        FOUR + "governance: {min_voting_period: 5 min, notice_period: 1 min, decisions: {upgrade: {veto: none}}}",
+        FOUR + f"steps: [{AMEND}, {{withdraw: {{office: US}}}}]",
+        FOUR + THREE_FOUNDERS + f"governance: {{model: weighted, weights: {{EM: 2, US: 8}}}}\nsteps: [{ADMIT}]",
+        "offices: {EM: {weight: 2}, GB: {}, JP: {}, US: {weight: 8}}\n" + THREE_FOUNDERS
+        + f"governance: two-chamber\nsteps: [{ADMIT}]",
+        pytest.param(DATED, marks=pytest.mark.slow, id="dated"),
+    ],
+)  # fmt: skip
+def test_a_resolved_file_keeps_which_keys_and_votes_are_stated(text):
+    scenario = read(text)
+
+    resolved = read(dump_resolved_yaml(scenario))
+
+    assert resolved.governance == scenario.governance
+    assert [step.act for step in resolved.steps] == [step.act for step in scenario.steps]
+
+
+def test_a_candidate_gets_the_votes_of_each_chamber_that_names_it():
+    chambers = "{states: {offices: [EM, US]}, fees: {weights: {EM: 2, GB: 1, US: 5}}}"
+    scenario = read(
+        FOUR + THREE_FOUNDERS + f"governance: {{model: two-chamber, chambers: {chambers}}}\nsteps: [{ADMIT}]"
+    )
+
+    assert scenario.steps[0].decision == AdmitWithVotes("US", (("states", 1), ("fees", 5)))
+
+
+def test_an_admission_without_stated_votes_gets_a_warning():
+    steps = f"steps: [{ADMIT}, {{vote: {{proposal: admit, ballots: {{EM: yes, GB: yes}}}}}}]"
+    text = FOUR + THREE_FOUNDERS + "governance: {model: weighted, weights: {EM: 2, GB: 1}}\n" + steps
+
+    assert (read(text).steps[0].decision, list_codes(text)) == (AdmitOffice("US"), ["W656"])
+
+
+def test_amendments_are_partial_from_the_step_that_proposes_the_edition():
+    upgrade = "{propose: {at_office: EM, decision: upgrade, version: law 2027-05}}"
+    scenario = read(FOUR + f"law: 2027-04\nsteps: [{AMEND.replace('id: amend, ', '')}, {upgrade}, {AMEND}]")
+
+    assert [type(step.decision) for step in scenario.steps[::2]] == [ChangeRules, AmendRule]
+
+
+def test_a_retry_under_an_older_edition_reads_the_motions_as_that_edition_does():
+    text = (
+        FOUR + f"governance: {{quota: 1/2, more_than: yes, decisions: {{upgrade: {{quota: 3/4}}}}}}\nsteps: [{AMEND}]"
+    )
+
+    older, stated = apply_older_law(read(text), "2027-04"), read(text + "\nlaw: 2027-04")
+
+    assert (older.governance, older.steps) == (stated.governance, stated.steps)
+    assert older.governance.constitution.rule_for("upgrade").more_than
+
+
+@pytest.mark.parametrize(
+    ("text", "code"),
+    [
+        ("governance: {voting_period: 1 min, min_voting_period: 2 min}", "E302"),
+        ("governance: {min_voting_period: 2 min, decisions: {upgrade: {voting_period: 1 min}}}", "E302"),
+        ("law: 2027-04\ngovernance: {min_voting_period: 1 min}", "E209"),
+        ("law: 2027-04\nsteps: [{withdraw: {office: US}}]", "E209"),
+        ("steps: [{propose: {at_office: EM, decision: expel-office, office: US, in_force_from: 2028-01-01}}]", "E209"),
+        ("steps: [{propose: {at_office: EM, decision: change-rules, rule: upgrade, becomes: {notice_period: 1 s}}}]", "E209"),
+        ("governance: {model: lead-office, lead: EM}\nsteps: [{withdraw: {office: EM}}]", "W612"),
+    ],
+)  # fmt: skip
+def test_a_mistake_gets_its_code(text, code):
+    assert list_codes(FOUR + text) == [code]
+
+
+def test_a_minimum_period_replaces_the_warning_about_a_shortened_one():
+    steps = "steps: [{propose: {at_office: EM, decision: expel-office, office: US, voting_period: 30 s}}]\n"
+
+    assert list_codes(FOUR + steps) == ["W655"]
+    assert list_codes(FOUR + steps + "governance: {min_voting_period: 30 s}") == []
+    assert list_codes(FOUR + steps + "governance: {min_voting_period: 31 s}") == ["W612"]
+
+
+# ---- running ------------------------------------------------------------------------------------
+
+
+@pytest.mark.slow
+def test_an_idle_ledger_wakes_when_a_decision_and_a_notice_fall_due():
+    result = run(read(DATED), keep_messages=False)
+
+    moments = {name: result.scenario.clock.to_datetime(now) for name, now in find_enactments(result).items()}
+    assert list_broken(result) == []
+    assert moments["abolish"].replace(second=0, microsecond=0) == datetime(2027, 4, 1)
+    assert moments["leave"].replace(second=0, microsecond=0) == datetime(2027, 5, 2)
+    closings = {event.entry: event.right for _, event in result.trace.only(EntryExecuted) if event.verb == "close"}
+    assert list(closings.values()) == ["abolish", "leave"]
+
+
+@pytest.mark.slow
+def test_dates_as_jumps_give_the_same_results_without_waiting_in_vain():
+    result = run(read(DATED + "calendar: 2027-01-01"), keep_messages=False)
+
+    assert not result.scenario.clock.is_dated
+    assert list_broken(result) == []
+    assert find_enactments(result)["leave"] < 30_000_000
+
+
+@pytest.mark.slow
+def test_a_notice_survives_a_restart_of_all_and_the_crash_of_its_office():
+    text = f"""{FOUR}duration: 70 s
+governance: {{notice_period: 30 s}}
+steps: [{{id: leave, at: 1 s, withdraw: {{office: US}}}}]
+faults:
+  - {{at: 10 s, for: 5 s, crash: [EM, GB, JP]}}
+  - {{at: 10 s, for: 50 s, crash: US}}
+expect: [{{at_end: {{members: [EM, GB, JP]}}}}]
+"""
+    result = run(read(text), keep_messages=False)
+
+    assert list_broken(result) == []
+    assert 31_000_000 < find_enactments(result)["leave"] < 50_000_000
