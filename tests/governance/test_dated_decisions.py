@@ -1,7 +1,5 @@
 """Amendments, dates of entry into force and notices in scenario files: how they are read, written and run."""
 
-from datetime import datetime
-
 import pytest
 
 from ipchain.checkers.verdict import Finding
@@ -18,7 +16,7 @@ AMEND = "{id: amend, propose: {at_office: EM, decision: change-rules, becomes: {
 ADMIT = "{id: admit, propose: {at_office: EM, decision: admit-office, office: US}}"
 THREE_FOUNDERS = "consensus: {validators: [EM, GB, JP]}\n"
 
-DATED = f"""{FOUR}governance: {{veto: [JP], voting_period: 1 month, min_voting_period: 14 days, notice_period: 2 months}}
+DATED = f"""{FOUR}governance: {{veto: [JP], voting_period: 1 month, min_voting_period: 7 days, notice_period: 2 months}}
 steps:
   - id: abolish
     at: 2027-01-31
@@ -121,7 +119,7 @@ def test_a_retry_under_an_older_edition_reads_the_motions_as_that_edition_does()
         ("law: 2027-04\ngovernance: {min_voting_period: 1 min}", "E209"),
         ("law: 2027-04\nsteps: [{withdraw: {office: US}}]", "E209"),
         ("steps: [{propose: {at_office: EM, decision: expel-office, office: US, in_force_from: 2028-01-01}}]", "E209"),
-        ("steps: [{propose: {at_office: EM, decision: change-rules, rule: upgrade, becomes: {notice_period: 1 s}}}]", "E209"),
+        (f"steps: [{AMEND.replace('{veto: none}', '{notice_period: 1 s}, rule: upgrade')}]", "E209"),
         ("governance: {model: lead-office, lead: EM}\nsteps: [{withdraw: {office: EM}}]", "W612"),
     ],
 )  # fmt: skip
@@ -146,8 +144,10 @@ def test_an_idle_ledger_wakes_when_a_decision_and_a_notice_fall_due():
 
     moments = {name: result.scenario.clock.to_datetime(now) for name, now in find_enactments(result).items()}
     assert list_broken(result) == []
-    assert moments["abolish"].replace(second=0, microsecond=0) == datetime(2027, 4, 1)
-    assert moments["leave"].replace(second=0, microsecond=0) == datetime(2027, 5, 2)
+    assert [f"{moments[name]:%Y-%m-%d %H:%M}" for name in ("abolish", "leave")] == [
+        "2027-04-01 00:00",
+        "2027-05-02 00:00",
+    ]
     closings = {event.entry: event.right for _, event in result.trace.only(EntryExecuted) if event.verb == "close"}
     assert list(closings.values()) == ["abolish", "leave"]
 
@@ -159,6 +159,14 @@ def test_dates_as_jumps_give_the_same_results_without_waiting_in_vain():
     assert not result.scenario.clock.is_dated
     assert list_broken(result) == []
     assert find_enactments(result)["leave"] < 30_000_000
+
+
+@pytest.mark.slow
+def test_a_live_run_gives_the_results_of_the_simulation():
+    result = run(read(DATED + "calendar: 2027-01-01\nduration: 25 s"), transport="memory", speed="max")
+
+    assert list_broken(result) == []
+    assert set(find_enactments(result)) == {"abolish", "after", "leave"}
 
 
 @pytest.mark.slow

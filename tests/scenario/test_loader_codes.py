@@ -163,7 +163,7 @@ CASES = [
     ),
     ("W651", "offices: 31\n⟦consensus⟧: pbft\nsteps: []", "may halt"),
     ("W652", "consensus: {heartbeat: 10 ms, election_timeout: ⟦[⟧1 s, 2 s]}\nnetwork: {disk: 500 ms}", "can wait"),
-    ("W655", "steps: [{propose: {at_office: EM, decision: suspend-office, office: RU, ⟦voting_period⟧: 3 s}}]", "shortens"),
+    ("W655", "steps: [{propose: {at_office: EM, decision: expel-office, office: RU, ⟦open_for⟧: 3 s}}]", "shortens"),
     ("W656", "consensus: {members: [EM, RU]}\ngovernance: {veto: [⟦AU⟧]}", "it has no veto"),
     (
         "W657",
@@ -171,7 +171,7 @@ CASES = [
             "law: 2027-04\nsteps:\n"
             "  - {id: a, propose: {at_office: EM, decision: change-rules, becomes: {quota: 3/4}}}\n"
             "  - vote: {proposal: a, ballots: {EM: yes, RU: yes, AU: yes}}\n"
-            "  - {id: b, propose: {at_office: EM, decision: change-rules, becomes: ⟦{⟧veto: [RU]}}}\n"
+            "  - {id: b, propose: {at_office: EM, decision: change-rules, ⟦becomes⟧: {veto: [RU]}}}\n"
             "  - vote: {proposal: b, ballots: {EM: yes, RU: yes, AU: yes}}"
         ),
         "also resets 'quota'",
