@@ -37,11 +37,14 @@ from ipchain.trace import (
     Event,
     MotionDecided,
     MotionOpened,
+    MotionRecounted,
     OfficeStarted,
     Requested,
     StepDecided,
 )
 from ipchain.voting_days import NO_VOTING_DAYS, VotingDays
+
+_MotionEvent = MotionOpened | BallotTaken | MotionRecounted | MotionDecided
 
 
 class Motion(Struct):
@@ -65,12 +68,20 @@ class Motion(Struct):
     name: str = ""
     ballot_requests: list[Requested] = field(default_factory=list)
     """Every ballot that was submitted, in order, whether or not it was accepted."""
+    leavers: set[OfficeId] = field(default_factory=set)
+    """The offices that left while it was undecided, and so lost their votes and ballots."""
+
+    def remove_leavers(self) -> None:
+        """Remove the votes and ballots of the leavers."""
+        for office in self.leavers:
+            self.votes_by_office.pop(office, None)
+            self.choice_by_office.pop(office, None)
 
     @property
     def participation(self) -> Fraction:
         """Votes cast, abstentions too, as a share of all entitled votes over all chambers."""
         cast = sum(votes for office, votes in self.votes_by_office.items() if office in self.choice_by_office)
-        return Fraction(cast, sum(self.votes_by_office.values()))
+        return Fraction(cast, sum(self.votes_by_office.values()) or 1)  # all voters may have left
 
 
 class MotionTracker:
@@ -83,6 +94,7 @@ class MotionTracker:
         OfficeStarted,
         MotionOpened,
         BallotTaken,
+        MotionRecounted,
         MotionDecided,
         CalendarJumped,
     )
@@ -108,20 +120,23 @@ class MotionTracker:
             self.jumped_to = date.fromisoformat(event.to)
             for open_motion in self._by_name.values():
                 open_motion.has_seen_jump |= not open_motion.outcome
-        elif isinstance(event, MotionOpened | BallotTaken | MotionDecided):
+        elif isinstance(event, _MotionEvent):
             motion = self._by_name.get(event.motion)
             if motion is not None:
                 self._update_motion(now, motion, event)
+                motion.remove_leavers()  # also after an office that lags has repeated an earlier event
 
     def __iter__(self) -> Iterator[Motion]:
         return (motion for motion in self._by_name.values() if not motion.is_refused)
 
-    def _update_motion(self, now: Micros, motion: Motion, event: MotionOpened | BallotTaken | MotionDecided) -> None:
+    def _update_motion(self, now: Micros, motion: Motion, event: _MotionEvent) -> None:
         if type(event) is MotionOpened:
             motion.votes_by_office = dict(event.entitled)
             motion.opened_at = event.opened_at
         elif type(event) is BallotTaken:
             motion.choice_by_office[event.voter] = event.choice
+        elif type(event) is MotionRecounted:
+            motion.leavers.update(event.leavers)
         elif type(event) is MotionDecided:
             motion.outcome = event.outcome
             motion.decided_height = event.height

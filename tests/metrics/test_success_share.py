@@ -165,6 +165,24 @@ def test_a_limit_is_not_tested_while_open_motions_could_change_it():
     assert (verdicts["all"], verdicts["half"]) == ("NOT TESTED", "HOLDS")
 
 
+@pytest.mark.slow
+def test_the_ballot_of_an_expelled_office_counts_only_as_its_preference():
+    result = run(
+        "offices: 4",
+        "duration: 12 s",
+        "governance: {rule: majority, voting_period: 8 s}",
+        "steps:",
+        "  - {id: open, at: 1 s, propose: {at_office: QM, decision: suspend-office, office: QN}}",
+        "  - {at: 2 s, vote: {proposal: open, ballots: {QP: no}}}",
+        "  - {id: expel, at: 3 s, propose: {at_office: QM, decision: expel-office, office: QP}}",
+        "  - {at: 4 s, vote: {proposal: expel, ballots: {QM: yes, QN: yes, QO: yes}}}",
+        "  - {at: 6 s, vote: {proposal: open, ballots: {QM: yes, QO: yes}}}",
+    )
+    assert result.metrics["participation"].min == pytest.approx(2 / 3)
+    assert "QP" not in result.metrics["losing_share"].detail
+    assert result.metrics["success_share"].detail["QP"] == 0
+
+
 # ---- metrics that count something else than their short names suggest ------------------------------
 
 

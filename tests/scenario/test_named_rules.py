@@ -48,6 +48,12 @@ def test_a_name_gives_its_quota(form, name, quota):
     assert get_general_quota(load(f"governance: {form.format(name)}")) == quota
 
 
+def test_a_name_under_an_older_edition_resets_nothing_unnamed():
+    steps = "steps: [propose: {at_office: EM, decision: change-rules, becomes: unanimity}]"
+    scenario = load(f"law: 2027-04\ngovernance: majority\n{steps}")
+    assert get_quota(scenario.steps[0].act.content.build_rule()) == UNANIMITY
+
+
 def test_a_named_rule_of_a_kind_inherits_no_more_than():
     text = "governance: {rule: majority, decisions: {expel-office: unanimity, upgrade: {rule: two-thirds}}}"
     constitution = load(text).governance.constitution
