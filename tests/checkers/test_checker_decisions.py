@@ -9,7 +9,8 @@ import pytest
 from msgspec.structs import replace as changed
 from wording import wording
 
-from ipchain.checkers.governance.ballot_recount import BallotRecountGuarantee, count_result, find_certain_result
+from ipchain.checkers.governance.ballot_count import count_result, find_certain_result
+from ipchain.checkers.governance.ballot_recount import BallotRecountGuarantee
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings

@@ -10,7 +10,7 @@ import pytest
 from wording import pattern, with_grounds
 
 import ipchain
-from ipchain.checkers.governance import ballot_recount
+from ipchain.checkers.governance import ballot_count
 from ipchain.checkers.verdict import Finding
 from ipchain.encoding import encode
 from ipchain.experiment.runner import run
@@ -57,7 +57,7 @@ def test_counts_and_figures_agree_with_trying_every_way_to_vote(seed):
     offices, game = electorate.eligible_voters, build_voting_game(electorate)
     ends = [(cast, tally.decide_outcome(electorate, cast)) for cast in all_ballots(offices)]
     for cast, outcome in ends:
-        assert ballot_recount.count_result(electorate, cast) == outcome
+        assert ballot_count.count_result(electorate, cast) == outcome
         assert outcome != "adopted" or len(cast) >= electorate.rule.present * len(offices)
     for cast, outcome in ends[:: 1 + len(ends) // 30]:
         later = {end for more, end in ends if cast.items() <= more.items()}

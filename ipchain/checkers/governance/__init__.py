@@ -1,4 +1,4 @@
-"""Checks governance: the count of ballots, adopted settings, and the refounding of a ledger.
+"""Checks governance: the count of ballots, the effects of decisions, adopted settings, and refoundings.
 
 Read `ballot_recount` first.
 """

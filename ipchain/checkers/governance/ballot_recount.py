@@ -1,133 +1,73 @@
 """Recounts all motions and ballots from the ledger entries, and compares every office with the result.
 
 `BallotRecount` reads the governance entries in ledger order and derives the events that every office must report:
-motions opened, ballots accepted, results, decisions in force. It shares `governance.constitution` and
-`governance.amendment` with the ledger. It computes eligibility, counts, results and heights independently, because a
-checker that used the code under test would find nothing.
+motions opened, ballots accepted, recounts, results, decisions waiting and in force. It shares `governance.constitution`
+and `governance.amendment` with the ledger (`named_changes` checks the latter). It computes eligibility, deadlines,
+counts, results and heights independently, because a checker that used the code under test would find nothing.
 
 Source of the rules: docs/concepts/governance.md.
 Not checked: ballot signatures (see `signatures`), and whether a refused motion should have been accepted.
 """
 
-from bisect import bisect_right
-from collections.abc import Mapping
+from bisect import bisect_right, insort
 from datetime import date
 from operator import itemgetter
-from typing import Final
+from typing import Final, get_args
 
 from msgspec import Struct
 from msgspec.structs import astuple
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES, POSITION_SHIFT
+from ipchain.checkers.governance.ballot_count import count_result, find_certain_result, restrict_electorate
+from ipchain.checkers.governance.council_time import ENVELOPE_REASONS, CouncilTime, find_period_end
 from ipchain.checkers.verdict import CheckTally, Handlers, observation_sentence
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.governance.amendment import amend_constitution, refound_constitution
 from ipchain.governance.constitution import Constitution, build_electorate
-from ipchain.governance.electorate import Chamber, Electorate
+from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import (
     KIND_OF,
     VERBS,
     AdmitOffice,
     Ballot,
+    CloseVote,
     Content,
+    DatedMotion,
     ExpelOffice,
     GovernanceAct,
     Motion,
+    Notice,
     ReadmitOffice,
     SuspendOffice,
+    Upgrade,
     decode_governance_act,
 )
+from ipchain.governance.periods import NO_DATES, LedgerCalendar
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
 from ipchain.interop.packets import Decision
 from ipchain.interop.proofs import extract_notice
-from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.endorsements import REFOUND, Refounding
-from ipchain.rights.calendar import is_ordinal
+from ipchain.rights.clauses import NAMED_CHANGES
+from ipchain.rights.law import parse_law_version
 from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     BallotTaken,
     BlockCommitted,
     DecisionEnacted,
+    DecisionScheduled,
     EntryExecuted,
     Event,
     MotionDecided,
     MotionOpened,
+    MotionRecounted,
     OfficeStarted,
 )
 from ipchain.voting_days import NO_VOTING_DAYS, VotingDays
-
-Ballots = Mapping[OfficeId, str]
-"""The choice of each office that voted."""
-
-MET: Final = "met"
-MISSED: Final = "missed"
-UNDECIDED: Final = "undecided"
-
-
-def count_result(electorate: Electorate, ballots: Ballots) -> str:
-    """Return `adopted`, `rejected` or `lapsed`, assuming that no more ballots arrive."""
-    rule = electorate.rule
-    if any(ballots.get(office) == "no" for office in rule.veto):
-        return "rejected"
-    if rule.present and len(ballots) < rule.present * len(electorate.eligible_voters):
-        return "lapsed"
-
-    chamber_results = [evaluate_chamber(electorate, chamber, ballots) for chamber in electorate.chambers]
-    if MISSED in chamber_results:
-        return "rejected"
-    if UNDECIDED in chamber_results:
-        return "lapsed"
-    return "adopted"
-
-
-def find_certain_result(electorate: Electorate, ballots: Ballots) -> str:
-    """Return the result if no further ballot can change it, and otherwise an empty string."""
-    yet_to_vote = [office for office in electorate.eligible_voters if office not in ballots]
-    possible_results = {
-        count_result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "yes")}),
-        count_result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "no")}),
-        count_result(electorate, ballots),
-    }
-    return possible_results.pop() if len(possible_results) == 1 else ""
-
-
-def evaluate_chamber(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> str:
-    """Return whether one chamber has `MET` or `MISSED` its quota, or is `UNDECIDED`."""
-    yes_votes = _sum_weights(chamber, ballots, "yes")
-    is_quota_of_all = electorate.rule.quota_of == "all"
-    if is_quota_of_all:
-        base = sum(weight for _, weight in chamber.weights)
-    else:
-        base = yes_votes + _sum_weights(chamber, ballots, "no")
-    if _reaches_quota(electorate, chamber, yes_votes, base):
-        return MET
-
-    if not is_quota_of_all:
-        return MISSED if base > 0 else UNDECIDED
-    possible_yes_votes = yes_votes + _sum_weights(chamber, ballots, "")
-    return UNDECIDED if _reaches_quota(electorate, chamber, possible_yes_votes, base) else MISSED
-
-
-def _sum_weights(chamber: Chamber, ballots: Ballots, choice: str) -> int:
-    """Sum the weighted votes cast for a choice. The empty choice gives the votes not cast."""
-    return sum(weight for office, weight in chamber.weights if ballots.get(office, "") == choice)
-
-
-def _reaches_quota(electorate: Electorate, chamber: Chamber, yes_votes: int, base: int) -> bool:
-    """Return whether `yes_votes` out of `base` reach the chamber's quota, or else the rule's. Zero never does."""
-    if chamber.quota is not None:
-        quota, must_exceed = chamber.quota, chamber.more_than
-    else:
-        quota, must_exceed = electorate.rule.quota, electorate.rule.more_than
-    if yes_votes <= 0:
-        return False
-    return yes_votes > quota * base if must_exceed else yes_votes >= quota * base
-
 
 ExpectedEvent = tuple[object, ...]
 """An event as the name of its type followed by its fields, without the office that reports it."""
@@ -135,8 +75,7 @@ ExpectedEvent = tuple[object, ...]
 NEXT_BLOCK: Final = 1
 """A decision of block h governs from block h + 1 on. Source: docs/concepts/governance.md, what a decision does."""
 
-ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used", *KEY_FAULTS))
-"""Reasons for refusal that do not depend on the entry's content."""
+GovernanceEvent = MotionOpened | BallotTaken | MotionRecounted | MotionDecided | DecisionScheduled | DecisionEnacted
 
 
 class OpenMotion(Struct):
@@ -147,15 +86,25 @@ class OpenMotion(Struct):
     closes_at_us: Micros
     ballots: dict[OfficeId, str] = {}
     result: str = ""
+    in_force_at_us: Micros = 0
+    has_empty_chamber: bool = False
 
 
 class BallotRecount:
     """Derives the consortium's decisions from the entries of a ledger, in their order."""
 
-    __slots__ = ("_adopted", "_constitution", "_motions", "_undecided", "expected_events", "suspensions")
+    __slots__ = (
+        "_adopted", "_calendar", "_constitution", "_has_named_changes", "_motions", "_next_law", "_scheduled",
+        "_undecided", "expected_events", "suspensions",
+    )  # fmt: skip
 
-    def __init__(self, constitution: Constitution) -> None:
+    def __init__(self, constitution: Constitution, law: str = "", calendar: LedgerCalendar = NO_DATES) -> None:
         self._constitution = constitution
+        self._calendar = calendar
+        self._has_named_changes = NAMED_CHANGES.is_in_version(law)
+        self._next_law = law
+        self._scheduled: list[tuple[Micros, str, Content]] = []
+        """The decisions and notices that wait, by the time at which they are due."""
         self._motions: dict[str, OpenMotion] = {}
         self._undecided: dict[str, None] = {}
         self._adopted: list[tuple[str, Content]] = []
@@ -191,10 +140,17 @@ class BallotRecount:
         if isinstance(act, Motion):
             if not was_accepted:
                 return None
-            error = self._check_motion(act, event.signer)
+            error = self._check_proposer(act.name, event.signer) or self._check_period(act, at)
             if error is None:
                 self._open_motion(act, event, at)
             return error
+
+        if isinstance(act, Notice):
+            if not was_accepted:
+                return None
+            due_at = self._find_period_end(at, self._constitution.default.notice_us)
+            self._schedule(act.name, ExpelOffice(event.signer), event.height, due_at, is_notice=True)
+            return self._check_proposer(act.name, event.signer)
 
         if isinstance(act, Ballot):
             error = self._check_ballot(act, event.signer, at)
@@ -203,30 +159,51 @@ class BallotRecount:
             self._record_ballot(act, event, at)
             return None if was_accepted else observation_sentence("ballot.refused", reason=event.reason)
 
-        if act is not None and was_accepted:
+        if isinstance(act, CloseVote) and was_accepted:
             self._close_if_expired(act.motion, event.height, at)
         return None
 
     def end_block(self, height: Height, at: Micros) -> None:
-        """End the block: close expired votes and enact adopted motions."""
+        """End the block: close expired votes, enact what is due, and recount the motions that lose a voter."""
         for name in list(self._undecided):
             self._close_if_expired(name, height, at)
-        for name, content in self._adopted:
-            self._enact(name, content, height)
-        self._adopted.clear()
+        if self._scheduled:
+            due_count = bisect_right(self._scheduled, at, key=itemgetter(0))
+            self._adopted[:0] = [(name, content) for _, name, content in self._scheduled[:due_count]]
+            del self._scheduled[:due_count]
+
+        has_recounted = self._remove_leavers(height, at)
+        while self._adopted or (has_recounted and self._decide_oldest_certain(height, at)):
+            if self._adopted:
+                self._enact(*self._adopted.pop(0), height)
+                has_recounted |= self._remove_leavers(height, at)
+        self._has_named_changes = NAMED_CHANGES.is_in_version(self._next_law)
 
     # ---- entries ---------------------------------------------------------------------------------
 
-    def _check_motion(self, motion: Motion, proposer: OfficeId) -> Sentence | None:
-        """Return why the motion must be refused, or None if it may be opened."""
+    def _check_proposer(self, name: str, proposer: OfficeId) -> Sentence | None:
+        """Return why this office must be refused a motion or notice of this name, or None."""
         if proposer not in self._constitution.members:
             return observation_sentence("ballot.no-member")
-        return observation_sentence("ballot.name-used") if motion.name in self._motions else None
+        return observation_sentence("ballot.name-used") if name in self._motions else None
+
+    def _check_period(self, motion: Motion, at: Micros) -> Sentence | None:
+        """Return why the motion must be refused for a voting period of its own, or None."""
+        earliest_close = self._find_period_end(at, self._constitution.rule_for(motion.kind).min_period_us)
+        if motion.open_for_us and self._find_period_end(at, motion.open_for_us) < earliest_close:
+            return observation_sentence("ballot.period-too-short")
+        return None
+
+    def _find_period_end(self, at: Micros, period_us: Micros) -> Micros:
+        return find_period_end(self._calendar, at, period_us) if self._has_named_changes else at + period_us
 
     def _open_motion(self, motion: Motion, event: EntryExecuted, at: Micros) -> None:
         electorate = build_electorate(self._constitution, motion.kind, at)
-        closes_at = at + (motion.open_for_us or electorate.rule.period_us)
-        self._motions[motion.name] = OpenMotion(motion.content, electorate, closes_at)
+        periods = (motion.open_for_us or electorate.rule.period_us, electorate.rule.min_period_us)
+        closes_at = max(self._find_period_end(at, period_us) for period_us in periods)
+        open_motion = self._motions[motion.name] = OpenMotion(motion.content, electorate, closes_at)
+        if isinstance(motion, DatedMotion):
+            open_motion.in_force_at_us = self._calendar.find_start_of(date.fromordinal(motion.in_force_on))
         self._undecided[motion.name] = None
 
         weights = [dict(chamber.weights) for chamber in electorate.chambers]
@@ -260,7 +237,7 @@ class BallotRecount:
             return observation_sentence("ballot.no-vote")
         if ballot.choice not in {"yes", "no", "abstain"}:
             return observation_sentence("ballot.no-choice")
-        if at >= motion.closes_at_us:
+        if at >= motion.closes_at_us or motion.has_empty_chamber:
             return observation_sentence("ballot.late", closes_at=motion.closes_at_us, cast_at=at)
         return observation_sentence("ballot.second") if voter in motion.ballots else None
 
@@ -278,12 +255,45 @@ class BallotRecount:
     def _close_if_expired(self, name: str, height: Height, at: Micros) -> None:
         motion = self._motions.get(name)
         if motion is not None and not motion.result and at >= motion.closes_at_us:
-            self._decide(name, count_result(motion.electorate, motion.ballots), height, motion.closes_at_us, "time")
+            self._decide(name, count_result(motion.electorate, motion.ballots), height, at, "time")
 
-    def _decide(self, name: str, outcome: str, height: Height, decided_at: Micros, ended_by: str) -> None:
+    def _remove_leavers(self, height: Height, at: Micros) -> bool:
+        """Remove former members from the undecided motions, oldest first. Return whether there were any."""
+        if not self._has_named_changes or not self._undecided:
+            return False
+
+        members = set(self._constitution.members)
+        has_leavers = False
+        for name in list(self._undecided):
+            motion = self._motions[name]
+            leavers = tuple(office for office in motion.electorate.members if office not in members)
+            if not leavers:
+                continue
+            has_leavers = True
+            self._expect_event(height, "MotionRecounted", height, name, leavers)
+            motion.ballots = {office: choice for office, choice in motion.ballots.items() if office in members}
+            if electorate := restrict_electorate(motion.electorate, members):
+                motion.electorate = electorate
+            else:
+                motion.has_empty_chamber = True
+                self._decide(name, "lapsed", height, at, "ballots")
+        return has_leavers
+
+    def _decide_oldest_certain(self, height: Height, at: Micros) -> bool:
+        """Decide the oldest motion that no further ballot can change. Return whether there was one."""
+        for name in self._undecided:
+            motion = self._motions[name]
+            if certain_result := find_certain_result(motion.electorate, motion.ballots):
+                self._decide(name, certain_result, height, at, "ballots")
+                return True
+        return False
+
+    def _decide(self, name: str, outcome: str, height: Height, at: Micros, ended_by: str) -> None:
         motion = self._motions[name]
         motion.result = outcome
         del self._undecided[name]
+        decided_at = min(at, motion.closes_at_us)
+        must_wait = outcome == "adopted" and at < motion.in_force_at_us
         self._expect_event(
             height,
             "MotionDecided",
@@ -293,10 +303,17 @@ class BallotRecount:
             decided_at,
             decided_at < motion.closes_at_us,
             ended_by,
-            height + NEXT_BLOCK,
+            0 if must_wait else height + NEXT_BLOCK,
         )
-        if outcome == "adopted":
+        if must_wait:
+            self._schedule(name, motion.content, height, motion.in_force_at_us, is_notice=False)
+        elif outcome == "adopted":
             self._adopted.append((name, motion.content))
+
+    def _schedule(self, name: str, content: Content, height: Height, due_at: Micros, *, is_notice: bool) -> None:
+        insort(self._scheduled, (due_at, name, content), key=itemgetter(0))
+        kind, concerns = _get_kind_and_subject(content)
+        self._expect_event(height, "DecisionScheduled", height, name, kind, concerns, due_at, is_notice)
 
     def _enact(self, name: str, content: Content, height: Height) -> None:
         since = height + NEXT_BLOCK
@@ -316,6 +333,8 @@ class BallotRecount:
                 self._readmit(office, since)
             case ReadmitOffice(office) if office in self._constitution.members:
                 self._readmit(office, since)
+            case Upgrade(version):
+                self._next_law = parse_law_version(version) or self._next_law
             case _:
                 pass
         kind, concerns = _get_kind_and_subject(content)
@@ -366,23 +385,23 @@ class BallotRecountGuarantee:
     """
 
     __slots__ = (
-        "_clock", "_first_unreported_block", "_height", "_is_block_open", "_jumped_us", "_last_position",
-        "_ledger_time", "_office_heights", "_recount", "_reported_counts", "_voting_days", "handlers", "tally",
-        "watches",
+        "_first_unreported_block", "_height", "_is_block_open", "_last_position", "_office_heights", "_recount",
+        "_reported_counts", "_time", "handlers", "tally", "watches",
     )  # fmt: skip
     name: Final = "decisions-follow-from-ballots"
 
     def __init__(
-        self, constitution: Constitution, clock: RunClock = CONTINUOUS, voting_days: VotingDays = NO_VOTING_DAYS
+        self,
+        constitution: Constitution,
+        clock: RunClock = CONTINUOUS,
+        voting_days: VotingDays = NO_VOTING_DAYS,
+        law: str = "",
     ) -> None:
         self.tally = CheckTally()
-        self._clock = clock
-        self._voting_days = voting_days
-        self._jumped_us: Micros = 0
-        self._recount = BallotRecount(constitution)
+        self._time = CouncilTime(clock, voting_days)
+        self._recount = BallotRecount(constitution, law, self._time.calendar)
         self._height: Height = 0
-        """The greatest height that any office has reported; `_ledger_time` is the time of that block."""
-        self._ledger_time: Micros = 0
+        """The greatest height that any office has reported."""
         self._is_block_open = False
         """True while entries of that block may still come from the first office that reports it."""
         self._last_position = -1
@@ -395,7 +414,7 @@ class BallotRecountGuarantee:
             BlockCommitted: self._on_block,
             EntryExecuted: self._on_entry,
             OfficeStarted: self._on_start,
-            **dict.fromkeys((MotionOpened, BallotTaken, MotionDecided, DecisionEnacted), self._check_reported_event),
+            **dict.fromkeys(get_args(GovernanceEvent), self._check_reported_event),
         }
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
@@ -420,7 +439,7 @@ class BallotRecountGuarantee:
             self._end_block_by(height - 1)
             self._note_height(height - 1)
             self._height = height
-            self._ledger_time = self._clock.to_ledger_time(event.ledger_time)
+            self._time.note_block(event)
             self._is_block_open = True
         self._check_none_missing(now, office, height - 1)
         self._office_heights[office] = height
@@ -447,8 +466,8 @@ class BallotRecountGuarantee:
             return
         self._last_position = position
         self.tally.evaluation_count += 1
-        self._count_jumped_time(event)
-        error = self._recount.apply_entry(event, self._ledger_time + self._jumped_us)
+        self._time.note_entry(event)
+        error = self._recount.apply_entry(event, self._time.now)
         if error is not None:
             self.tally.record_violation(
                 now,
@@ -478,9 +497,7 @@ class BallotRecountGuarantee:
                 since=since,
             )
 
-    def _check_reported_event(
-        self, now: Micros, event: MotionOpened | BallotTaken | MotionDecided | DecisionEnacted
-    ) -> None:
+    def _check_reported_event(self, now: Micros, event: GovernanceEvent) -> None:
         """Check that this event is the next one that the recount expects from the office."""
         office = event.office
         block = self._office_heights.get(office, 0)
@@ -516,13 +533,6 @@ class BallotRecountGuarantee:
                 motion=motion,
             )
 
-    def _count_jumped_time(self, event: EntryExecuted) -> None:
-        """Add the voting time that jumps have used until the date of an entry, if the council got to see it."""
-        if event.verb not in VERBS or event.outcome == "repeated" or event.reason in ENVELOPE_REASONS:
-            return
-        if self._voting_days.jumps and is_ordinal(day := decode_transaction(event.body).legal_date):
-            self._jumped_us = max(self._jumped_us, self._voting_days.measure_until(date.fromordinal(day)))
-
     def _count_expected_events(self, height: Height) -> int:
         """Count the events that follow from the blocks up to this height."""
         expected_events = self._recount.expected_events
@@ -534,7 +544,7 @@ class BallotRecountGuarantee:
         """End the newest block in the recount, unless it is above this height."""
         if self._is_block_open and self._height <= height:
             self._is_block_open = False
-            self._recount.end_block(self._height, self._ledger_time + self._jumped_us)
+            self._recount.end_block(self._height, self._time.now)
 
     def _note_height(self, height: Height) -> None:
         """Note a gap if an office has a block above the greatest height reported so far."""
@@ -543,7 +553,7 @@ class BallotRecountGuarantee:
 
 
 def _describe_difference(
-    event: MotionOpened | BallotTaken | MotionDecided | DecisionEnacted,
+    event: GovernanceEvent,
     block: Height,
     expected: tuple[Height, ExpectedEvent] | None,
 ) -> tuple[str, dict[str, object]]:
