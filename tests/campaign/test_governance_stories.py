@@ -1,0 +1,31 @@
+"""A slice of the campaign that compares governance with its reference model."""
+
+import pytest
+from governance_stories import list_differences
+
+from ipchain.governance import council
+
+pytestmark = pytest.mark.slow
+
+STORY_WITH_DATES = 16
+"""It has two decisions that wait for their dates, a notice, and a motion below the minimum period."""
+
+STORY_WITH_RECOUNTS = 14
+"""It has amendments, an admission, an expulsion and a notice that waits."""
+
+
+@pytest.mark.parametrize(
+    "seed",
+    [STORY_WITH_DATES, STORY_WITH_RECOUNTS, *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(17, 61))],
+)
+def test_a_story_ends_as_in_the_model(seed):
+    assert list_differences(seed) == []
+
+
+def test_a_leaver_that_stays_in_open_votes_is_found(monkeypatch):
+    monkeypatch.setattr(council, "_remove_leavers", lambda state, *_: (state, ()))
+
+    differences = list_differences(STORY_WITH_RECOUNTS)
+
+    assert any(": model " in difference for difference in differences)
+    assert any(difference.startswith("decisions-follow-from-ballots") for difference in differences)
