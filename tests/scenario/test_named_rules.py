@@ -1,16 +1,22 @@
 """The name of a voting rule stands wherever a quota can, and gives way to a file's own variants and plugins."""
 
+import json
 from fractions import Fraction
+from pathlib import Path
 
 import jsonschema
 import pytest
 import yaml
 
 import ipchain
+from ipchain.node.keys.consortium import write_consortium
+from ipchain.node.local_network.folder import CONSORTIUM_FILE, build_test_consortium
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.describing.json_schema import build_scenario_schema
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load_all_cells, parse
 from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.reading.named_rules import NAMED_RULES
 
 HEADER = "ipchain: 1\ntitle: Rules\noffices: [EM, GB, JP, US]\n"
 MAJORITY = (Fraction(1, 2), True)
@@ -195,6 +201,28 @@ steps:
 sweep: {governance: [majority, two-thirds, unanimity]}
 """
     comparison = ipchain.compare(ipchain.load_text(text + "compare: {seeds: 1}"), jobs=1)
-    (question,) = summarize_comparison(comparison.value).questions
+    (question,) = summarize_comparison(comparison._made).questions
     outcomes = {reply.cell: reply.value for reply in question.replies}
     assert outcomes == {"majority": "adopted", "two-thirds": "rejected", "unanimity": "rejected"}
+
+
+@pytest.mark.parametrize(
+    ("governance", "overrides"), [("majority", ()), ("{rule: majority}", ()), ("{}", ("governance.rule=majority",))]
+)
+def test_the_resolved_file_does_not_call_a_named_rule_a_default(governance, overrides):
+    lines = dump_resolved_yaml(load(f"governance: {governance}", *overrides)).splitlines()
+    quota_lines = [line for line in lines if line.startswith(("  quota:", "  more_than:"))]
+    assert ["default" in line for line in quota_lines] == [False, False]
+
+
+@pytest.mark.slow
+def test_a_network_is_no_longer_the_same_under_a_named_rule(tmp_path):
+    original = build_test_consortium(tmp_path, "test", load(""))
+    write_consortium(tmp_path / CONSORTIUM_FILE, original)
+    changed = build_test_consortium(tmp_path, "test", load("governance: majority"))
+    assert get_general_quota(changed.scenario) == MAJORITY
+
+
+def test_the_workbench_knows_every_name():
+    source = (Path(__file__).parents[2] / "workbench" / "src" / "changes.ts").read_text(encoding="utf-8")
+    assert f"const NAMED_RULES = {json.dumps(list(NAMED_RULES))};" in source

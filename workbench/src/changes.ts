@@ -35,6 +35,8 @@ export const DEFAULT_FILINGS = "10000";
 const INITIAL_RECORDAL_TIME = "14 days";
 /** The keys whose value decides which other keys their group may have. */
 const MODEL_KEYS = ["model", "decision"];
+/** In place of a group, these stand for its quota, not for its model. */
+const NAMED_RULES = ["majority", "two-thirds", "three-quarters", "unanimity"];
 
 /** Write the value of one slot, or remove it if `value` is undefined. */
 export function writeSlot(story: Story, path: Path, value: Value | undefined, base = story.text): void {
@@ -143,7 +145,8 @@ export function listAddableKeys(story: Story, shape: Shape, path: Path, byDefaul
   const group = forms.find((form): form is Group => form.is === "group");
   const value = get(story.data, path) ?? byDefault;
   const form = JSON.stringify(findWrittenForm(shape, value));
-  const shortFormKey = group?.keys.find((key) => JSON.stringify(key.shape) === form) ?? group?.keys[0];
+  const ruleKey = NAMED_RULES.includes(asText(value)) ? group?.keys.find(({ key }) => key === "quota") : undefined;
+  const shortFormKey = ruleKey ?? group?.keys.find((key) => JSON.stringify(key.shape) === form) ?? group?.keys[0];
   if (!group || !shortFormKey) return [];
   const longForm = isMapping(value) ? value : { [shortFormKey.key]: value };
   const model = MODEL_KEYS.map((key) => asText(longForm[key])).find(Boolean) ?? asText(byDefault);

@@ -34,6 +34,7 @@ from ipchain.rights.clauses import EDITION_2026
 from ipchain.scenario.data.law_editions import format_installed_law, get_edition
 from ipchain.scenario.loader import apply_older_law, parse_written_tree
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.named_rules import QUOTA_KEYS, is_named_rule
 from ipchain.scenario.sections.consensus import write_consensus_lines
 from ipchain.scenario.sections.governance import write_governance_lines
 from ipchain.scenario.yaml.tree import MapNode
@@ -100,6 +101,10 @@ def _locate_settings(scenario: Scenario) -> dict[str, int]:
             line_numbers |= {f"{section}.{entry.key.text}": entry.key.spot.line for entry in node.entries}
         elif node is not None:
             line_numbers[f"{section}.model"] = node.spot.line
+
+        quota = node.get("quota") if isinstance(node, MapNode) else node
+        if quota is not None and is_named_rule(quota):
+            line_numbers |= {f"{section}.{key}": quota.spot.line for key in QUOTA_KEYS}
     return line_numbers
 
 

@@ -5,14 +5,13 @@ from typing import Final
 
 from ipchain.scenario.reading.binding import KeyGroup, OneOf, Shape
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
+from ipchain.scenario.reading.named_rules import QUOTA_KEYS
 from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.governance import GOVERNANCE
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, get_text
 from ipchain.vocabulary import to_id
 
 MODEL_KEY: Final = "model"
-
-_QUOTA_KEYS: Final = ("quota", "more_than")
 
 
 def has_models(shape: Shape | None) -> bool:
@@ -62,7 +61,7 @@ def _ignores_quota(governance: MapNode, model: str) -> bool:
 
 
 def _find_quotas(governance: MapNode) -> Iterator[tuple[str, ...]]:
-    yield from ((key,) for key in _QUOTA_KEYS if governance.get(key))
+    yield from ((key,) for key in QUOTA_KEYS if governance.get(key))
     decisions = governance.get("decisions")
     for rule in decisions.entries if isinstance(decisions, MapNode) else ():
-        yield from (("decisions", rule.key.text, key) for key in _QUOTA_KEYS if get_text(rule.value, key))
+        yield from (("decisions", rule.key.text, key) for key in QUOTA_KEYS if get_text(rule.value, key))

@@ -17,6 +17,7 @@ from msgspec import structs
 
 from ipchain.problems import InvalidValue, truncate
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
+from ipchain.scenario.yaml.tree import Node, ScalarNode
 from ipchain.scenario.yaml.values import parse_share
 from ipchain.suggestions import did_you_mean
 
@@ -50,6 +51,14 @@ SIMILAR_WORDS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
 """Words that are no rules, with the rules that they may mean."""
 
 QUOTA_PATTERN: Final = rf"^\s*(\d+(\.\d+)?\s*%|\d+\s*/\s*\d+|{'|'.join(NAMED_RULES)})\s*$"
+
+QUOTA_KEYS: Final = ("quota", "more_than")
+"""The keys whose values a named rule gives."""
+
+
+def is_named_rule(node: Node | None) -> bool:
+    """Return whether this node of a corrected tree is the name of a rule."""
+    return isinstance(node, ScalarNode) and node.text in NAMED_RULES
 
 
 def parse_quota(text: str) -> Fraction | InvalidValue:
