@@ -38,9 +38,9 @@ compare:
 
 expect:
   - {id: one-ledger, always: agreement, workstream: governance}
-  - id: no-motion-lapses
-    limit: {metric: deadlock_rate, at_most: 0 %}
-    why: Every office votes on every motion.
+  - id: every-office-succeeds-sometimes
+    limit: {metric: success_share, above: 0 %}
+    why: Even an office without a vote often agrees with those who decide.
     workstream: governance
   - id: equal-votes-give-equal-power
     limit: {metric: banzhaf, at_office: QO, exactly: 1/5}

@@ -10,8 +10,9 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.report.charts.plot import NARROW, ChartSize
+from ipchain.report.charts.plot import FULL_WIDTH, ChartSize
 from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter, format_point_value
+from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
 from ipchain.report.comparison.page_figures import build_cell_display_names, collect_leading_estimates
 from ipchain.report.comparison.summary import AxisTold, CellTold, ComparisonSummary, FigureTold
@@ -25,7 +26,9 @@ from ipchain.vocabulary import to_name
 _MAX_CHARTS_PER_METRIC: Final = 4
 """A metric that would need more gets none, because a selection would mislead. The tables have all values."""
 
-_SIZE: Final = ChartSize(600, NARROW.panel_height, NARROW.font_size)
+_MAX_WIDTH: Final = 900
+_MARGINS: Final = 100
+_LABEL_GAP: Final = 6
 
 _Series = Mapping[str, Sequence[ScatterPoint]]
 """The points of each office."""
@@ -100,11 +103,18 @@ def _draw_chart(
     y_axis = ScatterAxis(name, metric.unit)
     finding = _describe_widest_gap(series, labels, metric.unit, words)
     chart = draw_scatter(
-        chart_id, title, x_axis, y_axis, series, "", words, points_note=note, size=_SIZE, finding=finding
+        chart_id, title, x_axis, y_axis, series, "", words, points_note=note, size=_choose_size(labels), finding=finding
     )
 
     assumption = describe_student_t(find_interval_methods(metrics), summary.confidence, words)
-    return replace(chart, note=words.sentences(chart.note, assumption))
+    return replace(chart, note=words.sentences(chart.note, assumption), is_narrow=False)
+
+
+def _choose_size(labels: Sequence[str]) -> ChartSize:
+    """Widen the chart until the names of the variants fit side by side. Beyond a limit they are shortened."""
+    label_width = max(estimate_text_width(label, FULL_WIDTH.font_size) for label in labels) + _LABEL_GAP
+    width = min(_MAX_WIDTH, max(FULL_WIDTH.width, round(label_width * len(labels)) + _MARGINS))
+    return ChartSize(width, FULL_WIDTH.panel_height, FULL_WIDTH.font_size)
 
 
 def _describe_widest_gap(series: _Series, labels: Sequence[str], unit: str, words: Localizer) -> str:
