@@ -277,7 +277,7 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
     assert json.loads((tmp_path / "runs/quorum/summary.json").read_text())["answer"]["register"] == "stalled"
 
     main(["compare", "runs/quorum"])
-    assert capsys.readouterr().out.startswith(said)
+    assert said in capsys.readouterr().out.splitlines()[-1]
 
 
 def test_the_cells_beside_a_single_troubled_one_are_not_listed_by_name():

@@ -19,6 +19,7 @@ from fractions import Fraction
 from typing import Final, Literal
 
 from ipchain.metrics.paired_difference import adjust_by_holm, compute_min_adjusted_p, count_pairs_needed
+from ipchain.metrics.statistics import Why
 from ipchain.report.comparison.leading import get_leading_estimate
 from ipchain.report.comparison.summary import (
     ComparisonSummary,
@@ -135,12 +136,13 @@ def judge_differences(summary: ComparisonSummary) -> dict[tuple[str, str, str], 
 
     A difference from the baseline has its stored `adjusted_p`. Any other is adjusted over all contrasts.
     """
-    contrast_tests = [
-        (metric_name, difference.cell, difference.baseline, difference.p)
+    p_values = {
+        (metric_name, difference.cell, difference.baseline): Fraction(difference.p)
         for _, metric_name, difference in _list_differences(summary)
-    ]
-    p_values = {str(index): Fraction(test[3]) for index, test in enumerate(contrast_tests) if test[3] is not None}
-    adjusted_p_values = {contrast_tests[int(index)][:3]: float(p) for index, p in adjust_by_holm(p_values).items()}
+        if difference.p is not None
+    }
+    holm_values = adjust_by_holm({str(index): p for index, p in enumerate(p_values.values())})
+    adjusted_p_values = {test: float(holm_values[str(index)]) for index, test in enumerate(p_values)}
     for metric in summary.figures:
         for difference in metric.differences:
             if difference.adjusted_p is not None:
@@ -150,12 +152,18 @@ def judge_differences(summary: ComparisonSummary) -> dict[tuple[str, str, str], 
     return {test: p <= significance_level for test, p in adjusted_p_values.items()}
 
 
+def is_exact(difference: DifferenceTold) -> bool:
+    """Return whether the metric is computed, not sampled, so that a difference needs no test."""
+    return difference.mean.no_interval == Why.EXACT.value
+
+
 def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
     """Contrast each variant with the baseline's variant of the same axis, in the order of the scenario file."""
     significance = judge_differences(summary)
     groups: dict[_ContrastKey, dict[str, list[_TestedDifference]]] = {}
     for key, metric_name, difference in _list_differences(summary):
-        is_significant = significance.get((metric_name, difference.cell, difference.baseline), False)
+        test = (metric_name, difference.cell, difference.baseline)
+        is_significant = is_exact(difference) or significance.get(test, False)
         groups.setdefault(key, {}).setdefault(metric_name, []).append((difference, is_significant))
 
     metrics = select_reported_metrics(summary)

@@ -15,7 +15,7 @@ from ipchain.metrics.order_statistics import compute_sample_median
 from ipchain.report.comparison.contrasts import BOUNDED_UNITS, judge_differences
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
 from ipchain.report.comparison.outcome_shares import append_outcome_shares
-from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold
+from ipchain.report.comparison.summary import ComparisonSummary, FigureTold, QuestionTold
 from ipchain.report.comparison.variants import VariantNamer, group_cells
 from ipchain.report.comparison.wording import (
     MIN_FACTOR,
@@ -85,6 +85,16 @@ def build_asked_metric(question: QuestionTold) -> Compared | None:
     return Compared(slots["name"], stat, of=slots.get("of", ""), at_office=slots.get("at_office", ""))
 
 
+def find_compared_metric(question: QuestionTold, summary: ComparisonSummary) -> FigureTold | None:
+    """Find the compared metric that a question asks for, which has the tests. None if it is only asked."""
+    slots = question.slots
+    if question.kind != "metric" or not slots.keys() <= {"name", "stat", "of", "at_office", "except_hit_by"}:
+        return None
+    filters = {key: value for key, value in slots.items() if key not in {"name", "stat"}}
+    name = Compared(slots["name"], find_asked_statistic(question), **filters).name
+    return next((metric for metric in summary.figures if metric.name == name), None)
+
+
 def name_asked_metric(question: QuestionTold, words: Localizer) -> str:
     """Name the metric of a question, without the office or period to which the question limits it."""
     if "name" not in question.slots:
@@ -148,7 +158,7 @@ class _MetricAnswerWriter:
 
     def _find_tests(self) -> dict[tuple[str, str], bool]:
         """Map each tested pair of cell and baseline to whether it differs significantly. One seed tests nothing."""
-        metric = build_asked_metric(self._question)
+        metric = find_compared_metric(self._question, self._summary)
         if metric is None or all(len(values) == 1 for values in self._values.values()):
             return {}
         return {

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from ipchain.report.comparison.contrasts import BOUNDED_UNITS, find_seed_shortfall, judge_differences
+from ipchain.report.comparison.contrasts import BOUNDED_UNITS, find_seed_shortfall, is_exact, judge_differences
 from ipchain.report.comparison.leading import describe_estimators
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.outcome_shares import list_outcome_shares
@@ -137,7 +137,7 @@ class MetricTables:
     def _explain_evidence(self, series: Series) -> None:
         """Say what the absence of marks means."""
         differences = self._find_differences(series).values()
-        if len(series.values) < 2:
+        if len(series.values) < 2 or (series.figure and any(map(is_exact, series.figure.differences))):
             return
         if not self._has_several_seeds:
             self._view.add_note(self._say("comparison-view.one-seed"))

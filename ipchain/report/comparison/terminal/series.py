@@ -8,6 +8,7 @@ from ipchain.report.comparison.metric_questions import (
     build_asked_metric,
     collect_run_values,
     compute_leading_values,
+    find_compared_metric,
     find_lower_bound_cells,
 )
 from ipchain.report.comparison.outcome_shares import to_compared
@@ -62,9 +63,9 @@ def read_question(question: QuestionTold, summary: ComparisonSummary, words: Loc
         cell: CellValue(estimates[cell], min(runs.values()), max(runs.values()), len(runs), cell in lower_bound_cells)
         for cell, runs in collect_run_values(question).items()
     }
-    asked_metric = build_asked_metric(question)
-    figure = next((metric for metric in summary.figures if to_compared(metric) == asked_metric), None)
-    compared = asked_metric or Compared(question.slots.get("name", ""), question.slots.get("stat", ""))
+    figure = find_compared_metric(question, summary)
+    compared = to_compared(figure) if figure else build_asked_metric(question)
+    compared = compared or Compared(question.slots.get("name", ""), question.slots.get("stat", ""))
     return Series(words.said(question.question), question.unit, question.leading, values, compared, figure)
 
 
