@@ -58,7 +58,7 @@ def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
             running.kill()
     summary = json.loads((tmp_path / "runs/healthy-5/summary.json").read_text())
 
-    assert wording("terminal.run-interrupted") in rest
+    assert wording("run-view.run-interrupted") in rest
     assert ("about 1 h" in first, "--speed max" in first) == (True, True)
     assert "exit 130" in rest
     assert rest.startswith(summary["title"])

@@ -161,7 +161,7 @@ def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     )
     assert code == 130, (out, err)
     assert "Traceback" not in err
-    assert wording("terminal.run-interrupted") in out
+    assert wording("run-view.run-interrupted") in out
     summary = json.loads((here / "runs/long-5/summary.json").read_text())
     assert out.startswith(summary["title"]), "progress stays off standard output"
     assert summary["ended"] == "interrupted"
@@ -316,7 +316,7 @@ def test_a_dry_run_estimates_the_disk_that_a_comparison_takes(traces, tmp_path):
 def test_a_repeat_is_identical_and_says_so(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     again = ipchain("run", "healthy.ipchain.yaml", cwd=here)
-    assert wording("terminal.identical-run") in again.out
+    assert wording("run-view.identical-run") in again.out
     assert left(here) == ["healthy-5", "latest"]
 
 
@@ -325,7 +325,7 @@ def test_an_override_is_kept_beside_recorded_and_reproduced(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     said = ipchain("run", "healthy.ipchain.yaml", "--set", "consensus.heartbeat=300 ms", cwd=here)
     assert said.code == 0, said
-    assert pattern("terminal.beside-run", what=DIFFERENCES["overrides"]).search(said.out)
+    assert pattern("run-view.beside-run", what=DIFFERENCES["overrides"]).search(said.out)
     assert (
         "Reproduce: ipchain run healthy.ipchain.yaml --seed 5 --set 'consensus.heartbeat_interval=300 ms'" in said.out
     )

@@ -97,7 +97,7 @@ def test_ideal_signatures_have_no_fingerprint(tmp_path):
     lines = draw(view_at(10, write_scenario(tmp_path), "ideal"))
 
     assert cells_of(lines, "EM")[2] == "ideal"
-    assert "  " + wording("terminal.live-ideal-keys") in lines
+    assert "  " + wording("run-nodes.live-ideal-keys") in lines
 
 
 @pytest.mark.slow
@@ -132,7 +132,7 @@ def test_of_many_offices_the_leader_and_those_in_trouble_stay(tmp_path):
     assert sum("leads" in line for line in listed) == 1
     assert "down" in cells_of(lines, "SE")
     rest = 20 - len(listed)
-    assert "  " + wording("terminal.live-more-offices", count=rest, roles=f"follows: {rest}") in lines
+    assert "  " + wording("run-nodes.live-more-offices", count=rest, roles=f"follows: {rest}") in lines
     assert any(line.startswith("  0:05") for line in lines)
 
 
@@ -180,7 +180,7 @@ def test_a_pipe_gets_the_first_rows_and_is_told_of_the_rest(tmp_path, max_rows, 
     *rows, last = (line for line in stream.getvalue().splitlines() if not line.startswith("  running"))
 
     assert [row.split()[0] for row in rows] == times
-    assert last == "  " + wording("terminal.live-rows-end")
+    assert last == "  " + wording("run-view.live-rows-end")
 
 
 def test_an_error_in_the_display_is_not_lost():

@@ -104,8 +104,8 @@ def test_an_interrupted_run_is_marked_even_when_quiet():
 @pytest.mark.parametrize(
     ("outcome", "said"),
     [
-        ("identical", wording("terminal.identical-run")),
-        ("replaced", wording("terminal.replaced-run", folder="runs/story-7")),
+        ("identical", wording("run-view.identical-run")),
+        ("replaced", wording("run-view.replaced-run", folder="runs/story-7")),
     ],
 )
 def test_a_repeat_says_so(outcome, said):
@@ -117,7 +117,7 @@ def test_a_changed_run_says_what_differs():
     text = spoken(format_single_run(shown(beside, "beside"), verbose=0))
     assert (
         wording(
-            "terminal.beside-run",
+            "run-view.beside-run",
             folder="story-7",
             what=f"{DIFFERENCES['scenario_sha256']} and {DIFFERENCES['ipchain']}",
         )
