@@ -86,7 +86,7 @@ def test_the_table_shows_each_office_above_the_timeline(crashed):
     office = crashed.ledgers[""].offices["EM"]
     key = fingerprint(office.keys[KeyRole.EVENT])
 
-    assert cells_of(lines, "office") == ["office", "name", "key", "role", "view", "height", "head", "waiting"]
+    assert cells_of(lines, "NODE") == ["NODE", "NAME", "KEY", "ROLE", "VIEW", "HEIGHT", "HEAD", "WAITING"]
     assert cells_of(lines, "EM") == ["EM", "EUIPO", key, "down", "0", "1", office.head_hash[:8], "1"]
     assert cells_of(lines, "US")[3] == "follows"
     assert lines[-3].split()[:5] == ["0:05", ".", "o", "o", "o"]
@@ -141,7 +141,7 @@ def test_several_ledgers_name_the_ledger_of_each_office():
     view = view_at(3600, load("two-registers"))
     lines = draw(view, 80, 40)
 
-    assert cells_of(lines, "ledger")[:2] == ["ledger", "office"]
+    assert cells_of(lines, "LEDGER")[:2] == ["LEDGER", "NODE"]
     for name, ledger in view.ledgers.items():
         assert sum(line.startswith(f"  {name} ") for line in lines) == len(ledger.offices)
     decided = {row.subject for row in view.rows if row.kind == "step"}
@@ -202,6 +202,6 @@ def test_the_rows_are_in_the_requested_language_or_else_the_scenarios(tmp_path, 
     with show_as_lines(stream, "running", requested) as display:
         run(replace(write_scenario(tmp_path), language=written), observer=display.observer, measured=False)
 
-    first_row = display.observer.rows[0].text.in_language(expected)
+    first_row = display.observer.rows[0].format_event(expected)
     assert first_row in stream.getvalue()
     assert first_row in "\n".join(draw(display.observer, 200))

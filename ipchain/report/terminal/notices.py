@@ -1,29 +1,29 @@
-"""Formats the notices of a single run for the terminal: what limits its results, or went wrong with the ledger.
-
-Missed faults, overloads and waiting requests are notes of the answer, and are printed with it.
-"""
+"""Formats the notices of a single run for the terminal: what limits its results, or went wrong with the ledger."""
 
 from collections.abc import Iterator
 from typing import Final
 
-from ipchain.answers.model import has_asked_question, split_sentences
+from ipchain.answers.bottlenecks import describe_bottlenecks
+from ipchain.answers.model import split_sentences
 from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.document.terminal import Tone
 from ipchain.report.markdown import describe_differences, describe_lateness
 from ipchain.report.terminal.printable import PrintableRun
+from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND
 from ipchain.sentences.sentence import Section
 
 _say: Final = Section("run-view")
 
 
-def format_ledger_failure(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
-    """Say how the ledger split, broke or stalled, unless an answer follows that opens with it."""
+def format_ledger_failure(run: PrintableRun) -> Iterator[Block]:
+    """Say how the ledger split, broke, stalled or was overloaded. A failed check has its own section."""
     answer = run.summary.answer
-    if answer is None or answer.register == "whole" or verbose or has_asked_question(answer):
+    if answer is None or (answer.register == "whole" and answer.topic == "check"):
         return
     failure_texts, _ = split_sentences(answer)
-    yield from (HangingLine("", StyledText(text.in_language(run.language), "bad")) for text in failure_texts)
+    tone = "doubt" if answer.register == "whole" else "bad"
+    yield from (HangingLine("", StyledText(text.in_language(run.language), tone)) for text in failure_texts)
 
 
 def format_run_notices(run: PrintableRun) -> Iterator[Block]:
@@ -51,6 +51,13 @@ def _list_limits(run: PrintableRun) -> Iterator[str]:
     language = run.language
     if summary.ended != "completed":
         yield _say(f"run-{summary.ended}").text(language)
+    failure_texts, caveats = split_sentences(summary.answer) if summary.answer else ((), ())
+    yield from (caveat.in_language(language) for caveat in caveats)
+    if summary.bottlenecks:
+        saturation = describe_bottlenecks(summary.bottlenecks)
+        if not any(saturation.lower() in text.en.lower() for text in (*failure_texts, *caveats)):
+            yield as_sentence(saturation).in_language(language)
+
     if BEYOND_FAULT_BOUND in summary.cautions:
         yield _say("beyond-fault-bound").text(language)
     if BEYOND_LINK_BOUND in summary.cautions:

@@ -48,7 +48,7 @@ def _list_sections(run: PrintableRun, *, verbose: int) -> Iterator[Iterable[Bloc
     if is_measured or summary.ledgers:
         yield format_measures(run, verbose=verbose)
 
-    yield format_ledger_failure(run, verbose=verbose)
+    yield format_ledger_failure(run)
     yield format_answer_section(run, verbose=verbose)
     yield format_checks_section(run, verbose=verbose)
     yield format_run_notices(run)
