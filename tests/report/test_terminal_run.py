@@ -43,7 +43,7 @@ CRASH = f"{SALE}faults: [{{at: 5 s, for: 10 s, crash: leader}}]\n"
 LOAD = "ipchain: 1\ntitle: Filings\nduration: 8 s\nload: [{register: {kind: trade-mark}, rate: 2 / s, until: 6 s}]\n"
 FORK = (
     f"{LOAD}offices: 4\nconsensus: raft\n"
-    "faults: [{at: 3 s, byzantine: {office: leader, does: equivocate}}]\n"
+    "faults: [{at: 3 s, byzantine: {office: leader, behaviour: equivocate}}]\n"
 )  # fmt: skip
 
 

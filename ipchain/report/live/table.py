@@ -133,8 +133,7 @@ def _rank(row: OfficeRow) -> tuple[bool, bool]:
 def _find_headings(ledgers: Mapping[str, LedgerStatus], language: Language) -> dict[str, str]:
     """Return the heading of each column that this run needs."""
     headings = {column: say(key).text(language) for column, key in _HEADING_KEYS.items()}
-    round_keys = (f"head-{ledger.round_label}" for ledger in ledgers.values())
-    round_words = (say(key if key in say else "head-round").text(language) for key in round_keys)
+    round_words = (say(f"head-{ledger.round_label}").text(language) for ledger in ledgers.values())
     headings["round"] = "/".join(dict.fromkeys(round_words))
     if len(ledgers) == 1:
         del headings["ledger"]

@@ -9,9 +9,10 @@ from ipchain.report.alerts import find_run_alerts
 from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
 from ipchain.report.folder import PAGE
 from ipchain.report.markdown import format_verdict
-from ipchain.report.summary import ASSUMED_LAW_NOTE, TERRITORIAL_NOTE, Summary
+from ipchain.report.summary import ASSUMED_LAW_NOTE, TERRITORIAL_NOTE, CheckVerdictName, Judged, Summary
 from ipchain.report.terminal.checks import choose_verdict_tone
 from ipchain.report.terminal.printable import PrintableRun
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 from ipchain.sentences.catalogue import get_template
 from ipchain.sentences.localized import LocalizedText
@@ -67,27 +68,19 @@ def _states_law(summary: Summary, *, verbose: int) -> bool:
 
 
 def _count_checks(summary: Summary) -> Sentence:
-    """Count the checks that have the run's verdict, and then the others.
-
-    These are the expectations, unless the scenario has none or only a built-in invariant explains the verdict.
-    """
-    expectations = [check for check in summary.checks if not check.built_in]
-    deciding_verdict = summary.verdict if summary.verdict != "nothing-to-judge" else "holds"
-    if summary.has_failed and summary.verdict != "does-not-hold":
-        deciding_verdict = "holds"  # the line begins with the state of the ledger, not with the verdict
-
-    checks = expectations
-    noun = "expectations"
-    is_explained = deciding_verdict == "holds" or any(check.verdict == deciding_verdict for check in expectations)
-    if not expectations or not is_explained:
-        checks = [check for check in summary.checks if check.built_in and not check.is_idle]
-        noun = "invariants"
+    """Count the checks that have the run's verdict, and then the others."""
+    checks = _select_counted_checks(summary)
     if not checks:
         return _say("no-check")
-
+    noun = "invariants" if checks[0].built_in else "expectations"
     counts = Counter(check.verdict for check in checks)
-    if not counts[deciding_verdict]:
-        deciding_verdict = "holds"  # a run that ended early is not tested, whatever its checks found
+
+    # No check explains the verdict of a run that ended early. SPLIT, BROKEN and STALLED are no verdicts of checks.
+    deciding_verdict: CheckVerdictName = "holds"
+    if summary.verdict == "does-not-hold":
+        deciding_verdict = "does-not-hold"
+    elif summary.verdict == "not-tested" and counts["not-tested"] and not summary.has_failed:
+        deciding_verdict = "not-tested"
     key = f"{noun}-hold" if deciding_verdict == "holds" else noun
     tally = _say(key, count=counts.pop(deciding_verdict, 0), total=len(checks))
     others = tuple(
@@ -98,6 +91,20 @@ def _count_checks(summary: Summary) -> Sentence:
     if not others:
         return tally
     return _say("with-optional" if summary.verdict == "holds" else "with-others", tally=tally, others=others)
+
+
+def _select_counted_checks(summary: Summary) -> list[Judged]:
+    """Select the expectations, unless the scenario has none or only a built-in invariant explains the verdict."""
+    expectations = [check for check in summary.checks if not check.built_in]
+    invariants = [check for check in summary.checks if check.built_in and not check.is_idle]
+
+    def explains_verdict(check: Judged) -> bool:
+        is_required = decides_verdict(check.severity, strict=summary.strict)
+        return is_required and check.verdict == summary.verdict != "holds"
+
+    if any(map(explains_verdict, invariants)) and not any(map(explains_verdict, expectations)):
+        return invariants
+    return expectations or invariants
 
 
 def _list_verdict_remarks(summary: Summary) -> Iterator[Sentence | LocalizedText]:
