@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from fractions import Fraction
 from functools import partial, reduce
 
 from ipchain.answers.effects import is_assignment_undone
@@ -18,7 +17,6 @@ from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import KIND_OF
 from ipchain.identity.purposes import KeyRole
-from ipchain.metrics.motions import build_voting_records
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.completing.captions import describe_motion as purpose_of
 from ipchain.scenario.sections.faults import KeyFault
@@ -35,41 +33,20 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted, KeyChanged, MotionOpened, Refounded
 
 
-def describe_motion_load(run: RunFacts) -> TopicStatement | None:
-    """Give the outcomes of the generated motions, their median duration, and the office that was outvoted most.
-
-    Return None if the scenario generates no motions.
-    """
+def describe_motion_load(run: RunFacts) -> Sentence | None:
+    """Count the generated motions by their outcome. Return None if the scenario generates no motions."""
     motions = run.generated_motions
     if not motions:
         return None
     counts = Counter(motion.outcome or "open" for motion in motions)
-    summary = answer_clause(
+    ended = answer_clause(
         "motions-ended",
         total=len(motions),
         adopted=counts["adopted"],
         rejected=counts["rejected"],
         lapsed=counts["lapsed"],
     )
-
-    if counts["open"]:
-        details = [answer_clause("motions-open", count=counts["open"])]
-    else:
-        durations = sorted(
-            (run.end_us if motion.known_at is None else motion.known_at) - motion.due_at for motion in motions
-        )
-        median_us = durations[(len(durations) - 1) // 2]
-        details = [answer_clause("motions-median", time=round_duration(median_us))]
-
-    records = build_voting_records(motions)
-    loss_rates = {office: Fraction(record.lost, record.sided) for office, record in records.items() if record.lost}
-    if loss_rates:
-        office = max(loss_rates, key=loss_rates.__getitem__)
-        record = records[office]
-        details.append(
-            answer_clause("motions-losing", office=run.names.office(office), lost=record.lost, total=record.sided)
-        )
-    return TopicStatement("motion", summary, join_clauses(details), "BallotTaken and MotionDecided of the motions")
+    return join_clauses((ended, answer_clause("motions-open", count=counts["open"]))) if counts["open"] else ended
 
 
 def describe_membership_changes(run: RunFacts, motion: str = "") -> TopicStatement | None:

@@ -613,4 +613,4 @@ def _describe_metric_basis(run: RunFacts, check: Limit) -> Iterator[Sentence | N
     if check.metric == "lapsed_by_delay":
         yield from (clause for clause in describe_refused_load(run) if clause.key == "load-renewals-late")
     if definition.prerequisite == "motions":
-        yield from _list_clauses(members.describe_motion_load(run))
+        yield members.describe_motion_load(run)

@@ -307,10 +307,7 @@ def _format_withdrawals(run: PrintableRun, notices: Sequence[NoticeData], ledger
             state = say("withdrawal-void", reason=notice.obstacle_said)
         else:
             state = say("withdrawal-pending" if notice.in_force_from is None else "withdrawn")
-        if notice.last_day:
-            period_end = format_date(notice.last_day)
-        else:
-            period_end = say("ledger-time", at=notice.due_at)
+        period_end = format_date(notice.last_day) if notice.last_day else say("ledger-time", at=notice.due_at)
         rows.append([names.get(notice.office, notice.office), period_end.text(language), state.text(language)])
 
     yield _format_heading(say("withdrawals").text(language), _format_ledger(ledger, language))
