@@ -144,10 +144,11 @@ ask: {metric: {name: time_to_final, stat: max, at_office: DE}}
 
 @pytest.mark.slow
 def test_an_upgrade_that_is_six_months_late_answers_with_its_days():
-    question = run(LATE_UPGRADE).answer.questions[0]
+    answer = run(LATE_UPGRADE).answer
+    question = answer.questions[0]
 
     assert question.answer.en == as_sentence(wording("ask.frame-slowest", where=" at DPMA", value="184 days", when=""))
-    assert "184 days" in question.because[0].en
+    assert any("184 days" in remark.en for remark in answer.remarks)
 
 
 @pytest.mark.slow
@@ -155,11 +156,12 @@ def test_a_wait_across_a_jump_names_its_days():
     text = LATE_UPGRADE.replace("at: 2026-03-02,", "at: 5 s,").replace("2026-03-02 12:01", "20 s")
     text = text.replace("2026-03-02 12:02", "25 s")
     text = text.replace("{at: 2026-09-02 12:02, ", "{at: 50 s, jump: 2026-09-02}\n  - {")
-    question = run(text + "calendar: 2026-03-02\nduration: 1 min\n").answer.questions[0]
+    answer = run(text + "calendar: 2026-03-02\nduration: 1 min\n").answer
+    question = answer.questions[0]
 
     assert "from 2 March 2026 to 2 September 2026" in question.answer.en
     assert "2026年9月2日" in question.answer.zh
-    assert "184 days" in question.because[0].en
+    assert any("184 days" in remark.en for remark in answer.remarks)
 
 
 def test_a_measured_time_of_days_keeps_the_digits_that_a_limit_needs():
