@@ -2,7 +2,7 @@
 
 import os
 import sys
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from math import ceil
 from pathlib import Path
@@ -11,7 +11,7 @@ from typing import Final
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.next_steps import format_next_steps, list_next_steps
 from ipchain.cli.options import OutputOptions
-from ipchain.cli.play import FinishedRun, RunBatch, RunSettings, is_ci
+from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, is_ci
 from ipchain.experiment.plan import Plan, PlannedRun
 from ipchain.experiment.transports import PROCESS_TRANSPORTS
 from ipchain.names import SECOND, Micros
@@ -20,14 +20,11 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
 from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
-from ipchain.report.summary import combine_summaries
-from ipchain.report.terminal.batch import format_quiet_run, format_run_in_batch
-from ipchain.report.terminal.printable import PrintableRun
-from ipchain.report.terminal.run import format_conclusion, format_single_run
+from ipchain.report.terminal.run import format_single_run
+from ipchain.report.terminal.verdict import format_conclusion
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.version import VERSION
 
 _UNATTENDED_PROGRESS_DELAY_US: Final = 30 * SECOND
 """The delay before the first progress line if a script reads standard error: it may take any line for an error."""
@@ -63,14 +60,12 @@ class RunPrinter:
         self.is_terminal = stream.isatty() and os.environ.get("TERM") != "dumb" and not is_ci()
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
         self.terminal = TerminalRenderer(stream, colour=colour, width=find_terminal_width(stream))
-        self._header: Paragraph | None = None
         self._next_steps: Mapping[str, str] = {}
         self._is_live = False
         self._language: Language | None = None
-        self._previous_run: PrintableRun | None = None
 
     def prepare(self, plan: Plan, settings: RunSettings) -> None:
-        """Announce how long live runs will take, and prepare the closing lines."""
+        """Announce how long live runs will take, and prepare the next steps."""
         if self.output.quiet or not plan:
             return
         self._is_live = settings.transport != "simulated"
@@ -79,8 +74,6 @@ class RunPrinter:
         if self._is_single_run and not self._is_live:
             run, scenario = plan[0]
             self._next_steps = list_next_steps(scenario, run.scenario)
-        elif not self._is_single_run and self._is_live:
-            self._header = Paragraph(f"ipchain {VERSION} · {describe_transport(settings)}", "faint")
 
     def announce_duration(self, settings: RunSettings, duration_us: Micros) -> None:
         """Print on standard error how long live runs of this total duration will take."""
@@ -122,16 +115,17 @@ class RunPrinter:
     def print_run(self, finished_run: FinishedRun) -> None:
         """Print the verdicts of a finished run."""
         run = finished_run.printable
-        verbose = self.output.verbose
-        if self.output.quiet:
-            self.terminal.print_blocks(format_quiet_run(run))
-        elif self._is_single_run:
-            self.terminal.print_blocks(format_single_run(run, verbose=verbose))
-        else:
-            self.terminal.print_blocks(format_run_in_batch(run, verbose=verbose, before=self._previous_run))
-            self._previous_run = run
+        self.terminal.print_blocks(format_single_run(run, verbose=self.output.verbose))
+        self.print_annotations(list_annotations(run.summary, finished_run.planned_run.scenario))
+
+    def print_comparison(self, run_comparison: Callable[[], FinishedComparison]) -> FinishedComparison:
+        """Run a comparison, which prints itself."""
+        return run_comparison()
+
+    def print_annotations(self, annotations: Iterable[str]) -> None:
+        """Print workflow commands at once, if this is a job of GitHub Actions."""
         if is_github_actions(os.environ):
-            self.print_lines(list_annotations(run.summary, finished_run.planned_run.scenario))
+            TerminalRenderer(self.terminal.stream, colour=False).print_blocks(map(Paragraph, annotations))
 
     def print_repetition(self, batch: RunBatch, folder: Path) -> None:
         """If the batch repeats a stored run, print how the new folder compares with it."""
@@ -147,13 +141,9 @@ class RunPrinter:
         if not finished or is_quiet_success:
             return
 
-        if self._header:
-            self.terminal.print_blocks((self._header,))
-        runs = [finished_run.printable for finished_run in finished]
-        verdict = combine_summaries([run.summary for run in runs]).verdict
-        self.terminal.print_blocks(format_conclusion(runs, verdict, exit_code.value))
+        self.terminal.print_blocks(format_conclusion(finished[0].printable, exit_code.value))
         if exit_code is Exit.SUCCESS:
-            self.terminal.print_blocks(format_next_steps(self._next_steps, runs[0].language))
+            self.terminal.print_blocks(format_next_steps(self._next_steps, finished[0].printable.language))
 
     def print_lines(self, lines: Iterable[str]) -> None:
         """Print lines without colour. Control characters are made visible."""

@@ -1,12 +1,11 @@
 """Formats a single run for the terminal: facts, answer, failures, verdict."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 
 from ipchain.report.document.blocks import Block
 from ipchain.report.document.terminal import BLANK
-from ipchain.report.summary import RunVerdictName, Summary
-from ipchain.report.terminal.answer import format_answer_section
-from ipchain.report.terminal.batch import conclude_batch
+from ipchain.report.summary import Summary
+from ipchain.report.terminal.answer import format_answer_section, format_steps
 from ipchain.report.terminal.checks import format_checks_section
 from ipchain.report.terminal.facts import format_facts
 from ipchain.report.terminal.header import format_header
@@ -15,7 +14,7 @@ from ipchain.report.terminal.nodes import format_nodes
 from ipchain.report.terminal.notices import format_ledger_failure, format_run_notices
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.timeline import format_timeline
-from ipchain.report.terminal.verdict import format_footer, format_verdict_lines
+from ipchain.report.terminal.verdict import format_footer
 from ipchain.report.terminal.votes import format_ballots
 
 
@@ -30,14 +29,6 @@ def format_single_run(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     yield from format_footer(run, verbose=verbose)
 
 
-def format_conclusion(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:
-    """Format the last lines of the output: the verdict and the exit code."""
-    if len(runs) == 1:
-        yield from format_verdict_lines(runs[0], exit_code)
-    else:
-        yield from conclude_batch(runs, verdict, exit_code)
-
-
 def _list_sections(run: PrintableRun, *, verbose: int) -> Iterator[Iterable[Block]]:
     summary = run.summary
     is_about_network = _is_about_network(summary)
@@ -48,13 +39,16 @@ def _list_sections(run: PrintableRun, *, verbose: int) -> Iterator[Iterable[Bloc
         yield format_nodes(summary, run.language, verbose=verbose)
     if summary.timeline is not None and (is_about_network or verbose):
         yield format_timeline(summary.timeline, run.language, verbose=verbose)
-    if not is_about_network or verbose:
+    if not is_about_network:
         yield format_facts(run, verbose=verbose)
+    if not is_about_network or verbose:
         yield format_ballots(run, verbose=verbose)
+    if summary.answer is not None and verbose:
+        yield format_steps(summary.answer.steps, run.language)
     if is_measured or summary.ledgers:
         yield format_measures(run, verbose=verbose)
 
-    yield format_ledger_failure(run)
+    yield format_ledger_failure(run, verbose=verbose)
     yield format_answer_section(run, verbose=verbose)
     yield format_checks_section(run, verbose=verbose)
     yield format_run_notices(run)
