@@ -220,7 +220,7 @@ def test_a_plugin_may_count_from_0_and_its_text_stays_text(tmp_path):
     assert [text.split()[2] for text in texts(diagram) if "Order" in text] == ["slot=2"]
     assert "\x1b" not in str(diagram)
     assert "remark=&lt;script&gt;" in result.report().html
-    assert "提交区块 3" in diagram.text("zh")
+    assert "确认区块 3" in diagram.text("zh")
     with pytest.raises(DoesNotHold) as failed:
         result.assert_holds()
     assert failed.value.__notes__ == [str(diagram)]
