@@ -43,7 +43,7 @@ def test_0_everything_holds(here):
     assert said.code == 0, said
     assert "HOLDS" in said.out
     assert "runs/healthy-5/report.html" in said.out
-    assert "Reproduce: ipchain run healthy.ipchain.yaml --seed 5        exit 0" in said.out
+    assert "Reproduce: ipchain run healthy.ipchain.yaml --seed 5  # exit 0" in said.out
     assert said.err == ""
     assert left(here) == ["healthy-5", "latest"]
 

@@ -35,7 +35,8 @@ from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.terminal.batch import build_run_row, conclude_batch
 from ipchain.report.terminal.printable import PrintableRun
-from ipchain.report.terminal.run import format_conclusion, format_single_run
+from ipchain.report.terminal.run import format_single_run
+from ipchain.report.terminal.verdict import format_conclusion
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load, parse
 from ipchain.search.fuzz.schedule import draw_schedule

@@ -2,15 +2,19 @@ import io
 from pathlib import Path
 
 import pytest
-from results import NASTY, check, scenario, summary
+from msgspec.structs import replace
+from results import NASTY, check, summary
 from wording import wording
 
 from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.markdown import DIFFERENCES, EARLY_END_MESSAGES
 from ipchain.report.summary import Differs
 from ipchain.report.terminal.batch import format_run_details
+from ipchain.report.terminal.header import format_header
 from ipchain.report.terminal.printable import PrintableRun
-from ipchain.report.terminal.run import format_conclusion, format_run_header, format_single_run
+from ipchain.report.terminal.run import format_single_run
+from ipchain.report.terminal.verdict import format_conclusion
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.models import describe_model_caution
 
 
@@ -25,16 +29,21 @@ def spoken(lines, *, colour=False):
     return stream.getvalue()
 
 
+def with_overrides(made, *overrides):
+    return replace(made, made_from=replace(made.made_from, overrides=overrides))
+
+
 def test_the_header_says_what_was_run():
-    asked = scenario(overrides=("network.loss=1 %",))
-    assert spoken([format_run_header(asked, "0.1.0")]) == (
-        "ipchain 0.1.0 · simulated · seed 7 · 3 offices · raft · one-office-one-vote · network.loss=1 %\n"
-    )
+    title, settings = spoken(
+        format_header(shown(with_overrides(summary(), "network.loss=1 %")), verbose=0)
+    ).splitlines()
+    assert title == "FAILED: Filings arrive at three offices"
+    assert settings == "3 simulated nodes · Raft, quorum 2 of 3 · seed 7 · network.loss=1 % · -v for more"
 
 
-def test_an_office_alone_is_one_office():
-    alone = scenario(offices=scenario().offices[:1])
-    assert " · 1 office · " in spoken([format_run_header(alone, "0.1.0")])
+def test_an_office_alone_is_one_node():
+    alone = summary(nodes=summary().nodes[:1])
+    assert "\n1 simulated node · " in spoken(format_header(shown(alone), verbose=0))
 
 
 def test_guarantees_are_left_out_until_one_breaks_or_more_is_asked():
@@ -47,15 +56,16 @@ def test_guarantees_are_left_out_until_one_breaks_or_more_is_asked():
 
 def test_a_raft_run_says_whom_it_trusts_and_every_run_that_it_is_simulated():
     text = spoken(format_single_run(shown(), verbose=0))
-    assert describe_model_caution("raft") in text
+    assert "Raft trusts its members." in text
+    assert describe_model_caution("raft") in spoken(format_single_run(shown(), verbose=1))
     assert "Simulated, no legal effect." in text
 
 
 def test_the_conclusion_has_verdict_count_place_command_and_code():
     text = spoken(format_conclusion(shown(), 1))
     assert text == (
-        "  FAILED          1 of 5 expectations hold · runs/story-7/report.html\n"
-        "  Reproduce: ipchain run story --seed 7        exit 1\n"
+        "  FAILED     2 of 5 expectations; 2 not tested, 1 holds · runs/story-7/report.html\n"
+        "  Reproduce: ipchain run story --seed 7  # exit 1\n"
     )
 
 
@@ -90,8 +100,8 @@ def test_a_changed_run_says_what_differs():
 
 def test_texts_of_a_user_cannot_forge_lines_or_obey_escapes():
     made = summary((check(NASTY, "does-not-hold", observed=NASTY, why=NASTY),), title=NASTY)
+    made = with_overrides(replace(made, nodes=(replace(made.nodes[0], name=LocalizedText(en=NASTY)),) * 3), NASTY)
     lines = [
-        format_run_header(scenario(overrides=(NASTY,)), NASTY),
         *format_single_run(shown(made), verbose=2),
         *format_run_details(shown(made), verbose=1, names_seed=True),
     ]
