@@ -17,7 +17,6 @@ from ipchain.report.document.blocks import HangingLine
 from ipchain.report.document.terminal import TerminalRenderer, count_columns, find_terminal_width
 from ipchain.report.markdown import format_run_markdown
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.report.terminal.batch import format_run_in_batch
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_single_run
 from ipchain.report.timeline import condense, conditions, ledger_state, recorder
@@ -56,13 +55,13 @@ def result_of(text):
     return run(ipchain.load(text).value)
 
 
-def print_run(text, *, width=None, verbose=0, language="en", format_run=format_single_run):
+def print_run(text, *, width=None, verbose=0, language="en"):
     result = result_of(text)
     shown = PrintableRun(
         summarise(result, collect_run_inputs(result, b""), None), Path("runs/it"), "new", "", 1, language
     )
     stream = io.StringIO()
-    TerminalRenderer(stream, colour=False, width=width).print_blocks(format_run(shown, verbose=verbose))
+    TerminalRenderer(stream, colour=False, width=width).print_blocks(format_single_run(shown, verbose=verbose))
     return stream.getvalue()
 
 
@@ -108,22 +107,17 @@ def test_a_run_whose_required_check_fails_says_so_before_its_answer(severity):
     story = f"{SALE}expect:\n  - {{severity: {severity}, limit: {{metric: time_to_final, stat: max, below: 1 ms}}}}\n"
     result = result_of(story)
     markdown = format_run_markdown(summarise(result, collect_run_inputs(result, b""), None), "sale.yaml")
-    openings = [
-        print_run(story).splitlines()[1],
-        print_run(story, format_run=format_run_in_batch).splitlines()[0],
-        markdown.splitlines()[2],
-    ]
-    assert [wording("summaries.failed", count=1) in line for line in openings] == [severity == "must"] * 3
+    assert print_run(story).startswith("FAILED: ") == (severity == "must")
+    assert (wording("summaries.failed", count=1) in markdown.splitlines()[2]) == (severity == "must")
 
 
 def test_step_ids_and_reason_codes_appear_only_with_verbose():
-    for format_run in (format_single_run, format_run_in_batch):
-        plain = print_run(SALE, format_run=format_run)
-        assert re.search(r"refused \(\w+ no longer owned NOVA", plain)
-        verbose = print_run(SALE, verbose=1, format_run=format_run)
-        for name in ("the-resale", "not-owner"):
-            assert name not in plain
-            assert name in verbose
+    plain = print_run(SALE)
+    assert re.search(r" refused .*\n +\w+ no longer owned NOVA", plain)
+    verbose = print_run(SALE, verbose=1)
+    for name in ("the-resale", "not-owner"):
+        assert name not in plain
+        assert name in verbose
 
 
 @pytest.mark.slow
