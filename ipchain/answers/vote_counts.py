@@ -126,11 +126,11 @@ def find_smallest_blocking_groups(electorate: Electorate) -> tuple[BlockingGroup
     """Find each way in which the fewest offices can block a motion if all others vote for it."""
     groups = [_find_blocking_votes(electorate, position) for position in range(len(electorate.chambers))]
     if electorate.rule.veto:
-        groups.append(BlockingGroup(means="veto", offices=electorate.rule.veto, size=1, held=1, needed=1))
+        groups.append(BlockingGroup(means="veto", offices=electorate.rule.veto, size=1, votes=1, needed=1))
     if electorate.quorum:
         voters = electorate.eligible_voters
         absences = len(voters) - electorate.quorum + 1
-        groups.append(BlockingGroup(means="absence", offices=voters, size=absences, held=absences, needed=absences))
+        groups.append(BlockingGroup(means="absence", offices=voters, size=absences, votes=absences, needed=absences))
 
     fewest = min(group.size for group in groups)
     return tuple(group for group in groups if group.size == fewest)
@@ -152,7 +152,7 @@ def _find_blocking_votes(electorate: Electorate, position: int) -> BlockingGroup
         end = size
     offices = tuple(office for office, _ in heaviest_first[:end])
     return BlockingGroup(
-        means="votes", chamber=position, offices=offices, size=size, held=sum_lightest(end), needed=needed
+        means="votes", chamber=position, offices=offices, size=size, votes=sum_lightest(end), needed=needed
     )
 
 

@@ -44,7 +44,7 @@ class BlockingGroup(Struct, frozen=True, kw_only=True):
     chamber: Annotated[int | None, Meta(description="for votes: the position in 'chambers'")] = None
     offices: Annotated[tuple[str, ...], Meta(description="the heaviest first")]
     size: Annotated[int, Meta(description="any so many of these offices suffice")]
-    held: Annotated[int, Meta(description="the fewest votes that so many of them have")]
+    votes: Annotated[int, Meta(description="the fewest votes that so many of them have")]
     needed: Annotated[int, Meta(description="the votes that block; for absence, the offices")]
 
 

@@ -156,6 +156,6 @@ def _describe_means(vote: VoteCount, group: BlockingGroup, language: Language) -
     blockers = set(group.offices)
     weights = {voter.votes[group.chamber] for voter in vote.voters if voter.office in blockers}
     is_exact = len(weights) == 1 or len(group.offices) == group.size
-    held = say("held" if is_exact else "held-at-least", count=Count(group.held))
+    holding = say("held" if is_exact else "held-at-least", count=Count(group.votes))
     needed = say("needed-to-block", count=Count(group.needed)).text(language)
-    return [_add_chamber(held, chamber, vote, language).text(language), needed]
+    return [_add_chamber(holding, chamber, vote, language).text(language), needed]

@@ -125,11 +125,7 @@ def _format_motion(motion: _Motion, language: Language, *, verbose: int) -> Iter
     yield _format_heading(heading, motion.context)
 
     entitled_voters = [voter for voter in vote.voters if any(voter.votes) or voter.has_veto]
-    positions = [
-        position
-        for position, chamber in enumerate(vote.chambers)
-        if not chamber.sole_voter and any(voter.votes[position] != 1 for voter in entitled_voters)
-    ]
+    positions = [position for position in range(len(vote.chambers)) if _is_weighted(vote, position, entitled_voters)]
     if positions:
         yield _tabulate_weighted_votes(vote, entitled_voters, positions, language, verbose=verbose)
     else:
@@ -143,6 +139,11 @@ def _format_motion(motion: _Motion, language: Language, *, verbose: int) -> Iter
     for (key, reason), voters in voters_by_refusal.items():
         refusal = say(key, offices=name_voters(voters), count=len(voters), reason=reason)
         yield HangingLine("  ", StyledText(refusal.text(language), "doubt"))
+
+
+def _is_weighted(vote: VoteCount, position: int, voters: Sequence[Voter]) -> bool:
+    """Return whether a chamber needs a column. One with a single office, or one vote for every voter, does not."""
+    return not vote.chambers[position].sole_voter and any(voter.votes[position] != 1 for voter in voters)
 
 
 def _tabulate_equal_votes(
