@@ -57,6 +57,8 @@ def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence,
         return CaseFacts(())
 
     questions = list_questions(run.scenario) if has_written_question(run.scenario) else ()
+    if any(question.proposal for question in questions):  # any amendment or withdrawal may bear on a motion
+        questions = ()
     related_steps = [find_related_steps(run, question) for question in questions]
     subject_steps = [step for related in related_steps for step in related] if all(related_steps) else []
     subject_ids = {step.id for step in subject_steps or steps}

@@ -132,3 +132,11 @@ def test_generated_motions_are_counted_and_a_metric_is_a_labelled_value(run, tmp
     assert capitalize(wording("votes.generated-motions", count=4)) in output
     assert [wording("value-answers.metric"), f"{100 * question['value']:g}", "%"] in list_rows(output)
     assert wording("ask.label-because") not in output
+
+
+def test_an_office_that_withdraws_during_a_vote_is_no_longer_counted(run):
+    withdrawal = "  - withdraw: {office: EP}\n"
+    output = run("{quota: 3/4}", MOTION + vote("US: yes, JP: yes, KR: yes, EP: no") + withdrawal)
+
+    assert mentions(output, wording("votes.withdrawals"), "EPO", wording("votes.withdrawn"))
+    assert mentions(output, wording("votes.answer-adopted"), wording("votes.share-of-all", quota="3/4", count=4), "EPO")
