@@ -275,8 +275,12 @@ def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
     assert answer.tab().startswith("\N{MULTIPLICATION X} The ledger forked")
 
     lines = terminal(one)
-    assert lines[1].startswith(split)
-    assert lines[-1] == wording("run-summary.repeated-failure", failure=split)
+    assert lines[0].startswith("SPLIT: ")
+    assert split in lines
+    assert lines[-3] == "  " + wording(
+        "run-view.failure-expected" if "violates" in text else "run-view.failure-unexpected"
+    )
+    assert lines[-2].startswith("  SPLIT ")
     several = spoken(conclude_batch([build_run_row(one), build_run_row(shown(played(FILED)))], 0, "en")).splitlines()
     assert says(several[-1], "runs-split", count=1)
     markdown = format_run_markdown(one.summary, "x")

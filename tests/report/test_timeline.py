@@ -2,6 +2,7 @@
 
 import io
 import re
+from collections import Counter
 from functools import cache
 from itertools import pairwise
 from pathlib import Path
@@ -89,9 +90,9 @@ def test_a_leader_crash_is_told_from_the_first_view_to_the_agreement():
     assert find_disagreements(result_of(SALE), max_rows=4) == []
 
 
-def test_the_answer_comes_first_then_the_grounds_the_timeline_and_the_measures():
-    text = print_run(SALE)
-    parts = ("A sale during a crash", "Bob owns NOVA", "because", "EM GB JP US", "The run ends", "Consensus")
+def test_the_facts_come_first_then_the_measures_and_the_answer():
+    text = print_run(f"{SALE}ask: {{owner: nova}}\n")
+    parts = ("A sale during a crash", "NODE", "EM GB JP US", "The run ends", "COMMITTED", "Who owns NOVA")
     assert text.startswith(parts[0])
     assert all(text.index(first) < text.index(second) for first, second in pairwise(parts))
 
@@ -147,7 +148,8 @@ def test_summary_md_has_every_row_with_its_states():
 def test_wrapping_fits_the_terminal_and_loses_nothing(width, language):
     wrapped = print_run(SALE, width=width, language=language)
     assert max(map(count_columns, wrapped.splitlines())) <= width
-    assert "".join(wrapped.split()) == "".join(print_run(SALE, language=language).split())
+    # A table that is split repeats its first column.
+    assert Counter("".join(wrapped.split())) >= Counter("".join(print_run(SALE, language=language).split()))
 
 
 def test_a_wrapped_row_continues_below_its_text_and_keeps_a_unit_with_its_number():
@@ -160,7 +162,7 @@ def test_a_wrapped_row_continues_below_its_text_and_keeps_a_unit_with_its_number
 def test_a_caption_stays_text():
     story = SALE.replace("{id: the-sale,", '{id: the-sale, say: "Sale [red] | <b>\\n::error::x",')
     result = result_of(story)
-    assert "Sale [red] | <b> ::error::x: waiting." in print_run(story)
+    assert re.search(r"  Sale \[red\] \| <b> ::error::x +waiting\n", print_run(story))
     assert "| <b>" not in format_run_markdown(summarise(result, collect_run_inputs(result, b""), None), "sale.yaml")
 
 
@@ -168,7 +170,7 @@ def test_routine_rotation_has_no_rows():
     story = filings(4, "tendermint")
     assert len(result_of(story).trace.only(LeaderChosen)) > 3
     assert [kind for kind, _, _ in rows_of(story)] == ["election", "end"]
-    assert "the leader rotates" in print_run(story)
+    assert wording("run-timeline.rotation") in print_run(filings(4, "tendermint", "{at: 11 s, crash: QP}"))
 
 
 @pytest.mark.slow
@@ -183,7 +185,7 @@ def test_a_series_of_leader_changes_shares_a_row_and_adds_up_to_the_metric():
 def test_many_offices_are_counted_by_state():
     story = filings(9, "{model: raft, first_leader: QM}", "{at: 3 s, for: 4 s, partition: {isolate: [QP, QR]}}")
     lines = print_timeline(timeline_of(result_of(story))).splitlines()
-    assert lines[1].split()[:3] == ["*", "o", "x"]
+    assert lines[1].split()[:4] == ["TIME", "*", "o", "x"]
     assert next(line for line in lines if "0:03" in line).split()[:4] == ["0:03", "QM", "6", "2"]
 
 
@@ -333,9 +335,9 @@ def test_changes_of_members_a_refounding_and_two_ledgers_agree_with_the_trace(na
 
 @pytest.mark.parametrize(
     ("columns", "lines", "width"),
-    [("", "", None), ("100", "24", 100), ("80", "", 80), ("80", "24", None), ("x", "", None)],
+    [("", "", 80), ("100", "24", 100), ("80", "", 80), ("80", "24", 80), ("x", "", 80)],
 )
-def test_a_pipe_is_wrapped_only_if_the_user_states_a_width(monkeypatch, columns, lines, width):
+def test_a_pipe_has_80_columns_unless_the_user_states_a_width(monkeypatch, columns, lines, width):
     monkeypatch.setenv("COLUMNS", columns)
     monkeypatch.setenv("LINES", lines)
     assert find_terminal_width(io.StringIO()) == width

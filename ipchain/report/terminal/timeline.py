@@ -61,10 +61,14 @@ _DOUBTFUL_OUTCOMES: Final = frozenset({"partly", "rejected", "lapsed", "no-effec
 
 
 def format_timeline(timeline: Timeline, language: Language, *, verbose: int = 0) -> Iterator[Block]:
-    """Format the table and count the rows that it leaves out. `verbose` adds these rows, and footnotes on the law."""
-    if not verbose:
+    """Format the table and count the rows that it leaves out. `verbose` adds them, an introduction and footnotes."""
+    if verbose:
+        yield from (HangingLine("", sentence.in_language(language)) for sentence in timeline.introduction)
+    else:
         timeline = condense_timeline(timeline, MAX_ROWS)
     yield from format_rows(timeline.seats, timeline.rows, language, timeline.clock, with_footnotes=bool(verbose))
+    if timeline.has_rotation and not verbose:
+        yield HangingLine("  ", StyledText(_say("rotation").text(language), "faint"))
     if omitted := describe_omitted(timeline, language):
         text = omitted if verbose else _say("more-rows", omitted=omitted).text(language)
         yield HangingLine("  ", StyledText(text, "faint"))

@@ -68,6 +68,7 @@ def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -
         seats=recorder.ledger_offices,
         rows=tuple(merge_elections(rows, run.clock)),
         clock=run.clock,
+        has_rotation=any(ledger.has_rotated for ledger in recorder.ledgers.values()),
     )
     return condense_timeline(timeline, MAX_STORED_ROWS)
 

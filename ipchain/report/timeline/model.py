@@ -87,3 +87,4 @@ class Timeline(Struct, frozen=True, kw_only=True):
     clock: Annotated[
         RunClock, Meta(description="maps every time of the run to its date, if the scenario has dates")
     ] = CONTINUOUS
+    has_rotation: Annotated[bool, Meta(description="leaders took turns, which have no rows")] = False
