@@ -103,7 +103,7 @@ def run_comparison(
     assert saved.page_data is not None
     view = ComparisonView(saved.page_data, language, printer.terminal.width)
     verbose = printer.output.verbose
-    printer.print_lines(f"  damaged: {damaged}" for damaged in comparison.damaged_records)
+    draw(HangingLine("  damaged: ", str(damaged)) for damaged in comparison.damaged_records)
     if quiet:
         draw(format_unmet_checks(view, planned.name_or_path, is_quiet=True))
     else:

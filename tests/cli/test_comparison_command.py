@@ -76,9 +76,11 @@ def test_a_comparison_is_run_judged_shown_and_filed(here):
     assert said.code == 0, said
     assert wording("comparison.size", options=2, seeds=3) in said.out
     assert said.out.count(said.out[:50]) == 1
-    assert re.search(r"HOLDS +near +3 of 3 .* baseline", said.out)
+    assert re.search(r"near +\d.* baseline", said.out)
     assert "minus near" not in said.out
-    assert "minus near" in run(here, "compared.ipchain.yaml", "-v").out
+    details = run(here, "compared.ipchain.yaml", "-v").out
+    assert re.search(r"HOLDS +near +3 of 3 .* baseline", details)
+    assert "minus near" in details
     assert "no legal effect" in said.out
     assert mentions(said.out, "ipchain run compared.ipchain.yaml exit 0")
     assert set(files(here / "runs/compared")) >= {
@@ -145,7 +147,7 @@ def test_a_damaged_record_is_reported(here):
     shelf.write_bytes(shelf.read_bytes().replace(b'"holds"', b'"hold"', 1))
     said = run(here, "compared.ipchain.yaml")
     assert mentions(said.out, "damaged", shelf.name, "again")
-    assert mentions(said.out, "executed 1 run")
+    assert mentions(said.out, "Executed 1 run")
     assert said.code == 0
 
 
@@ -156,23 +158,25 @@ def test_a_damaged_record_is_reported(here):
 def test_1_where_a_cell_does_not_hold(here):
     said = run(here, "broken.ipchain.yaml")
     assert said.code == 1
-    assert re.search(r"FAILED +near +0 of 3 ", said.out)
-    assert "near: 3 of 3 failed (seeds 1 to 3)" in said.out
+    assert re.search(r"near +\d.* FAILED", said.out)
+    assert f"near ({wording('comparison-view.some-runs', count=3, total=3)})" in said.out
+    assert "--seed 1 --where network=near" in said.out
 
 
 @pytest.mark.slow
 def test_3_where_something_was_never_tested(here):
     said = run(here, "untested.ipchain.yaml")
     assert said.code == 3
-    assert "never tested" in said.out
+    assert "NOT TESTED quick" in said.out
 
 
 @pytest.mark.slow
 def test_quiet_names_the_check_that_was_not_tested_and_the_reason(here):
     output = run(here, "untested.ipchain.yaml", "-q", "--seeds", "1").out
-    summary = json.loads((here / "runs/untested/summary.json").read_text())
+    examples = json.loads((here / "runs/untested/data/comparison.json").read_text())["examples"]
+    (example,) = examples["quick"].values()
     assert "quick" in output
-    assert summary["checks"][1]["cells"][0]["example"] in output
+    assert example["values"]["observed"]["en"] in output
     assert "one-ledger" not in output
 
 
@@ -371,7 +375,8 @@ def test_a_variant_as_baseline_pairs_the_cells_as_python_does(here):
     assert [row["mean"]["value"] for row in differences] == list(table["estimate"])
     assert [row["adjusted_p"] for row in differences] == list(table["adjusted_p"])
     assert "minus network=far" in said.err
-    assert re.findall(r"(\S+) +2 of 2 .* baseline", said.err) == ["three+far", "four+far"]
+    details = ipchain("compare", "runs/grid", "--baseline", "network=far", "-v", cwd=here).out
+    assert re.findall(r"(\S+) +2 of 2 .* baseline", details) == ["three+far", "four+far"]
     assert "Minus network=far" in (here / "again/summary.md").read_text()
     baseline = wording("comparison.baseline-variants", variants="network=far")
     assert wording("comparison.figures-lead", baseline=baseline) in unescape((here / "again/report.html").read_text())

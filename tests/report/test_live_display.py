@@ -86,7 +86,7 @@ def test_the_table_shows_each_office_above_the_timeline(crashed):
     office = crashed.ledgers[""].offices["EM"]
     key = fingerprint(office.keys[KeyRole.EVENT])
 
-    assert cells_of(lines, "office") == ["office", "name", "key", "role", "view", "height", "head", "waiting"]
+    assert cells_of(lines, "NODE") == ["NODE", "NAME", "KEY", "ROLE", "VIEW", "HEIGHT", "HEAD", "WAITING"]
     assert cells_of(lines, "EM") == ["EM", "EUIPO", key, "down", "0", "1", office.head_hash[:8], "1"]
     assert cells_of(lines, "US")[3] == "follows"
     assert lines[-3].split()[:5] == ["0:05", ".", "o", "o", "o"]
@@ -97,7 +97,7 @@ def test_ideal_signatures_have_no_fingerprint(tmp_path):
     lines = draw(view_at(10, write_scenario(tmp_path), "ideal"))
 
     assert cells_of(lines, "EM")[2] == "ideal"
-    assert "  " + wording("terminal.live-ideal-keys") in lines
+    assert "  " + wording("run-nodes.live-ideal-keys") in lines
 
 
 @pytest.mark.slow
@@ -132,7 +132,7 @@ def test_of_many_offices_the_leader_and_those_in_trouble_stay(tmp_path):
     assert sum("leads" in line for line in listed) == 1
     assert "down" in cells_of(lines, "SE")
     rest = 20 - len(listed)
-    assert "  " + wording("terminal.live-more-offices", count=rest, roles=f"follows: {rest}") in lines
+    assert "  " + wording("run-nodes.live-more-offices", count=rest, roles=f"follows: {rest}") in lines
     assert any(line.startswith("  0:05") for line in lines)
 
 
@@ -141,7 +141,7 @@ def test_several_ledgers_name_the_ledger_of_each_office():
     view = view_at(3600, load("two-registers"))
     lines = draw(view, 80, 40)
 
-    assert cells_of(lines, "ledger")[:2] == ["ledger", "office"]
+    assert cells_of(lines, "LEDGER")[:2] == ["LEDGER", "NODE"]
     for name, ledger in view.ledgers.items():
         assert sum(line.startswith(f"  {name} ") for line in lines) == len(ledger.offices)
     decided = {row.subject for row in view.rows if row.kind == "step"}
@@ -180,7 +180,7 @@ def test_a_pipe_gets_the_first_rows_and_is_told_of_the_rest(tmp_path, max_rows, 
     *rows, last = (line for line in stream.getvalue().splitlines() if not line.startswith("  running"))
 
     assert [row.split()[0] for row in rows] == times
-    assert last == "  " + wording("terminal.live-rows-end")
+    assert last == "  " + wording("run-view.live-rows-end")
 
 
 def test_an_error_in_the_display_is_not_lost():
@@ -202,6 +202,6 @@ def test_the_rows_are_in_the_requested_language_or_else_the_scenarios(tmp_path, 
     with show_as_lines(stream, "running", requested) as display:
         run(replace(write_scenario(tmp_path), language=written), observer=display.observer, measured=False)
 
-    first_row = display.observer.rows[0].text.in_language(expected)
+    first_row = display.observer.rows[0].format_event(expected)
     assert first_row in stream.getvalue()
     assert first_row in "\n".join(draw(display.observer, 200))

@@ -105,12 +105,14 @@ def format_disclaimer(view: ComparisonView) -> Iterator[Block]:
     summary = view.summary
     words = view.words
     is_simulated = summary.made_from.transport == "simulated"
-    sentences = [words.say("advice.simulated" if is_simulated else "comparison-view.live-note")]
+    sentences = [words.say("run-view.simulated" if is_simulated else "run-view.live")]
     if ASSUMED_LAW_NOTE in summary.note:
         sentences.append(words.say("assumed.note"))
     sentences += translate_territorial_note(summary.note, words)
     if has_legal_results(summary):
-        sentences.append(words.say("run-summary.law-unchecked"))
+        sentences.append(words.say("run-view.law-unchecked"))
+    if any("raft" in cell.model.split("+") for cell in summary.cells):
+        sentences.append(words.say("run-view.raft-trusts"))
     text = f"ipchain {summary.made_from.ipchain} · {words.sentences(*sentences)}"
     yield HangingLine("  ", StyledText(text, "faint"))
 
@@ -162,9 +164,12 @@ def _count_options(view: ComparisonView) -> str:
 
 def format_commands(view: ComparisonView, exit_code: int) -> Iterator[Block]:
     """Yield the commands that repeat the comparison, and its first failed run."""
-    yield Paragraph((f"  Reproduce: {view.page_data.command}", StyledText(f"  # exit {exit_code}", "faint")))
+    yield Paragraph(
+        (StyledText("  Reproduce: ", "faint"), view.page_data.command, StyledText(f"  # exit {exit_code}", "faint"))
+    )
     if view.page_data.broken and view.summary.made_from.transport == "simulated":
-        yield Paragraph(f"  {_english('failed-run'):<{_LABEL_WIDTH}}{view.page_data.broken[0].command}")
+        label = f"  {_english('failed-run'):<{_LABEL_WIDTH}}"
+        yield build_labelled_line(label, "faint", view.page_data.broken[0].command)
 
 
 def format_register_warning(summary: ComparisonSummary, language: Language = ENGLISH) -> tuple[Block, ...]:
