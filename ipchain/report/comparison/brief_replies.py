@@ -1,6 +1,6 @@
 """Reduces one run's reply to what a grid shows: a short value, and notes with its ground and assumptions."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -28,8 +28,10 @@ def build_brief_reply(reply: QuestionReply, answer: Sentence, scenario: Scenario
         return BriefReply(value=value, notes=tuple(assumptions)) if assumptions else None
 
     # Assumed facts have notes, and processing times are among the facts. So options with one rule share its ground.
-    if assumptions or any(office.recordal_time for office in scenario.offices):
-        table = replace(table, rows=tuple(map(_drop_assumed_caveat, table.rows)))
+    stated_caveats = {"assumed"} if assumptions else set()
+    if any(office.recordal_time for office in scenario.offices):
+        stated_caveats.add("date-assumed")
+    table = replace(table, rows=tuple(_drop_caveats(row, stated_caveats) for row in table.rows))
     return BriefReply(
         value=in_every_language(lambda language: _join_values(table.rows, Localizer(language))),
         notes=(*_localize_notes(table), *assumptions),
@@ -37,8 +39,8 @@ def build_brief_reply(reply: QuestionReply, answer: Sentence, scenario: Scenario
     )
 
 
-def _drop_assumed_caveat(row: JurisdictionAnswer) -> JurisdictionAnswer:
-    return replace(row, caveats=tuple(caveat for caveat in row.caveats if caveat != "assumed"))
+def _drop_caveats(row: JurisdictionAnswer, caveats: Collection[str]) -> JurisdictionAnswer:
+    return replace(row, caveats=tuple(caveat for caveat in row.caveats if caveat not in caveats))
 
 
 def _join_values(rows: Sequence[JurisdictionAnswer], words: Localizer) -> str:

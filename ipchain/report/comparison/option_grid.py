@@ -86,6 +86,6 @@ class OptionGrid:
 
 def _find_covering_lines(lines: Sequence[Sequence[str | None]], cells: Collection[str]) -> list[int]:
     """Find the rows or columns that consist of exactly these cells. Empty if there are none."""
-    indices = [index for index, line in enumerate(lines) if any(cell in cells for cell in line if cell)]
-    is_exact = all(cell in cells for index in indices for cell in lines[index] if cell)
-    return indices if is_exact else []
+    indices = [index for index, line in enumerate(lines) if not set(line).isdisjoint(cells)]
+    covered_cells = {cell for index in indices for cell in lines[index] if cell}
+    return indices if covered_cells == set(cells) else []

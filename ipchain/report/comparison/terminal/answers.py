@@ -13,7 +13,10 @@ from ipchain.report.comparison.overview import (
 )
 from ipchain.report.comparison.short_answers import ShortAnswers, shorten_answers
 from ipchain.report.comparison.summary import FigureTold
-from ipchain.report.comparison.terminal.metrics import MetricTables
+from ipchain.report.comparison.terminal.caveats import Caveats
+from ipchain.report.comparison.terminal.evidence import Evidence
+from ipchain.report.comparison.terminal.main_metric import MainMetricTable
+from ipchain.report.comparison.terminal.other_metrics import OtherMetricsTable
 from ipchain.report.comparison.terminal.series import read_metric, read_question
 from ipchain.report.comparison.terminal.view import ComparisonView, format_title
 from ipchain.report.document.blocks import Block, Content, HangingLine, StyledText
@@ -43,11 +46,14 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
     main_metrics, other_metrics = _select_metrics(view, verbose=verbose)
     main_series = [read_metric(metric, words) for metric in main_metrics]
     other_series = [read_metric(metric, words) for metric in other_metrics]
-    tables = MetricTables(view, [*asked_series.values(), *main_series, *other_series])
+    all_series = [*asked_series.values(), *main_series, *other_series]
+    evidence = Evidence(view, all_series)
+    caveats = Caveats(view, all_series)
+    main_table = MainMetricTable(view, evidence, caveats)
 
     for index, question in enumerate(summary.questions):
         if index in asked_series:
-            yield from tables.format_main_metric(asked_series[index])
+            yield from main_table.format(asked_series[index])
         else:
             if question.kind in _DECIDED_BY_TIMING and len(summary.made_from.seeds) == 1 < len(summary.cells):
                 view.add_note(words.say("comparison-view.one-seed"))
@@ -57,10 +63,10 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
             yield from _format_verdicts(view)
         yield from _format_differing_outcomes(view)
     for series in main_series:
-        yield from tables.format_main_metric(series)
+        yield from main_table.format(series)
     if view.grid.is_list:
-        yield from tables.format_other_metrics(other_series)
-    yield from tables.caveats.format_remaining()
+        yield from OtherMetricsTable(view, evidence, caveats).format(other_series)
+    yield from caveats.format_remaining()
 
 
 def _select_metrics(view: ComparisonView, *, verbose: int) -> tuple[list[FigureTold], list[FigureTold]]:
@@ -100,7 +106,7 @@ def _format_worded_answers(view: ComparisonView, title: str, answers: ShortAnswe
         heading = f"{answers.heading}  " if answers.heading else ""
         yield HangingLine(
             StyledText(f"  {heading}", "faint"),
-            (StyledText(*distinct_lines, "strong"), StyledText(f"  {scope}", "faint")),
+            (StyledText(distinct_lines.pop(), "strong"), StyledText(f"  {scope}", "faint")),
         )
         for note in answers.cells_by_note:
             view.add_note(note)

@@ -30,6 +30,8 @@ from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
 
+_MAX_UNWRAPPED_WIDTH: Final = 36
+
 
 def format_all_results(view: ComparisonView) -> Iterator[Block]:
     """Yield the answer in sentences, and the result of every cell and of every check."""
@@ -74,13 +76,17 @@ def format_metric_tables(metrics: Iterable[FigureTold], baseline: str, confidenc
         if metric.differences:
             difference_headings = (f"minus {baseline}", "pairs", "mean difference", interval_heading, "p, adjusted")
             rows = [format_difference_row(metric, difference) for difference in metric.differences]
+            yield BLANK
             yield _build_number_table(difference_headings, rows)
         yield BLANK
 
 
 def _build_number_table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> TerminalTable:
-    name_heading, *number_headings = headings
-    columns = [TerminalColumn(name_heading), *(TerminalColumn(heading, "right") for heading in number_headings)]
+    """Build a table whose names and amounts stay on one line, unless they are long."""
+    columns = []
+    for index, heading in enumerate(headings):
+        is_long = max(len(text) for text in (heading, *(row[index] for row in rows))) > _MAX_UNWRAPPED_WIDTH
+        columns.append(TerminalColumn(heading, "right" if index else "left", wraps=is_long))
     return TerminalTable(columns, rows, indent=4)
 
 

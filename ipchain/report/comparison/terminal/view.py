@@ -16,7 +16,7 @@ from ipchain.report.document.blocks import (
     TerminalColumn,
     TerminalTable,
 )
-from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, count_columns
+from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, count_columns, extract_plain_text
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
@@ -154,6 +154,11 @@ def _split_off_common_words(headings: Sequence[str]) -> tuple[str, list[str]]:
 def format_title(text: Content) -> HangingLine:
     """Format the heading of a part."""
     return HangingLine("", StyledText(text, "strong"))
+
+
+def measure_width(content: Content) -> int:
+    """Count the columns of one line."""
+    return count_columns(extract_plain_text(content))
 
 
 def pad_left(text: str, width: int) -> str:

@@ -1,0 +1,132 @@
+"""Says what the runs show about a metric: whether a difference is significant, and what a value rests on."""
+
+from collections.abc import Sequence
+from typing import Final
+
+from ipchain.report.comparison.contrasts import BOUNDED_UNITS, find_seed_shortfall, is_exact, judge_differences
+from ipchain.report.comparison.outcome_shares import list_outcome_shares
+from ipchain.report.comparison.summary import DifferenceTold
+from ipchain.report.comparison.terminal.series import Series, format_amount
+from ipchain.report.comparison.terminal.view import ComparisonView
+from ipchain.report.comparison.wording import format_factor, format_per_cent
+from ipchain.report.document.blocks import Content, StyledText
+from ipchain.scenario.sections.comparison import Compared
+
+_NOT_SIGNIFICANT: Final = "~"
+_NOT_KNOWN: Final = "?"
+_MEAN_THROUGHPUT: Final = Compared("throughput", "mean")
+_MAX_RATIO_IN_PER_CENT: Final = 3
+
+
+class Evidence:
+    """Marks and qualifies the values in an output that shows the metrics `all_series`."""
+
+    def __init__(self, view: ComparisonView, all_series: Sequence[Series]) -> None:
+        self.all_series = all_series
+        self._view = view
+        self._words = view.words
+        self._say = view.words.say
+        self._significance = judge_differences(view.summary)
+        self._shortfall = find_seed_shortfall(view.summary)
+        self._has_several_seeds = any(cell.runs > 1 for cell in view.summary.cells)
+
+    def find_differences(self, series: Series) -> dict[str, DifferenceTold]:
+        """Find the tested difference of each cell from its baseline. One seed tests nothing."""
+        if series.figure is None or not self._has_several_seeds:
+            return {}
+        return {
+            difference.cell: difference
+            for difference in series.figure.differences
+            if difference.p is not None and {difference.cell, difference.baseline} <= series.values.keys()
+        }
+
+    def mark_difference(self, series: Series, difference: DifferenceTold) -> str:
+        """Return the symbol for a difference that is not established, and explain it. Empty if it is established."""
+        assert series.figure is not None
+        pair = (series.values[difference.cell], series.values[difference.baseline])
+        lower_estimate = min(value.estimate for value in pair)
+        if any(value.is_lower_bound and value.estimate == lower_estimate for value in pair):
+            self._view.add_note(self._say("comparison-view.order-unknown"), _NOT_KNOWN)
+            return _NOT_KNOWN
+        if self._significance[series.figure.name, difference.cell, difference.baseline]:
+            return ""
+
+        text = self._say("comparison-view.not-significant", baseline=self.name_baseline())
+        if self._shortfall:
+            seeds, needed = self._shortfall.seeds, self._shortfall.seeds_needed
+            text = self._words.sentences(text, self._say("comparison-view.too-few-seeds", seeds=seeds, needed=needed))
+        self._view.add_note(text, _NOT_SIGNIFICANT)
+        return _NOT_SIGNIFICANT
+
+    def name_baseline(self) -> str:
+        """Name what the cells are compared with."""
+        summary = self._view.summary
+        if summary.baseline_variants:
+            return self._say("comparison.baseline-variants", variants=summary.name_baseline())
+        return self._view.grid.label_option(summary.baseline)
+
+    def explain_evidence(self, series: Series) -> None:
+        """Say what the absence of marks means."""
+        differences = self.find_differences(series).values()
+        if len(series.values) < 2 or (series.figure and any(map(is_exact, series.figure.differences))):
+            return
+        if not self._has_several_seeds:
+            self._view.add_note(self._say("comparison-view.one-seed"))
+        elif not differences:
+            self._view.add_note(self._say("comparison-view.untested" if series.figure else "comparison-view.unlisted"))
+        elif not any(self.mark_difference(series, difference) for difference in differences):
+            self._view.add_note(self._say("comparison-view.significant", baseline=self.name_baseline()))
+
+    def format_change(self, series: Series, difference: DifferenceTold) -> Content:
+        """Format a cell's change from its baseline, or only a symbol if that is not established."""
+        if difference.offered_load_differs:
+            return StyledText(self._say("comparison-view.other-load"), "doubt")
+        if symbol := self.mark_difference(series, difference):
+            return StyledText(symbol, "doubt")
+
+        after, before = series.values[difference.cell], series.values[difference.baseline]
+        change = after.estimate - before.estimate
+        mean_change = difference.mean.value or 0
+        if change * mean_change <= 0:  # the test concerns the paired mean, which the estimates may not show
+            amount = _sign(mean_change) + format_amount(abs(mean_change), series.unit, self._words)
+            return self._say("comparison-view.in-mean", change=amount)
+
+        if series.unit == "share":
+            size = _sign(change) + self._say("comparison.points", value=format_per_cent(100 * abs(change)))
+        elif series.unit in BOUNDED_UNITS or min(before.estimate, after.estimate) <= 0:
+            size = _sign(change) + format_amount(abs(change), series.unit, self._words)
+        elif after.estimate >= _MAX_RATIO_IN_PER_CENT * before.estimate:
+            size = f"\N{MULTIPLICATION SIGN}{format_factor(after.estimate / before.estimate)}"
+        elif before.estimate >= _MAX_RATIO_IN_PER_CENT * after.estimate:
+            size = f"\N{DIVISION SIGN}{format_factor(before.estimate / after.estimate)}"
+        else:
+            size = _sign(change) + self._words.localize_units(
+                f"{format_per_cent(100 * abs(change) / before.estimate)} %"
+            )
+        return self._say("compared.or-more", what=size) if after.is_lower_bound or before.is_lower_bound else size
+
+    def list_remarks(self, series: Series, cell: str) -> list[str]:
+        """List what a value misleads without: qualifying shares, runs without a value, and the offered load."""
+        result = self._view.cells[cell]
+        shown_names = {other.compared.name for other in self.all_series}
+        hidden_metrics = [metric for metric in self._view.summary.figures if metric.name not in shown_names]
+        remarks = list_outcome_shares([series.compared], hidden_metrics, [cell], self._words)
+        if series.values[cell].runs < result.runs:
+            remarks.append(self._say("compared.some-runs", count=series.values[cell].runs, total=result.runs))
+        estimates = series.figure.cells if series.figure else ()
+        if undecided := sum(estimate.undecided for estimate in estimates if estimate.cell == cell):
+            remarks.append(self._say("comparison-view.undecided", count=undecided))
+        if series.compared == _MEAN_THROUGHPUT and result.offered_load is not None:
+            rate = format_amount(result.offered_load, "requests/s", self._words)
+            remarks.append(self._say("comparison-view.offered", rate=rate))
+        return remarks
+
+    def name_estimator(self, series: Series) -> str:
+        """Name the estimate over the seeds, for a heading. Empty with one seed."""
+        if not self._has_several_seeds:
+            return ""
+        return self._say("comparison-view.head-median" if series.leading == "median" else "comparison-view.head-mean")
+
+
+def _sign(change: float) -> str:
+    return "+" if change > 0 else "\N{MINUS SIGN}"

@@ -1,0 +1,157 @@
+"""Formats one table of the further metrics of a list of cells, and of the properties of their protocols."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final, NamedTuple
+
+from ipchain.report.comparison.leading import describe_estimators
+from ipchain.report.comparison.legal_content import has_legal_results
+from ipchain.report.comparison.qualifications import has_unserved_load
+from ipchain.report.comparison.terminal.caveats import Caveats
+from ipchain.report.comparison.terminal.evidence import Evidence
+from ipchain.report.comparison.terminal.series import Series
+from ipchain.report.comparison.terminal.view import ComparisonView, measure_width, pad_left
+from ipchain.report.document.blocks import Block, Content, StackedLines, StyledText, TerminalColumn, TerminalTable
+from ipchain.report.document.terminal import BLANK, count_columns
+
+_USUAL_AMOUNT_WIDTH: Final = 10
+_MAX_OPTIONS_AS_COLUMNS: Final = 4
+
+_Column = tuple[TerminalColumn, Sequence[Content]]
+
+
+class _Property(NamedTuple):
+    """A line of the table of other metrics: for each cell an amount, a mark after it, and remarks below it."""
+
+    title: Content
+    entries: Mapping[str, tuple[str, str, Sequence[str]]]
+    estimator: str = ""
+
+
+class OtherMetricsTable:
+    """Formats the metrics that share a table. Few cells are its columns, and many its rows."""
+
+    def __init__(self, view: ComparisonView, evidence: Evidence, caveats: Caveats) -> None:
+        self._view = view
+        self._words = view.words
+        self._say = view.words.say
+        self._evidence = evidence
+        self._caveats = caveats
+
+    def format(self, all_series: Sequence[Series]) -> Iterator[Block]:
+        """Yield one table of these metrics and of the protocols' properties, for a list of cells."""
+        properties = [*map(self._read_property, all_series), *self._list_cell_properties(all_series)]
+        if not properties:
+            return
+        cells = [cell for cell, result in self._view.cells.items() if result.runs]
+        if len(cells) <= _MAX_OPTIONS_AS_COLUMNS:
+            yield self._build_table_by_metric(properties, cells)
+        else:
+            yield self._build_table_by_cell(properties, cells)
+            if any(series.do_runs_vary for series in all_series):
+                estimators = [(series.title, series.leading) for series in all_series]
+                self._view.add_note(describe_estimators(estimators, self._words))
+        yield BLANK
+        yield from self._view.take_notes()
+
+    def _read_property(self, series: Series) -> _Property:
+        differences = self._evidence.find_differences(series)
+        entries = {}
+        for cell in series.values:
+            symbol = self._evidence.mark_difference(series, differences[cell]) if cell in differences else ""
+            entries[cell] = (
+                series.format_estimate(cell, self._words),
+                symbol,
+                self._evidence.list_remarks(series, cell),
+            )
+
+        marks = self._caveats.mark(series)
+        if self._caveats.is_set_by_timeouts(series.compared):
+            marks = (marks, self._caveats.mark_timeouts())
+        estimator = self._evidence.name_estimator(series).lower() if series.do_runs_vary else ""
+        return _Property((series.title, marks), entries, estimator)
+
+    def _list_cell_properties(self, own_series: Sequence[Series]) -> Iterator[_Property]:
+        """Yield the requests if some went unserved, and the timeouts and the fault tolerance if they differ."""
+        view = self._view
+
+        def build_property(title: Content, texts: Mapping[str, str]) -> _Property:
+            return _Property(title, {cell: (text, "", ()) for cell, text in texts.items()})
+
+        if any(map(has_unserved_load, view.summary.cells)):
+            accounts = {cell.name: cell.requests for cell in view.summary.cells if cell.requests}
+            counts = {
+                cell: self._say("comparison-view.out-of", count=account.committed, total=account.offered)
+                for cell, account in accounts.items()
+            }
+            yield build_property(self._say("comparison-view.committed"), counts)
+
+        if self._needs_timeouts(own_series):
+            title = (self._say("comparison.head-timeout"), self._caveats.mark_timeouts())
+            yield build_property(title, {cell: self._caveats.format_timeout(cell) for cell in view.cells})
+
+        protocols = view.page_data.protocols
+        tolerances = {(facts.max_down, facts.max_byzantine) for facts in protocols.values()}
+        if len(tolerances) > 1 and not has_legal_results(view.summary):
+            # A single fault of the hub stops or corrupts the ledger.
+            crashed = {cell: str(0 if facts.hub else facts.max_down) for cell, facts in protocols.items()}
+            byzantine = {cell: str(0 if facts.hub else facts.max_byzantine) for cell, facts in protocols.items()}
+            yield build_property(self._say("comparison-view.crashed-tolerated"), crashed)
+            yield build_property(self._say("comparison-view.byzantine-tolerated"), byzantine)
+
+    def _needs_timeouts(self, own_series: Sequence[Series]) -> bool:
+        """Return whether unequal timeouts bear on a metric, and no main metric has a column for them."""
+        all_series = self._evidence.all_series
+        affected_series = [series for series in all_series if self._caveats.is_set_by_timeouts(series.compared)]
+        if affected_series:
+            return all(series in own_series for series in affected_series)
+        return bool(all_series) and self._caveats.have_timeouts_mattered()
+
+    def _has_room(self, row_titles: Sequence[Content], headings: Sequence[Content]) -> bool:
+        """Return whether a table fits without wrapping, given amounts of the usual width."""
+        title_width = max(map(measure_width, row_titles))
+        column_widths = (max(measure_width(heading), _USUAL_AMOUNT_WIDTH) + len("    ~") for heading in headings)
+        return len("  ") + title_width + sum(column_widths) <= self._view.width
+
+    def _build_column(self, heading: Content, pairs: Sequence[tuple[_Property, str]], *, has_room: bool) -> _Column:
+        """Format a heading and the entries below it. Amounts are right-aligned, and their marks stand out."""
+        entries = [line.entries.get(cell, (self._say("comparison-view.no-value"), "", ())) for line, cell in pairs]
+        has_marks = any(symbol for _, symbol, _ in entries)
+        width = max(count_columns(amount) for amount, _, _ in entries) if has_marks else 0
+        heading_width = measure_width(heading)
+        if has_marks and (has_room or heading_width <= _USUAL_AMOUNT_WIDTH):  # else the heading may wrap
+            width = max(width, heading_width)
+
+        contents: list[Content] = []
+        for amount, symbol, remarks in entries:
+            first_line = (pad_left(amount, width), StyledText(f" {symbol}".rstrip(), "doubt"))
+            contents.append(StackedLines([first_line, *(StyledText(remark, "faint") for remark in remarks)]))
+        padded_heading = (" " * (width - heading_width), heading)
+        return TerminalColumn(padded_heading, "left" if has_marks else "right"), contents
+
+    def _build_table_by_metric(self, properties: Sequence[_Property], cells: Sequence[str]) -> TerminalTable:
+        titles = [line.title for line in properties]
+        labels = list(map(self._view.grid.label_option, cells))
+        last_columns: list[_Column] = []
+        if any(line.estimator for line in properties):
+            estimators = [StyledText(line.estimator, "faint") for line in properties]
+            last_columns.append((TerminalColumn(self._say("comparison-view.head-over-seeds")), estimators))
+        has_room = self._has_room(titles, [*labels, *(column.heading for column, _ in last_columns)])
+
+        columns = (
+            self._build_column(label, [(line, cell) for line in properties], has_room=has_room)
+            for label, cell in zip(labels, cells, strict=True)
+        )
+        return _join_columns(titles, [*columns, *last_columns])
+
+    def _build_table_by_cell(self, properties: Sequence[_Property], cells: Sequence[str]) -> TerminalTable:
+        labels = list(map(self._view.grid.label_option, cells))
+        has_room = self._has_room(labels, [line.title for line in properties])
+        columns = [
+            self._build_column(line.title, [(line, cell) for cell in cells], has_room=has_room) for line in properties
+        ]
+        return _join_columns(labels, columns)
+
+
+def _join_columns(row_titles: Sequence[Content], columns: Sequence[_Column]) -> TerminalTable:
+    rows = list(zip(row_titles, *(contents for _, contents in columns), strict=True))
+    return TerminalTable([TerminalColumn(), *(definition for definition, _ in columns)], rows, gap=3)
