@@ -82,7 +82,7 @@ def test_a_comparison_is_run_judged_shown_and_filed(here):
     assert re.search(r"HOLDS +near +3 of 3 .* baseline", details)
     assert "minus near" in details
     assert "no legal effect" in said.out
-    assert mentions(said.out, "ipchain run compared.ipchain.yaml exit 0")
+    assert mentions(said.out, "ipchain run compared.ipchain.yaml # exit 0")
     assert set(files(here / "runs/compared")) >= {
         "summary.json", "summary.md", "junit.xml", "scenario.yaml", "scenario.resolved.yaml", "data/runs.csv",
         "data/expectations.csv", "data/records.jsonl", "near/scenario.resolved.yaml", "far/scenario.resolved.yaml",
