@@ -5,6 +5,7 @@ from typing import Final
 
 from ipchain.report.comparison.answer import describe_measuring_conditions
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
+from ipchain.report.comparison.page_curves import LATENCY_METRICS
 from ipchain.report.comparison.page_notes import LEADER_TIMEOUT, ColumnNote, NoteWriter
 from ipchain.report.comparison.qualifications import describe_few_samples, describe_lower_bounds
 from ipchain.report.comparison.terminal.series import Series, format_span
@@ -42,14 +43,18 @@ class Caveats:
         return tuple(map(view.add_footnote, texts))
 
     def is_set_by_timeouts(self, metric: Compared) -> bool:
-        """Return whether the protocols have unequal leader timeouts, and these decide much of this metric."""
-        return self._timeout_note is not None and self._timeout_note.concerns(metric)
+        """Return whether the protocols have unequal leader timeouts, and these decide much of this metric.
 
-    def have_timeouts_mattered(self) -> bool:
-        """Return whether the protocols have unequal leader timeouts, and a fault caused downtime."""
+        They decide the slowest requests only if a fault caused downtime.
+        """
+        if self._timeout_note is None:
+            return False
+        if self._timeout_note.concerns(metric):
+            return True
+        is_tail_latency = metric.metric in LATENCY_METRICS and metric.stat not in {"min", "median", "p50"}
         all_curves = self._view.page_data.curves.values()
         has_downtime = any(curves.faults and any(run.periods for run in curves.downtime) for curves in all_curves)
-        return self._timeout_note is not None and has_downtime
+        return has_downtime and (is_tail_latency or metric.metric == "availability")
 
     def format_timeout(self, cell: str) -> str:
         """Format the leader timeout of a cell."""

@@ -46,7 +46,7 @@ class MainMetricTable:
         if self._view.grid.is_list:
             table = self._build_list(series)
         else:
-            if self._caveats.is_set_by_timeouts(series.compared) or self._caveats.have_timeouts_mattered():
+            if self._caveats.is_set_by_timeouts(series.compared):
                 marks = (marks, self._caveats.mark_timeouts())
             table = self._build_grid(series)
         self._evidence.explain_evidence(series)

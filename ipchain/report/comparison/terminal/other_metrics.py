@@ -64,9 +64,8 @@ class OtherMetricsTable:
                 self._evidence.list_remarks(series, cell),
             )
 
-        marks = self._caveats.mark(series)
-        if self._caveats.is_set_by_timeouts(series.compared):
-            marks = (marks, self._caveats.mark_timeouts())
+        timeout_mark = self._caveats.mark_timeouts() if self._caveats.is_set_by_timeouts(series.compared) else ""
+        marks = (timeout_mark, self._caveats.mark(series))
         estimator = self._evidence.name_estimator(series).lower() if series.do_runs_vary else ""
         return _Property((series.title, marks), entries, estimator)
 
@@ -102,9 +101,7 @@ class OtherMetricsTable:
         """Return whether unequal timeouts bear on a metric, and no main metric has a column for them."""
         all_series = self._evidence.all_series
         affected_series = [series for series in all_series if self._caveats.is_set_by_timeouts(series.compared)]
-        if affected_series:
-            return all(series in own_series for series in affected_series)
-        return bool(all_series) and self._caveats.have_timeouts_mattered()
+        return bool(affected_series) and all(series in own_series for series in affected_series)
 
     def _has_room(self, row_titles: Sequence[Content], headings: Sequence[Content]) -> bool:
         """Return whether a table fits without wrapping, given amounts of the usual width."""
