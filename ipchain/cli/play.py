@@ -6,7 +6,7 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from fractions import Fraction
 from pathlib import Path
-from typing import Literal
+from typing import TYPE_CHECKING, Literal
 
 from msgspec import Struct
 
@@ -28,6 +28,9 @@ from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
+
+if TYPE_CHECKING:
+    from ipchain.report.comparison.summary import ComparisonSummary
 
 KeepTrace = Literal["all", "failures", "none"]
 
@@ -63,7 +66,7 @@ class FinishedComparison(Struct, frozen=True):
 
     folder: Path
     exit_code: Exit
-    json: bytes
+    summary: "ComparisonSummary"
     junit: bytes
     markdown: str
     closing_lines: tuple[Block, ...] = ()
@@ -179,6 +182,7 @@ def run_and_save(
         saved.diagram,
         saved.data,
         saved.ledger_data,
+        scenario.path,
     )
     exit_code = Exit.INTERRUPTED if is_interrupted else find_run_exit_code(saved.summary)
     return FinishedRun(planned, display_data, exit_code)

@@ -84,7 +84,9 @@ def test_a_planted_difference_is_found_with_its_size_on_its_axis(factor, change)
 def test_with_few_seeds_the_headline_itself_says_that_it_may_be_chance(seeds):
     answer = planted(lambda cell, seed: (100 + seed) * (3 if "pbft" in cell else 1), seeds)
     caveat = wording("compared.simulated-once") if seeds == 1 else wording("compared.few-seeds", runs=seeds)
-    assert answer.text() == f"{OF_CONSENSUS}, {wording('compared.times', figure=METRIC_NAME, ratio=3)}. {caveat}"
+    change = wording("compared.times", figure=METRIC_NAME, ratio=3)
+    change = change if seeds == 1 else wording("compared.tentative", what=change)
+    assert answer.text() == f"{OF_CONSENSUS}, {change}. {caveat}"
     assert [text for text in english((*answer.differences, *answer.unknown)) if "chance" in text] == [caveat]
     assert answer.tentative == answer.differences[:1]
 
@@ -268,17 +270,14 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
 
     assert main(["run", "quorum.ipchain.yaml", "--jobs", "1"]) == 0
     lines = capsys.readouterr().out.splitlines()
-    assert (lines[0].startswith(said), lines[-1].split()[0]) == (True, "STALLED")
-    assert [line.split()[0] for line in lines if " 2 of 2 runs" in line and said not in line] == [
-        "HOLDS",
-        "STALLED",
-        "HOLDS",
-    ]
-    assert not any("cells hold" in line for line in lines)
+    assert (said in lines[-1], lines[-1].split()[0]) == (True, "STALLED")
+    verdicts = dict(line.split() for line in lines if re.fullmatch(r" +\w+ +[A-Z]+", line))
+    assert verdicts == {"minority": "HOLDS", "majority": "STALLED", "passing": "HOLDS"}
+    assert not any("options hold" in line for line in lines)
     assert json.loads((tmp_path / "runs/quorum/summary.json").read_text())["answer"]["register"] == "stalled"
 
     main(["compare", "runs/quorum"])
-    assert capsys.readouterr().out.startswith(said)
+    assert said in capsys.readouterr().out.splitlines()[-1]
 
 
 def test_the_cells_beside_a_single_troubled_one_are_not_listed_by_name():

@@ -1,15 +1,28 @@
-"""Format the answer of a run for the terminal: each question with its answer, grounds and causes, and the steps."""
+"""Format the answer of a run for the terminal: each question with its values, grounds and reruns, and the steps."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.answers.layout import QuestionLayout, lay_out_answer, lay_out_question
-from ipchain.answers.model import Answer, Asked, LawQuestion, StepLine, join_sentences, list_reported_answers
+from ipchain.answers.bottlenecks import describe_bottlenecks
+from ipchain.answers.layout import lay_out_question
+from ipchain.answers.model import (
+    Answer,
+    Asked,
+    LawQuestion,
+    StepLine,
+    has_asked_question,
+    list_reported_answers,
+)
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
-from ipchain.report.document.terminal import count_columns
+from ipchain.report.document.terminal import BLANK, count_columns
+from ipchain.report.terminal.jurisdictions import format_jurisdiction_table
+from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.reruns import format_reruns
+from ipchain.report.terminal.values import format_value_answer
 from ipchain.report.timeline.layout import STEP_TONES
+from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import answer_clause, as_sentence, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.localized import LocalizedText
@@ -20,32 +33,100 @@ _MAX_ID_WIDTH: Final = 36
 _LABEL_WIDTH: Final = 8
 
 
-def format_explained_question(question: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
-    """Format a question, its answer, its grounds (all if `verbose`) and its causes."""
-    explanation = lay_out_question(question)
-    yield from _format_question(explanation, language)
-    yield from _format_reasons(question, explanation, language, verbose=verbose)
-
-
-def format_answers(answer: Answer | None, language: Language, *, verbose: int = 0) -> Iterator[Block]:
-    """Format any failure of the register, then each answer with its question and grounds, then the notes."""
+def format_answer_section(run: PrintableRun, *, verbose: int) -> list[Block]:
+    """Format the answers to the scenario's questions, followed by a blank line. Without `ask`, only the remarks."""
+    answer = run.summary.answer
     if answer is None:
-        return
-    layout = lay_out_answer(answer, with_minor_notes=bool(verbose))
-    for sentence in layout.failure_texts:
-        yield HangingLine("", StyledText(sentence.in_language(language), "bad"))
-    for question, explanation in zip(list_reported_answers(answer), layout.questions, strict=True):
-        yield from _format_question(explanation, language)
-        yield from _format_reasons(question, explanation, language, verbose=verbose)
-    yield from format_remarks(layout.omissions + layout.remarks, language)
+        return []
+    if run.summary.bottlenecks:  # they are among the notices of the run
+        saturation = as_sentence(describe_bottlenecks(run.summary.bottlenecks))
+        answer = replace(answer, remarks=tuple(remark for remark in answer.remarks if remark != saturation))
+
+    if verbose or has_asked_question(answer):
+        blocks = list(format_answers(answer, run.language, verbose=verbose))
+    else:
+        remarks = (remark for remark in answer.remarks if remark not in answer.minor_notes)
+        blocks = list(_format_notes(remarks, run.language))
+    return [*blocks, BLANK] if blocks else []
 
 
-def _format_reasons(
-    question: Asked, explanation: QuestionLayout, language: Language, *, verbose: int
-) -> Iterator[Block]:
-    """Format the grounds (all if `verbose`), the causes and the missing facts of one answer."""
-    yield from _format_explanation(_expand_grounds(explanation, question) if verbose else explanation, language)
+def format_explained_question(question: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
+    """Format a question, its answer, its grounds (all if `verbose`) and its reruns."""
+    yield from _format_answered_question(question, language, verbose=verbose)
+    yield from format_reruns(question.but_for, language)
+
+
+def format_answers(answer: Answer, language: Language, *, verbose: int = 0) -> Iterator[Block]:
+    """Format each answer with its question, grounds and reruns, and then the notes."""
+    minor_notes = () if verbose else answer.minor_notes
+    questions = list_reported_answers(answer)
+    causes = []
+    for index, question in enumerate(questions):
+        if index:
+            yield BLANK
+        causes = [cause for cause in question.but_for if cause.said not in minor_notes]
+        yield from format_explained_question(replace(question, but_for=tuple(causes)), language, verbose=verbose)
+
+    # Compare the endings, because a note may begin with a date that the same ground lacks.
+    grounds = tuple(
+        ground.en.lower() for question in questions for ground in _select_grounds(question, verbose=verbose)
+    )
+    main_notes = (note for note in (*answer.left_out, *answer.remarks) if note not in minor_notes)
+    notes = [note for note in main_notes if not note.en.lower().endswith(grounds)]
+    if notes and (causes or len(questions) > 1):
+        yield BLANK
+    yield from _format_notes(notes, language)
+
+
+def _format_answered_question(question: Asked, language: Language, *, verbose: int) -> Iterator[Block]:
+    """Format the question in bold, then its table or its values, or else its sentence, and then the grounds."""
+    values: Sequence[Block] = ()
+    if question.question.en:  # a statement has no question that would explain values
+        yield _format_question(question, language)
+        if question.table:
+            values = list(format_jurisdiction_table(question.table, language))
+        else:
+            values = format_value_answer(question, language, with_grounds=not verbose)
+    yield from values
+    if verbose or not values:
+        yield from _format_sentence(question, language)
+
+    if verbose or not values or question.table:
+        grounds_label = question_clause(lay_out_question(question).grounds_label)
+        label_clause = answer_clause("label-note") if values and not verbose else grounds_label
+        label = label_clause.text(language)
+        for index, ground in enumerate(_select_grounds(question, verbose=verbose)):
+            yield _format_labelled_text("" if index else label, ground.in_language(language))
     yield from _format_law_questions(question, language)
+
+
+def _format_question(question: Asked, language: Language) -> Block:
+    """Format the question in bold. A table has no sentence to carry the mark of assumed law, so its question does."""
+    is_marked = question.table is not None and question.table.is_law_assumed
+    mark = assumed_clause("marked", what="").text(language) if is_marked else ""
+    return HangingLine("", (StyledText(question.question.in_language(language), "strong"), StyledText(mark, "doubt")))
+
+
+def _format_sentence(question: Asked, language: Language) -> Iterator[Block]:
+    if question.parts:
+        yield from (HangingLine("  - ", part.in_language(language)) for part in question.parts)
+    else:
+        yield HangingLine("  ", question.answer.in_language(language))
+
+
+def _select_grounds(question: Asked, *, verbose: int) -> Sequence[LocalizedText]:
+    """Select the grounds to print: those that a table lacks, the main ones, or all with the ids of their steps."""
+    explanation = lay_out_question(question)
+    if not verbose and question.table and question.question.en:
+        return [note for note in question.table.notes if note in question.because]
+    if not verbose:
+        return explanation.main_grounds
+
+    grounds = [*explanation.main_grounds, *explanation.further]
+    if question.steps:
+        step_ids = join_with_and(map(make_literal_clause, question.steps))
+        grounds.append(as_sentence(question_clause("rests-on", steps=step_ids)))
+    return grounds
 
 
 def _format_law_questions(answered: Asked, language: Language) -> Iterator[Block]:
@@ -59,36 +140,38 @@ def _format_law_questions(answered: Asked, language: Language) -> Iterator[Block
         first = questions[0]
         offices = join_with_and(make_literal_clause(question.office_name) for question in questions)
         heading = question_clause("law-question", offices=offices, question=first.question)
-        yield format_labelled_text(label, heading.text(language))
-        yield from (format_labelled_text("", text) for text in _format_replies(first, language))
+        yield _format_labelled_text(label, heading.text(language))
+        yield from _format_replies(first, language)
         label = ""
 
     if answered.assume_yaml:
-        yield format_labelled_text("", question_clause("state-the-law").text(language))
+        yield _format_labelled_text("", question_clause("state-the-law").text(language))
         # Not indented and not wrapped, so that it can be pasted.
         yield from map(Paragraph, answered.assume_yaml.splitlines())
 
 
-def _format_replies(question: LawQuestion, language: Language) -> Iterator[str]:
+def _format_replies(question: LawQuestion, language: Language) -> Iterator[Block]:
+    indent = " " * (_LABEL_WIDTH + 6)
     if question.is_open:
-        yield f"  {question_clause('such-as', values=tuple(reply.value for reply in question.replies)).text(language)}"
+        examples = question_clause("such-as", values=tuple(reply.value for reply in question.replies))
+        yield HangingLine(indent, examples.text(language))
         return
     width = max(len(reply.value) for reply in question.replies)
     for reply in question.replies:
-        yield f"  {reply.value:<{width}}  {reply.text.in_language(language)}"
+        yield HangingLine(f"{indent}{reply.value:<{width}}  ", reply.text.in_language(language))
 
 
-def format_remarks(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:
+def _format_notes(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:
     """Format each remark as a note."""
     for remark in remarks:
         label = answer_clause("label-note").text(language)
-        yield format_labelled_text(label, StyledText(remark.in_language(language), "doubt"))
+        yield _format_labelled_text(label, StyledText(remark.in_language(language), "doubt"))
 
 
 def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
     """List the steps by id, with their outcomes and reason codes."""
     time_width = max((len(step.when.en) for step in steps), default=0)
-    id_width = compute_id_width(step.step for step in steps)
+    id_width = _compute_id_width(step.step for step in steps)
     for step in steps:
         time = StyledText(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
         outcome = StyledText(step.became.in_language(language), STEP_TONES[step.tone])
@@ -96,39 +179,13 @@ def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Bloc
         yield HangingLine((time, f"{escape_controls(step.step):<{id_width}}  "), (outcome, StyledText(origin, "faint")))
 
 
-def format_labelled_text(label: str, text: Content, label_width: int = _LABEL_WIDTH) -> HangingLine:
+def _format_labelled_text(label: str, text: Content) -> HangingLine:
     """Format a text with a faint label in the left margin."""
-    padding = " " * (label_width - count_columns(label))
+    padding = " " * (_LABEL_WIDTH - count_columns(label))
     return HangingLine(StyledText(f"  {label}{padding}  ", "faint"), text)
 
 
-def compute_id_width(ids: Iterable[str]) -> int:
+def _compute_id_width(ids: Iterable[str]) -> int:
     """Compute the width of a column of ids: that of the longest, up to a limit."""
     max_length = max((len(escape_controls(identifier)) for identifier in ids), default=0)
     return min(_MAX_ID_WIDTH, max_length)
-
-
-def _format_question(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
-    if explanation.question.en:
-        yield HangingLine("", explanation.question.in_language(language))
-    for part in explanation.parts:
-        yield HangingLine("- ", StyledText(part.in_language(language), "strong"))
-    if sentences := explanation.running_text:
-        yield HangingLine("", StyledText(join_sentences(sentences, language), "strong"))
-
-
-def _format_explanation(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
-    """Format the grounds and causes. Only the first line of each group carries the group's label."""
-    for group_label, texts in explanation.lines():
-        for index, text in enumerate(texts):
-            label = group_label.in_language(language).lower() if index == 0 else ""
-            yield format_labelled_text(label, text.in_language(language))
-
-
-def _expand_grounds(explanation: QuestionLayout, answered: Asked) -> QuestionLayout:
-    """Include all grounds, followed by the ids of the steps on which the answer rests."""
-    grounds = (*explanation.main_grounds, *explanation.further)
-    if answered.steps:
-        step_ids = join_with_and(map(make_literal_clause, answered.steps))
-        grounds += (as_sentence(question_clause("rests-on", steps=step_ids)),)
-    return replace(explanation, main_grounds=grounds)

@@ -12,10 +12,11 @@ from ipchain.answers.recordal_requests import describe_unsent
 from ipchain.metrics.leadership import LeaderTenure, TenureCause
 from ipchain.names import Micros, OfficeId
 from ipchain.report.captions import caption_step
-from ipchain.report.timeline import wording
+from ipchain.report.timeline import decisions, wording
 from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
 from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
+from ipchain.report.timeline.outcomes import find_outcome_detail
 from ipchain.report.timeline.process_changes import ProcessChange, ProcessChanges
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.completing.captions import format_added_steps_caption
@@ -25,19 +26,22 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.faults import Byzantine, Fault
-from ipchain.scenario.sections.steps import Step, Vote
+from ipchain.scenario.sections.steps import Step, Vote, Withdraw
 from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     BlockCommitted,
     CalendarJumped,
+    ConstitutionChanged,
     Contradicted,
     DecisionEnacted,
+    DecisionScheduled,
     Event,
     FaultBegan,
     FaultEnded,
     KeyChanged,
     MotionDecided,
+    MotionRecounted,
     OfficeHalted,
     OfficeResumed,
     OfficeStarted,
@@ -66,7 +70,10 @@ _ROW_OF_TENURE: Final[dict[TenureCause, RowKind]] = {
 
 @dataclass(slots=True)
 class TimelineEvent:
-    """A row of the timeline whose sentence is not yet translated. `states` is set when its moment is over."""
+    """A row of the timeline whose sentence is not yet translated. `states` is set when its moment is over.
+
+    `event` and the fields after it are the parts of `clause`, as in `TimelineRow`.
+    """
 
     at_us: Micros
     kind: RowKind
@@ -75,6 +82,11 @@ class TimelineEvent:
     subject: str = ""
     states: str = ""
     count: int = 1
+    event: Sentence | None = None
+    outcome: str = ""
+    after_us: Micros | None = None
+    detail: Sentence | None = None
+    jumped_to: date | None = None
 
     def to_row(self) -> TimelineRow:
         """Write the sentence in every language."""
@@ -86,6 +98,11 @@ class TimelineEvent:
             tone=self.tone,
             subject=self.subject,
             count=self.count,
+            event=None if self.event is None else as_sentence(self.event),
+            outcome=self.outcome,
+            after_us=self.after_us,
+            detail=None if self.detail is None else self.detail.localize(),
+            jumped_to=self.jumped_to,
         )
 
 
@@ -98,7 +115,7 @@ class TimelineRecorder:
 
     watches: Final[tuple[type[Event], ...]] = tuple(dict.fromkeys((
         *LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread, StoreOpened,
-        Lied, Contradicted, EvidenceHeld,
+        Lied, Contradicted, EvidenceHeld, ConstitutionChanged, DecisionScheduled, MotionRecounted,
     )))  # fmt: skip
 
     def __init__(self, scenario: Scenario, names: RunNames | None = None) -> None:
@@ -153,6 +170,8 @@ class TimelineRecorder:
                 self._note_trouble(event)
             case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
                 self._note_decision(event, ledger)
+            case ConstitutionChanged() | DecisionScheduled() | MotionRecounted() if event.office not in self._byzantine:
+                self._note_consequence(event, ledger)
             case KeyChanged() if event.office not in self._byzantine:
                 self._note_key_change(event, ledger)
             case RoundEntered() if ledger in self.ledgers:
@@ -206,6 +225,9 @@ class TimelineRecorder:
     def _note(self, kind: RowKind, clause: Sentence, tone: Tone = "done", subject: str = "") -> None:
         self.add(self._now, kind, clause, tone, subject)
 
+    def _note_event(self, happening: TimelineEvent) -> None:
+        self._pending[happening.kind, happening.subject, happening.clause] = happening
+
     def _is_first_report(self, *key: Hashable) -> bool:
         """Every office reports a decision, and every ledger a fault. Only the first report makes a row."""
         is_first = key not in self._reported
@@ -214,43 +236,68 @@ class TimelineRecorder:
 
     def _note_submission(self, step_id: str) -> None:
         if step_id in self._steps and self._is_first_report("request", step_id):
-            clause = say("step", step=self.caption(self._steps[step_id]), outcome=say("waiting"))
-            self._note("request", clause, "open", step_id)
+            caption = self.caption(self._steps[step_id])
+            clause = say("step", step=caption, outcome=say("waiting"))
+            self._note_event(
+                TimelineEvent(self._now, "request", clause, "open", step_id, event=caption, outcome="waiting")
+            )
 
     def _note_step(self, event: StepDecided) -> None:
         step = self._steps.get(event.step)
         if step is None or not self._is_first_report("step", step.id):
             return
         if event.outcome == name_unsent_outcome(self.scenario):
-            self._note("step", self._describe_unsent_step(step), "open", step.id)
-            return
+            self._note_unsent_step(step, event.outcome)
+        elif step.id in self._legal_dates:
+            self._note_jump(step)
+        else:
+            self._note_decided_step(step, event)
+
+    def _note_decided_step(self, step: Step, event: StepDecided) -> None:
         has_failed = event.outcome in _FAILED_OUTCOMES
-        clause = self._describe_jump(step) if step.id in self._legal_dates else self._describe_step(step, event)
-        self._note("step", clause, "refused" if has_failed else "done", step.id)
-
-    def _describe_step(self, step: Step, event: StepDecided) -> Sentence:
         outcome = say("confirmed") if event.outcome == "final" else say("outcome", outcome=event.outcome)
-        if event.outcome in _FAILED_OUTCOMES and event.reason:
+        if has_failed and event.reason:
             outcome = say("line-refused", outcome=event.outcome, code=describe_reason_code(event.reason, step.verb))
-
         ballot_outcomes = dict(event.by_office) if isinstance(step.act, Vote) else {}
         outcome = add_uncounted_ballots(outcome, event.outcome, ballot_outcomes, self.names)
-        return say("step", step=self.caption(step, ballot_outcomes), outcome=outcome)
 
-    def _describe_unsent_step(self, step: Step) -> Sentence:
-        """Describe a step that `recordal` added, and that the driver drops because the first office refused."""
-        caption = self.names.build_localized_text(partial(format_added_steps_caption, (step,), is_sent=False))
+        caption = self.caption(step, ballot_outcomes)
+        submission = self.submissions.get(step.id)
+        happening = TimelineEvent(
+            self._now,
+            "step",
+            say("step", step=caption, outcome=outcome),
+            "refused" if has_failed else "done",
+            step.id,
+            event=caption,
+            outcome=event.outcome,
+            after_us=None if submission is None else self.scenario.clock.measure(submission.at_us, self._now),
+            detail=find_outcome_detail(outcome, event.outcome),
+        )
+        self._note_event(happening)
+
+    def _note_unsent_step(self, step: Step, outcome: str) -> None:
+        """Report a step that `recordal` added, and that the driver drops because the first office refused."""
+        caption = as_clause(
+            self.names.build_localized_text(partial(format_added_steps_caption, (step,), is_sent=False))
+        )
         first_office = self.names.office(self._steps[step.repeats].office)
-        outcome = describe_unsent(self.scenario, first_office, is_refused=True)
-        return say("step", step=as_clause(caption), outcome=outcome)
+        reason = describe_unsent(self.scenario, first_office, is_refused=True)
+        clause = say("step", step=caption, outcome=reason)
+        detail = find_outcome_detail(reason, outcome)
+        self._note_event(
+            TimelineEvent(self._now, "step", clause, "open", step.id, event=caption, outcome=outcome, detail=detail)
+        )
 
-    def _describe_jump(self, step: Step) -> Sentence:
+    def _note_jump(self, step: Step) -> None:
         """Give the caption of a calendar jump, and the new legal date unless the caption ends with it."""
         caption = self.caption(step)
-        day = format_date(self._legal_dates[step.id])
-        if caption.endswith(f" {day}"):
-            return caption
-        return say("step", step=caption, outcome=say("legal-date", day=day))
+        day = self._legal_dates[step.id]
+        if caption.endswith(f" {format_date(day)}"):
+            self._note("step", caption, subject=step.id)
+            return
+        clause = say("step", step=caption, outcome=say("legal-date", day=format_date(day)))
+        self._note_event(TimelineEvent(self._now, "step", clause, subject=step.id, event=caption, jumped_to=day))
 
     def _note_fault(self, event: FaultBegan) -> None:
         fault = self._faults.get(event.fault)
@@ -374,12 +421,45 @@ class TimelineRecorder:
         if isinstance(event, MotionDecided):
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
+        elif step := self._find_waiting_step(event, ledger):
+            self._pending.pop((DecisionScheduled, event.motion), None)  # a notice without a period does not wait
+            clause = self.prefix_ledger_name(ledger, decisions.describe_end_of_wait(event, step, self.names))
+            self._note("membership", clause, "doubt" if event.obstacle else "done", event.motion)
         elif event.obstacle:
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "doubt")
         elif event.kind in MEMBERSHIP_AFTER:
             clause = self.prefix_ledger_name(ledger, wording.describe_membership_change(event, self.names))
             self._note("membership", clause, subject=event.motion)
+
+    def _find_waiting_step(self, decision: DecisionEnacted, ledger: str) -> Step | None:
+        """Find the step of a notice, or of a motion that waited for its date and has no other row for its effect."""
+        step = self._steps.get(decision.motion)
+        if step is not None and isinstance(step.act, Withdraw):
+            return step
+        has_waited = (DecisionScheduled, ledger, decision.motion) in self._reported
+        return step if has_waited and not decision.obstacle and decision.kind not in MEMBERSHIP_AFTER else None
+
+    def _note_consequence(self, event: ConstitutionChanged | DecisionScheduled | MotionRecounted, ledger: str) -> None:
+        """Note what a decision changes, how long it waits, or on which motion a leaver no longer counts."""
+        leavers = event.leavers if isinstance(event, MotionRecounted) else ()
+        if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion, *leavers):
+            return
+
+        step = self._steps.get(event.motion)
+        scenario = self.ledgers[ledger].scenario
+        clause = None
+        if isinstance(event, ConstitutionChanged):
+            clause = decisions.describe_changes(event, scenario, self.names)
+        elif isinstance(event, DecisionScheduled) and step:
+            clause = decisions.describe_wait(event, step, scenario, self.names)
+        elif isinstance(event, MotionRecounted) and step and step.decision:
+            clause = decisions.describe_recount(event, step.decision, self.names)
+        if clause is not None:
+            clause = self.prefix_ledger_name(ledger, clause)
+            self._pending[type(event), event.motion, *leavers] = TimelineEvent(
+                self._now, "membership", clause, subject=event.motion
+            )
 
     def _note_new_epoch(self, entry: RoundEntered, ledger: str) -> None:
         if epoch := self.ledgers[ledger].take_new_epoch(entry):

@@ -1,0 +1,169 @@
+"""Formats the checks of a comparison that failed, were not tested or saw a violation, each once for all its cells."""
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from ipchain.checkers.verdict import CheckValues
+from ipchain.report.check_values import LABELS, LabelledValue, label_values
+from ipchain.report.comparison.data import ExampleObservation
+from ipchain.report.comparison.summary import CheckInCell, CheckTold
+from ipchain.report.comparison.terminal.view import ComparisonView
+from ipchain.report.document.blocks import Block, Content, HangingLine, SpreadLine, StyledText
+from ipchain.report.document.terminal import BLANK, Tone
+from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.terminal.checks import VERDICT_TONES, format_values
+from ipchain.scenario.sections.steps.ids import find_generated_number
+
+_VERDICT_WIDTH: Final = len("NOT TESTED ")
+_VIOLATION_TONE: Final[Tone] = "bad"
+_MAX_LISTED_OPTIONS: Final = 6
+
+
+def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = False) -> Iterator[Block]:
+    """Yield a block for each such check. With `is_quiet`, only for those on which the verdict depends.
+
+    Optional invariants share one line if another check already shows that the ledger failed in the same cells.
+    """
+    blocks: list[Block] = []
+    explained_cells: set[str] = set()
+    consequences = []
+    for check in sorted(view.summary.checks, key=lambda check: not check.needed):
+        # A check that needs only some runs has one verdict for all cells, even for those in which it always held.
+        failures = [result for result in check.cells if result.verdict == "does-not-hold" and result.broke]
+        untested = [result for result in check.cells if _is_untested(check, result)]
+        violations = [result for result in check.cells if _is_expected_violation(check, result)]
+        if is_quiet and not check.needed:
+            continue
+        if failures and check.built_in and not check.needed and _name_cells(failures) <= explained_cells:
+            consequences.append(check)
+            continue
+
+        for results in filter(None, (failures, untested, () if is_quiet else violations)):
+            blocks += _format_check(view, check, results, path)
+        explained_cells |= {cell for cell in _name_cells([*failures, *violations]) if view.registers[cell] != "whole"}
+
+    if consequences:
+        names = view.words.join_list(check.printed_name for check in consequences)
+        line = HangingLine(_format_verdict(VERDICT_LABELS["does-not-hold"], "bad"), names)
+        blocks.append(SpreadLine(line, _locate_check(consequences[0], path, view)))
+    yield from blocks
+    if blocks and not is_quiet:
+        yield BLANK
+
+
+def _name_cells(results: Sequence[CheckInCell]) -> set[str]:
+    return {result.cell for result in results}
+
+
+def _is_untested(check: CheckTold, result: CheckInCell) -> bool:
+    """Return whether runs left a check untested. Missing runs are reported once, and idle invariants not at all."""
+    if result.verdict != "not-tested":
+        return False
+    return bool(result.untested) or not (check.built_in or result.left_over or result.held or result.broke)
+
+
+def _is_expected_violation(check: CheckTold, result: CheckInCell) -> bool:
+    return check.kind == "violates" and result.verdict == "holds" and result.held > 0
+
+
+def _format_verdict(label: str, tone: Tone) -> StyledText:
+    return StyledText(f"  {label:<{_VERDICT_WIDTH}}", tone)
+
+
+def _format_check(view: ComparisonView, check: CheckTold, results: Sequence[CheckInCell], path: str) -> Iterator[Block]:
+    """Yield the subject, the cells, and the values of the first such run. All `results` have the same verdict."""
+    words = view.words
+    verdict = results[0].verdict
+    examples = view.page_data.violations if verdict == "holds" else view.page_data.examples
+    example = examples.get(check.id, {}).get(results[0].cell)
+    label, tone = (
+        ("VIOLATED", _VIOLATION_TONE) if verdict == "holds" else (VERDICT_LABELS[verdict], VERDICT_TONES[verdict])
+    )
+    subject = StyledText(_describe_subject(check, example.values if example else None, view), "strong")
+    yield SpreadLine(HangingLine(_format_verdict(label, tone), subject), _locate_check(check, path, view))
+
+    values = [LabelledValue("options", words.say("comparison-view.label-options"), _list_options(view, results))]
+    if check.runs != "all":
+        values.append(_label("required", _describe_required_runs(check, view), view))
+    for value in _list_values(view, check, example):
+        names_run = value.field == "observed" and (len(results) > 1 or view.cells[results[0].cell].runs > 1)
+        origin = _name_run(view, results, example.seed) if example and names_run else ""
+        values.append(value._replace(text=value.text + origin))
+    yield from format_values(values, tone)
+
+
+def _list_values(view: ComparisonView, check: CheckTold, example: ExampleObservation | None) -> list[LabelledValue]:
+    """List the values of an example. For a run of an earlier release, sentences stand in."""
+    if example and example.values:
+        return label_values(example.values, view.words.language)
+    requirement = (view.page_data.promised if check.built_in else view.page_data.required).get(check.id)
+    values = [_label("expected", view.words.said(requirement) if requirement else check.required, view)]
+    if example:
+        values.append(_label("observed", view.words.said(example.observed), view))
+    return values
+
+
+def _label(field: str, text: str, view: ComparisonView) -> LabelledValue:
+    return LabelledValue(field, LABELS(field).text(view.words.language), text)
+
+
+def _describe_subject(check: CheckTold, values: CheckValues | None, view: ComparisonView) -> str:
+    """Say what was checked, after the id if the author chose one."""
+    if values is None or values.subject.en == check.id:
+        return check.printed_name
+    subject = view.words.said(values.subject)
+    if check.built_in or find_generated_number(check.id, "check"):
+        return subject
+    return f"{check.printed_name} · {subject}"
+
+
+def _locate_check(check: CheckTold, path: str, view: ComparisonView) -> Content:
+    """Say where a check is written, and whether the verdict ignores it."""
+    remarks = [LABELS("built-in")] if check.built_in else []
+    if not check.needed:
+        remarks.append(LABELS("optional"))
+    remark = StyledText(LABELS("remarks", remarks=tuple(remarks)).text(view.words.language), "faint")
+    if check.built_in:
+        return remark
+    position = StyledText(f"{path}:{check.line}" if check.line else path, "accent")
+    return (remark, "  ", position) if remarks else position
+
+
+def _describe_required_runs(check: CheckTold, view: ComparisonView) -> str:
+    quota = check.runs.removeprefix("at least ")
+    key = "comparison-view.in-share-of-runs" if quota.endswith("%") else "comparison-view.in-count-of-runs"
+    held_count = sum(result.held for result in check.cells)
+    total = sum(view.cells[result.cell].runs for result in check.cells)
+    return view.words.say(key, runs=view.words.localize_units(quota), count=held_count, total=total)
+
+
+def _list_options(view: ComparisonView, results: Sequence[CheckInCell]) -> str:
+    """Name the cells, each with the number of its runs that had this result."""
+    words = view.words
+
+    def count_runs(result: CheckInCell) -> int:
+        return {"holds": result.held, "does-not-hold": result.broke}.get(result.verdict, result.untested)
+
+    def add_run_count(name: str, count: int, total: int) -> str:
+        runs = words.say("comparison-view.some-runs", count=count, total=total)
+        return words.say("compared.filtered", figure=name, filters=runs)
+
+    if len(results) == len(view.cells) > 1 and all(count_runs(row) == view.cells[row.cell].runs for row in results):
+        return words.say("comparison-view.in-every-run", runs=view.summary.runs)
+
+    names = []
+    for result in results[:_MAX_LISTED_OPTIONS]:
+        name = view.grid.label_option(result.cell)
+        run_count = view.cells[result.cell].runs
+        is_counted = run_count > 1 and count_runs(result) > 0
+        names.append(add_run_count(name, count_runs(result), run_count) if is_counted else name)
+    if omitted_count := len(results) - len(names):
+        names.append(words.say("compared.more", count=omitted_count))
+    return words.say("comparison-view.separator").join(names)
+
+
+def _name_run(view: ComparisonView, results: Sequence[CheckInCell], seed: int) -> str:
+    """Name the run whose values are shown, in parentheses."""
+    parts = [view.grid.label_option(results[0].cell)] if len(results) > 1 else []
+    parts.append(view.words.say("comparison-view.seed", seed=str(seed)))
+    return view.words.say("compared.reason", reason=view.words.join_list(parts))
