@@ -9,7 +9,6 @@ from typing import Final
 
 import msgspec
 
-from ipchain.checkers.verdict import CheckValues
 from ipchain.experiment.facts.records import Ballot, FaultSpan, Motion
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros, OfficeId
@@ -141,11 +140,6 @@ _CHECK_COLUMNS = (
     Column("offices", "text", "the offices the finding is about; empty: all"),
     Column("built_in", "yes-no", "a built-in invariant"),
     Column("line", "whole", "line of the check in the scenario file; 0: built in"),
-    Column("subject", "text", "what was checked"),
-    Column("expected_value", "text", "the value that it must have"),
-    Column("observed_value", "text", "the value that it had"),
-    Column("needs", "text", "if it was not tested: what the run lacked"),
-    Column("hint", "text", "what to try"),
 )
 
 
@@ -329,16 +323,10 @@ def build_expectations_table(summary: Summary) -> Table:
             " ".join(check.offices),
             check.built_in,
             check.line,
-            *_list_values(check.printed_values),
         )
         for check in summary.checks
     )
     return Table("expectations", "check x run", _CHECK_COLUMNS, rows)
-
-
-def _list_values(values: CheckValues) -> list[str]:
-    texts = (values.subject, values.expected, values.observed, values.needs, values.hint)
-    return [text.en if text else "" for text in texts]
 
 
 def _find_text_field(fields: Mapping[str, object], *names: str) -> str:

@@ -144,7 +144,6 @@ def test_a_summary_without_values_shows_its_sentences():
 def test_python_has_the_values_of_the_summary():
     result = ipchain.run(TEXT)
     assert [verdict.values for verdict in result.verdicts] == [check.values for check in summarise_story().checks]
-    assert next(iter(result.expectations))["expected_value"] == "Ann"
 
 
 @pytest.mark.slow
