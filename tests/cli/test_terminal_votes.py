@@ -135,7 +135,7 @@ def test_generated_motions_are_counted_and_a_metric_is_a_labelled_value(run, tmp
 
 
 def test_an_office_that_withdraws_during_a_vote_is_no_longer_counted(run):
-    withdrawal = "  - withdraw: {office: EP}\n"
+    withdrawal = "  - {at: 30 s, withdraw: {office: EP}}\n"
     output = run("{quota: 3/4}", MOTION + vote("US: yes, JP: yes, KR: yes, EP: no") + withdrawal)
 
     assert mentions(output, wording("votes.withdrawals"), "EPO", wording("votes.withdrawn"))
