@@ -163,7 +163,7 @@ def test_dates_as_jumps_give_the_same_results_without_waiting_in_vain():
 
 @pytest.mark.slow
 def test_a_live_run_gives_the_results_of_the_simulation():
-    result = run(read(DATED + "calendar: 2027-01-01\nduration: 25 s"), transport="memory", speed="max")
+    result = run(read(DATED + "calendar: 2027-01-01"), transport="memory", speed="max")
 
     assert list_broken(result) == []
     assert set(find_enactments(result)) == {"abolish", "after", "leave"}

@@ -1,12 +1,18 @@
 """Closing votes on an idle ledger, and the answers that a suspended office postpones."""
 
+from datetime import date
+
+import office_harness
 import pytest
 from office_harness import DAY, OFFICES, A, B, C, OfficeHarness, batch, extension, filing, of_kind
+from test_revoking_members import read_law
 
 from ipchain.consensus.core import NOTHING, Observe, Persist, SetTimer
 from ipchain.governance.constitution import Constitution
-from ipchain.governance.motions import Ballot, CloseVote, Motion, ReadmitOffice, SuspendOffice
-from ipchain.names import SECOND
+from ipchain.governance.electorate import Rule
+from ipchain.governance.motions import Ballot, CloseVote, Motion, Notice, ReadmitOffice, SuspendOffice
+from ipchain.governance.periods import MEAN_MONTH_US, NO_DATES
+from ipchain.names import HOUR, SECOND
 from ipchain.office.messages import SubmissionRecord
 from ipchain.office.obligations import CLOSE_TURN_US
 from ipchain.office.office import CLOSE_TIMER, REVIEW_TIMER
@@ -64,6 +70,23 @@ def test_the_closing_is_submitted_when_the_time_is_over_and_looked_after():
     assert is_closing(entry)
     assert entry.content.reference == "close/out/1"
     assert timers(effects) == [(TIMER, CLOSE_TURN_US)]
+
+
+def test_a_deployed_office_wakes_the_ledger_for_a_notice_also_after_a_restart(monkeypatch):
+    """Its ledger time counts from 1970, so a month from 31 January ends with February."""
+    monkeypatch.setattr(office_harness, "PROFILES", read_law("2027-05").profiles)
+    noon = NO_DATES.find_start_of(date(2027, 1, 31)) + 12 * HOUR
+    due_at = NO_DATES.find_start_of(date(2027, 3, 1))
+    harness = OfficeHarness(me=B, constitution=Constitution(OFFICES, default=Rule(notice_us=MEAN_MONTH_US)))
+
+    effects = harness.decide(batch(harness.signed(A, 1, Notice("out")), at=noon), now=noon)
+    assert timers(effects) == [(TIMER, due_at - noon + CLOSE_TURN_US)]
+    assert timers(harness.reopen(records(effects)).office.start(due_at - HOUR)) == [(TIMER, HOUR + CLOSE_TURN_US)]
+
+    (closing,) = handed_in(harness.office.timeout(due_at, TIMER))
+    (enactment,) = told(harness.decide(batch(closing, at=due_at), now=due_at), DecisionEnacted)
+    assert (enactment.kind, enactment.concerns) == ("expel-office", A)
+    assert harness.office.timeout(due_at + HOUR, TIMER) == NOTHING
 
 
 def test_closings_that_come_too_early_are_repeated_ever_more_rarely():

@@ -29,7 +29,7 @@ export const isCalendarLength = (length: string) => /\d ?(h|hour|day|week|month|
 
 /** True if the days between the steps matter to more than the law: to a vote, an upgrade, a link or a metric. */
 export function countsElapsedTime(data: Mapping | null): boolean {
-  const isGovernance = (step: Mapping) => "propose" in step || "upgrade" in step;
+  const isGovernance = (step: Mapping) => ["propose", "withdraw", "upgrade"].some((verb) => verb in step);
   const asksForMetric = [data?.ask].flat().some((question) => "metric" in asMapping(question));
   return entries(data, "steps").some(isGovernance) || data?.links !== undefined || asksForMetric;
 }

@@ -87,8 +87,8 @@ function withJump(text: string, i: number, day: string): string {
     TIMING_KEYS.includes(key),
   );
   const untimed = timing.reduce((edited, [key]) => drop(edited, ["steps", i, key]), text);
-  const hasMotion = entries(parseValues(text), "steps").some((step) => "propose" in step);
-  const jump: Mapping = hasMotion ? { jump: day, uses_voting_time: "yes" } : { jump: day };
+  const hasPeriods = entries(parseValues(text), "steps").some((step) => "propose" in step || "withdraw" in step);
+  const jump: Mapping = hasPeriods ? { jump: day, uses_voting_time: "yes" } : { jump: day };
   return insert(untimed, "steps", i, { id: freshName(text, "day"), ...Object.fromEntries(timing), ...jump });
 }
 
