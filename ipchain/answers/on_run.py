@@ -56,7 +56,7 @@ from ipchain.scenario.sections.expectations import Always, Expectation, Limit
 from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS, REGISTRY_METRICS
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import Disclose, Propose, Prove, Recognise, Step, Verify, Vote
+from ipchain.scenario.sections.steps import Disclose, Propose, Prove, Recognise, Step, Verify, Vote, Withdraw
 from ipchain.scenario.sections.witness import TIME_TO_WITNESSED
 from ipchain.sentences.amounts import Amount, format_rounded_percentage, translate_units
 from ipchain.sentences.clauses import (
@@ -250,6 +250,8 @@ def _find_statement_on_step(run: RunFacts, step: Step) -> TopicStatement | None:
         statement = moves.describe_cross_ledger_step(run, step)
     if statement is None and isinstance(step.act, Vote):
         statement = members.describe_motion(ledger, run.steps[step.act.proposal])
+    if statement is None and isinstance(step.act, Withdraw):
+        statement = members.describe_membership_changes(ledger, step.id)
     return statement
 
 

@@ -22,7 +22,7 @@ from ipchain.report.timeline.model import RowKind, Timeline, TimelineRow
 from ipchain.report.timeline.outcomes import describe_outcome
 from ipchain.report.timeline.recorder import TimelineEvent, TimelineRecorder
 from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
-from ipchain.scenario.sections.steps import Jump, Step, Vote
+from ipchain.scenario.sections.steps import Jump, Step, Vote, Withdraw
 from ipchain.sentences.clauses import as_clause, as_sentence, format_date, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
 from ipchain.trace import Event
@@ -154,7 +154,7 @@ def _drop_repeated_decisions(run: RunFacts, happenings: list[TimelineEvent]) -> 
 
 
 def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEvent]) -> list[TimelineEvent]:
-    """Tell a vote before the changes of members and rules that it adopted.
+    """Tell a vote before the changes of members and rules that it adopted, and a notice before its effect.
 
     The change is seen at the first office that commits it, but the step ends only when its own office has.
     A change that precedes the last ballots by a second or more keeps its place.
@@ -164,6 +164,7 @@ def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEven
         for step in run.steps.values()
         if isinstance(step.act, Vote) and run.get_step_outcome(step.id) == "adopted"
     }
+    adopted_motions |= {name: name for name in run.steps if isinstance(run.steps[name].act, Withdraw)}
     ordered: list[TimelineEvent] = []
     changes: dict[str, list[TimelineEvent]] = {}
     for happening in happenings:

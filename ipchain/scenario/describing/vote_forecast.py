@@ -365,6 +365,8 @@ def describe_constitution(scenario: Scenario) -> tuple[str, ...]:
         rule = _describe_rule(constitution, kinds[0])
         power = _describe_power(constitution, kinds[0])
         sentences.append(f"For {join_with_and(kinds)}: {rule}; {power}.")
+    if notice_us := constitution.default.notice_us:
+        sentences.append(f"The notice period for a withdrawal is {format_voting_period(notice_us)}.")
     return tuple(sentences)
 
 
@@ -419,7 +421,8 @@ def _describe_rule(constitution: Constitution, kind: DecisionKind) -> str:
     entitled_count = len(electorate.eligible_voters)
     quorum = f"; {electorate.quorum} of {entitled_count} offices must take part" if electorate.quorum > 1 else ""
     period = format_voting_period(max(rule.period_us, rule.min_period_us))
-    return f"{requirement}{quorum}{veto}; votes can be cast for {period}"
+    minimum = f" (minimum: {format_voting_period(rule.min_period_us)})" if rule.min_period_us else ""
+    return f"{requirement}{quorum}{veto}; votes can be cast for {period}{minimum}"
 
 
 def _describe_quota(electorate: Electorate, chamber: Chamber) -> str:

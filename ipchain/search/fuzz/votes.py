@@ -87,7 +87,7 @@ def _to_partial_amendment(step: Step, model: Model) -> Step:
     if not isinstance(act, Propose) or not isinstance(act.content, ChangeRules):
         return step
     rule = act.content.build_rule()
-    changes = {"quota_of": rule.quota_of, "veto": rule.veto, "period_us": rule.period_us}
+    changes: dict[str, object] = {"quota_of": rule.quota_of, "veto": rule.veto, "period_us": rule.period_us}
     if not explain_unused_quota(model):
         changes |= {"quota": rule.quota, "more_than": rule.more_than}
     amendment = AmendRule.from_changes(act.content.decision, changes)
