@@ -20,7 +20,7 @@ def test_a_live_run_says_so_wherever_it_is_told_and_is_never_replaced(tmp_path):
     provenance = json.loads((folder / "provenance.json").read_text())
 
     assert said.code == 0, said
-    assert "live over memory, speed max" in said.out
+    assert mentions(said.out, "3 live", "memory", "speed max")
     assert "not reproducible bit by bit" in said.out
     assert "--transport memory --speed max" in said.out.splitlines()[-1]
     assert (summary["trace_sha256"], summary["made_from"]["transport"]) == ("", "memory")
@@ -72,5 +72,5 @@ def test_several_live_runs_begin_with_their_total_time(tmp_path):
     said = ipchain(*LIVE, "--speed", "20", "--seeds", "1-2", cwd=tmp_path)
 
     assert "about 2 s" in said.err.splitlines()[0]
-    assert said.out.startswith("healthy · seed 1: ")
+    assert mentions(said.out, "HOLDS", "healthy", "1")
     assert mentions(said.out, "live", "memory, speed 20")

@@ -124,6 +124,6 @@ def test_a_pipe_gets_the_rows_on_standard_error_unless_it_is_quiet(tmp_path):
     result = ipchain(*words, "--json", cwd=tmp_path)
 
     assert json.loads(result.out)["ended"] == "completed"
-    assert re.search(r"^  0:05  Aurora .*committed\.$", result.err, re.MULTILINE)
+    assert re.search(r"^  0:05  Aurora .* · committed · \S+ m?s$", result.err, re.MULTILINE)
     assert "\x1b" not in result.err
     assert ipchain(*words, "--quiet", cwd=tmp_path).err == ""

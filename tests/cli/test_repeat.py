@@ -5,6 +5,7 @@ import shutil
 
 import pytest
 from commands import HEALTHY, ipchain, write
+from wording import wording
 
 from ipchain import load_runs
 from ipchain.consensus.pbft import committee
@@ -43,7 +44,7 @@ def test_a_folder_repeats_its_run_with_all_flags_and_without_the_original_files(
     shutil.rmtree(tmp_path / "own")
     again, said = run("runs/latest")
     assert again == first
-    assert "Identical" in said
+    assert wording("run-view.identical-run", "zh") in said
     assert f"same trace hash, {first['trace_sha256']}" in said
     assert len(load_runs(tmp_path / "runs")) == 1
     assert ipchain("export", "runs/story-9", cwd=tmp_path).code == 0

@@ -13,7 +13,7 @@ from xml.etree import ElementTree as ET
 import pytest
 from commands import BROKEN, HEALTHY, LONG, UNTESTED, WISH, WRONG, environment, ipchain, process, write
 from tools import needs_linux, require
-from wording import as_sentence, pattern, wording
+from wording import mentions, pattern, wording
 
 from ipchain.cli.play import run_and_save
 from ipchain.errors import ComputerError, InvariantViolation
@@ -55,7 +55,7 @@ def test_1_something_does_not_hold(here):
     (line,) = (line for line in said.out.splitlines() if "too-fast" in line)
     assert line.startswith("  FAILED")
     assert line.endswith(f"broken.ipchain.yaml:{LINE}")
-    assert "FAILED          " + wording("answer.expected-not", counts="1 of 2 expectations hold") in said.out
+    assert f"  FAILED     {wording('run-view.expectations', count=1, total=2)}; " in said.out
 
 
 def test_2_a_wrong_scenario_runs_nothing(here):
@@ -467,12 +467,11 @@ def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing
 
 
 @pytest.mark.slow
-def test_the_answer_comes_first_and_the_header_names_the_seed(here):
+def test_the_title_comes_first_and_the_header_names_the_seed(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
     lines = said.out.splitlines()
     assert lines[0] == "A mark is registered while nothing goes wrong"
-    assert lines[1] == as_sentence(wording("ask.holds-always", guarantee=wording("guarantees.one-owner")))
-    assert any(line.endswith("simulated · seed 9 · 3 offices · raft · one-office-one-vote") for line in lines)
+    assert mentions(lines[1], "3 simulated", "Raft", "2 of 3", "seed 9")
 
 
 @pytest.mark.slow

@@ -116,17 +116,21 @@ def test_a_written_question_keeps_its_yes_with_the_grounds_below_it(report):
 
 def test_measures_that_do_not_concern_the_run_need_verbose(report):
     terminal, folder = report(EARLY_RENEWAL)
-    for text in (terminal, read_file(folder, "summary.md")):
-        assert "Consensus" in text
-        assert "Governance" not in text
-        assert "no cross-office" not in text
-    assert "no motions" in report(EARLY_RENEWAL, "-v")[0]
+    markdown = read_file(folder, "summary.md")
+    assert "Consensus" in markdown
+    assert "Governance" not in markdown
+    assert "no cross-office" not in markdown
+    verbose, _ = report(EARLY_RENEWAL, "-v")
+    for heading in ("CONSENSUS", "GOVERNANCE"):
+        assert heading not in terminal
+        assert heading in verbose
 
 
 def test_a_vote_precedes_its_effect_and_is_no_cause_worth_stating(report):
     terminal, folder = report(ADMISSION)
-    assert terminal.index(": adopted.") < terminal.index(wording("timeline.admit-office", office="KIPO"))
-    assert "Governance" in terminal
+    markdown = read_file(folder, "summary.md")
+    assert markdown.index(": adopted.") < markdown.index(wording("timeline.admit-office", office="KIPO"))
+    assert "BALLOT" in terminal
     assert wording("case-note.reruns") not in terminal
     (cause,) = json.loads(read_file(folder, "summary.json"))["answer"]["questions"][0]["but_for"]
     assert cause["finding"] == "decides"
