@@ -47,10 +47,10 @@ _EFFECT_TILES: Final = frozenset({"effective_share", "days_to_effect", "weakest_
 
 
 class _Value(NamedTuple):
-    """A formatted value. `count` decides whether its label is plural."""
+    """A formatted value. `number` decides whether its label is plural."""
 
     text: str
-    count: int = 0
+    number: int = 0
     tone: Tone = ""
     caveat: Sentence | None = None
 
@@ -178,7 +178,8 @@ def _format_time(metric: Measured, stat: str, language: Language) -> _Value:
 
 
 def _build_consensus_table(ledgers: Sequence[_Ledger], footnotes: _Footnotes, language: Language) -> TerminalTable:
-    keys = [key for key in _CONSENSUS_KEYS if any(key in ledger.values for ledger in ledgers)]
+    measured_keys = {key for ledger in ledgers for key in ledger.values}
+    keys = [key for key in _CONSENSUS_KEYS if key in measured_keys]
     columns = [TerminalColumn(_say(f"head-{key}").text(language)) for key in keys]
     rows: list[list[Content]] = []
     for ledger in ledgers:
@@ -196,7 +197,7 @@ def _format_consensus_lines(ledger: _Ledger, footnotes: _Footnotes, language: La
         value = ledger.values.get(key)
         if value is None or key in ("median", "p95"):
             continue
-        text = _say(f"label-{key}", value=value.text, count=value.count).text(language)
+        text = _say(f"label-{key}", value=value.text, count=value.number).text(language)
         yield _highlight_value(text, value), footnotes.mark(value.caveat)
 
 
