@@ -161,6 +161,7 @@ def test_a_refusal_is_stated_once_among_several_statements(report):
     assert not pattern("law.consent-lacking").search(terminal)
 
 
-def test_a_statement_is_not_repeated_as_a_note(report):
-    _, folder = report("us-royalty-after-expiry")
-    assert read_file(folder, "summary.md").count("owes 4,000 USD") == 1
+def test_a_statement_is_not_repeated_as_a_note():
+    layout = lay_out_answer(ipchain.run("us-royalty-after-expiry").answer)
+    texts = (*(text for statement in layout.questions for text in statement.answer), *layout.remarks)
+    assert sum("owes 4,000 USD" in text.en for text in texts) == 1

@@ -6,7 +6,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.answers.bottlenecks import describe_bottlenecks
-from ipchain.answers.layout import lay_out_question
+from ipchain.answers.layout import lay_out_answer, lay_out_question
 from ipchain.answers.model import (
     Answer,
     Asked,
@@ -45,8 +45,7 @@ def format_answer_section(run: PrintableRun, *, verbose: int) -> list[Block]:
     if verbose or has_asked_question(answer):
         blocks = list(format_answers(answer, run.language, verbose=verbose))
     else:
-        remarks = (remark for remark in answer.remarks if remark not in answer.minor_notes)
-        blocks = list(_format_notes(remarks, run.language))
+        blocks = list(_format_notes(lay_out_answer(answer).remarks, run.language))
     return [*blocks, BLANK] if blocks else []
 
 
