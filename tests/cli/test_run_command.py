@@ -13,7 +13,7 @@ from xml.etree import ElementTree as ET
 import pytest
 from commands import BROKEN, HEALTHY, LONG, UNTESTED, WISH, WRONG, environment, ipchain, process, write
 from tools import needs_linux, require
-from wording import as_sentence, pattern, wording
+from wording import mentions, pattern, wording
 
 from ipchain.cli.play import run_and_save
 from ipchain.errors import ComputerError, InvariantViolation
@@ -43,7 +43,7 @@ def test_0_everything_holds(here):
     assert said.code == 0, said
     assert "HOLDS" in said.out
     assert "runs/healthy-5/report.html" in said.out
-    assert "Reproduce: ipchain run healthy.ipchain.yaml --seed 5        exit 0" in said.out
+    assert "Reproduce: ipchain run healthy.ipchain.yaml --seed 5  # exit 0" in said.out
     assert said.err == ""
     assert left(here) == ["healthy-5", "latest"]
 
@@ -52,11 +52,10 @@ def test_0_everything_holds(here):
 def test_1_something_does_not_hold(here):
     said = ipchain("run", "broken.ipchain.yaml", cwd=here)
     assert said.code == 1, said
-    opening, line = (line for line in said.out.splitlines() if "too-fast" in line)
-    assert opening == said.out.splitlines()[2]
+    (line,) = (line for line in said.out.splitlines() if "too-fast" in line)
     assert line.startswith("  FAILED")
-    assert line.endswith(f"line {LINE}")
-    assert "FAILED          " + wording("answer.expected-not", counts="1 of 2 expectations hold") in said.out
+    assert line.endswith(f"broken.ipchain.yaml:{LINE}")
+    assert f"  FAILED     {wording('run-view.expectations', count=1, total=2)}; " in said.out
 
 
 def test_2_a_wrong_scenario_runs_nothing(here):
@@ -71,7 +70,7 @@ def test_2_a_wrong_scenario_runs_nothing(here):
 def test_3_a_must_was_not_tested(here):
     said = ipchain("run", "untested.ipchain.yaml", cwd=here)
     assert said.code == 3, said
-    assert "NOT TESTED  no-certificates" in said.out
+    assert "NOT TESTED no-certificates" in said.out
 
 
 def test_4_a_disk_problem_is_found_before_anything_runs(here):
@@ -161,7 +160,7 @@ def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     )
     assert code == 130, (out, err)
     assert "Traceback" not in err
-    assert wording("terminal.run-interrupted") in out
+    assert wording("run-view.run-interrupted") in out
     summary = json.loads((here / "runs/long-5/summary.json").read_text())
     assert out.startswith(summary["title"]), "progress stays off standard output"
     assert summary["ended"] == "interrupted"
@@ -316,7 +315,7 @@ def test_a_dry_run_estimates_the_disk_that_a_comparison_takes(traces, tmp_path):
 def test_a_repeat_is_identical_and_says_so(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     again = ipchain("run", "healthy.ipchain.yaml", cwd=here)
-    assert wording("terminal.identical-run") in again.out
+    assert wording("run-view.identical-run") in again.out
     assert left(here) == ["healthy-5", "latest"]
 
 
@@ -325,7 +324,7 @@ def test_an_override_is_kept_beside_recorded_and_reproduced(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     said = ipchain("run", "healthy.ipchain.yaml", "--set", "consensus.heartbeat=300 ms", cwd=here)
     assert said.code == 0, said
-    assert pattern("terminal.beside-run", what=DIFFERENCES["overrides"]).search(said.out)
+    assert pattern("run-view.beside-run", what=DIFFERENCES["overrides"]).search(said.out)
     assert (
         "Reproduce: ipchain run healthy.ipchain.yaml --seed 5 --set 'consensus.heartbeat_interval=300 ms'" in said.out
     )
@@ -468,12 +467,11 @@ def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing
 
 
 @pytest.mark.slow
-def test_the_answer_comes_first_and_the_header_names_the_seed(here):
+def test_the_title_comes_first_and_the_header_names_the_seed(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
     lines = said.out.splitlines()
     assert lines[0] == "A mark is registered while nothing goes wrong"
-    assert lines[1] == as_sentence(wording("ask.holds-always", guarantee=wording("guarantees.one-owner")))
-    assert any(line.endswith("simulated · seed 9 · 3 offices · raft · one-office-one-vote") for line in lines)
+    assert mentions(lines[1], "3 simulated", "Raft", "2 of 3", "seed 9")
 
 
 @pytest.mark.slow
