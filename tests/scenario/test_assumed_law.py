@@ -262,12 +262,10 @@ def test_every_output_is_marked_and_the_office_file_travels(tmp_path, monkeypatc
     )
 
     terminal = command("run", "a.yaml", "--junit", "junit.xml")
-    effect = pattern(
-        "ask.full-where-in-effect", effective=wording("ask.effective"), offices="in the EU, Japan, China and Kenya"
-    )
-    assert pattern("answer.sentence", clause=pattern("assumed.marked", what=effect)).search(terminal)
-    at_euipo = wording("ask.where-in-effect", offices="EUIPO")
-    assert pattern("but-for.would-be", change=wording("assumed.without"), answer=f"{at_euipo};").search(terminal)
+    assert wording("assumed.marked", what="?") in terminal
+    assert terminal.count(wording("case-note.assumed") + ")") > 2, "the values are marked too"
+    rerun = terminal.partition(wording("assumed.without"))[2]
+    assert wording("case-note.in-places", places="Japan and China", what=wording("case-note.no")) in rerun
     rule = wording("law-statements.transfer-effect", value=wording("law-values.effect-constitutive"))
     fact = wording("law-statements.of-kind", kind="trade mark", what=rule)
     assert pattern("assumed.ground-citing", fact=fact, text=CITATION).search(terminal)
