@@ -12,7 +12,7 @@ from ipchain.answers.model import Caveat
 from ipchain.answers.scope import describe_limit
 from ipchain.answers.unverified import effect_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.rights.dealing_law import MissingFacts
+from ipchain.names import OfficeId
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_effect import is_effective_though_unrecordable
 from ipchain.rights.legal_profile import Confidence, Effect
@@ -106,9 +106,10 @@ def explain_limit(run: RunFacts, limit: ScopeLimit) -> ShortGround:
     return ShortGround(describe_limit(run, limit), caveats=("unmodelled",))
 
 
-def explain_unknown_law(run: RunFacts, office: str, missing_facts: MissingFacts) -> ShortGround:
+def explain_unknown_law(run: RunFacts, office: str, missing_facts: Sequence[tuple[str, str]]) -> ShortGround:
     """Name the missing facts that leave an answer open at an office. Without any, the ground is empty."""
-    if not any(code == office and profile.legal.is_known for code, profile in run.all_profiles.items()):
+    profile = run.all_profiles.get(OfficeId(office))
+    if profile is None or not profile.legal.is_known:
         return ShortGround(as_clause(_ROW_TEXTS("law-unknown")))
     points = dict.fromkeys(name_point_of_law(path) for _, path in missing_facts)
     return ShortGround(case_clause("ground-missing", points=tuple(points))) if points else ShortGround()

@@ -20,7 +20,7 @@ from ipchain.scenario.completing.questions import has_written_question, list_que
 from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
 from ipchain.sentences.clauses import join_with_and
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.sentence import Sentence, iter_clauses
+from ipchain.sentences.sentence import Section, Sentence, iter_clauses
 
 _EXPECTED_OUTCOMES: Final = frozenset({"line-entered", "line-accepted-by", "line-accepted-by-all"})
 
@@ -68,12 +68,18 @@ def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence,
     facts = []
     for step in sorted(steps, key=lambda step: _find_request_time(run, step)):
         line, _ = step_outcomes[step.id]
+        if run.step_results[step.id].reason == "consent-missing":
+            line = _drop_clause(line, "consent-lacking")  # the refusal names the consent
         outcome, notes = describe_outcome(run, step, line)
         due_us = run.step_results[step.id].due_us
         submitted_on = None if due_us is None else run.calendar.date_at(due_us)
         day = find_earlier_request_day(run, step) or submitted_on
         caption = caption_finished_step(run, step)
-        results = (*_describe_other_days(run, step, day, caption), *_list_results(outcome, line))
+        results = (
+            *_describe_terms(run, step, caption),
+            *_describe_other_days(run, step, day, caption),
+            *_list_results(outcome, line),
+        )
         fact = CaseFact(
             step=step.id,
             day=day,
@@ -97,6 +103,29 @@ def _find_request_time(run: RunFacts, step: Step) -> int:
     if result.due_us is None:
         return run.end_us + 1
     return result.due_us if result.received_us is None else result.received_us
+
+
+def _drop_clause(sentence: Sentence, key: str) -> Sentence:
+    """Remove the clauses with this key from the lists in a sentence, at any depth."""
+    facts = dict(sentence.arguments)
+    for name in facts.keys() & {"clause", "what"}:
+        if isinstance(inner := facts[name], Sentence):
+            facts[name] = _drop_clause(inner, key)
+    if isinstance(clauses := facts.get("clauses"), tuple):
+        facts["clauses"] = tuple(_drop_clause(clause, key) for clause in clauses if clause.key != key)
+    return Section(sentence.section)(sentence.key, **facts)
+
+
+def _describe_terms(run: RunFacts, step: Step, caption: LocalizedText) -> Iterator[FactResult]:
+    """Name the consents and the notice that a generated caption leaves out, although they can decide the case."""
+    act = step.act
+    if caption.own or step.repeats or not isinstance(act, Assign | License | Pledge):
+        return
+    if consenting_parties := getattr(act, "consent", ()):
+        parties = join_with_and(map(run.names.party, consenting_parties))
+        yield FactResult(case_clause("with-consent", parties=parties).localize())
+    if act.knew_of in run.steps:
+        yield FactResult(case_clause("with-notice-of", act=run.names.act(run.steps[act.knew_of])).localize())
 
 
 def _describe_other_days(run: RunFacts, step: Step, day: date | None, caption: LocalizedText) -> Iterator[FactResult]:

@@ -163,6 +163,7 @@ def test_a_refusal_is_stated_once_among_several_statements(report):
     accepted = wording("ask.holds-did-enter", office="CNIPA", act="the assignment")
     assert pattern("ask.on-occasion", occasion=wording("ask.occasion-again"), clause=accepted).search(answer)
     assert not pattern("law.consent-lacking").search(terminal)
+    assert wording("case-note.with-consent", parties="Vesta") in terminal
 
 
 def test_a_statement_is_not_repeated_as_a_note():

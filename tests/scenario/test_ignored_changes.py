@@ -1,7 +1,7 @@
 """An option or change is honoured, or reported as W621."""
 
 import pytest
-from wording import as_sentence, mentions, wording
+from wording import mentions, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -50,7 +50,7 @@ def test_another_check_is_still_run_with_the_central_database(tmp_path, monkeypa
 
     output = capsys.readouterr()
     change = wording("but-for.central", office="DPMA")
-    assert as_sentence(wording("but-for.same-verdict", change=change, answer=wording("ask.no"))) in output.out
+    assert wording("case-note.same-answer") in output.out.partition(change)[2]
     assert any(mentions(line, "W621", "'step-9'") for line in output.err.splitlines())
 
 

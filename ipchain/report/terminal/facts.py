@@ -61,13 +61,13 @@ def _shorten(facts: Sequence[CaseFact]) -> list[CaseFact]:
 
 
 def _format_fact(fact: CaseFact, language: Language, *, shows_law: bool) -> StackedLines:
-    results = fact.results
     notes = [note.in_language(language) for note in fact.legal_notes] if shows_law else []
-    # A note repeats that a refused dealing is a competing claim.
-    results = tuple(
-        result for result in results if not any(result.text.in_language(language) in note for note in notes)
-    )
-    lines = (*(_format_result(result, language) for result in results), *(StyledText(note, "faint") for note in notes))
+    lines: list[Content] = []
+    for result in fact.results:
+        # A note repeats that a refused dealing is a competing claim.
+        if not any(result.text.in_language(language) in note for note in notes):
+            lines.append(_format_result(result, language))
+    lines += (StyledText(note, "faint") for note in notes)
     return StackedLines([fact.caption.in_language(language), *(HangingLine("  ", line) for line in lines)])
 
 

@@ -21,6 +21,7 @@ from ipchain.report.document.blocks import (
 from ipchain.report.document.terminal import BLANK
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import make_literal_clause
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence
 
 _RANK_TONES: Final = {"prevails": "good", "unknown": "doubt"}
@@ -30,10 +31,10 @@ def format_jurisdiction_table(table: JurisdictionTable, language: Language) -> I
     """Format the rows of an answer, and any rival assignments with their footnotes."""
     rows = _merge_equal_rows(table.rows)
     record_heading = "head-on-ledger" if table.subject == "owner" else "head-recorded"
-    cells = {
+    cells: dict[str, list[Content]] = {
         "head-jurisdiction": [_format_place(row, language) for row in rows],
         f"head-{table.subject}": [_format_value(table, row, language) for row in rows],
-        record_heading: [row.record.in_language(language) if row.record else "" for row in rows],
+        record_heading: [_format_text(row.record, language) for row in rows],
         "head-ground": [_format_ground(row, language) for row in rows],
     }
     yield _build_table(cells, language)
@@ -105,7 +106,7 @@ def _format_rivals(table: JurisdictionTable, language: Language) -> Iterator[Blo
         "head-jurisdiction": places,
         "head-assignee": [rival.assignee.in_language(language) for rival in rivals],
         "head-contract": [_format_day(rival.contract_on, language) for rival in rivals],
-        "head-time-limit": [rival.time_limit.in_language(language) if rival.time_limit else "" for rival in rivals],
+        "head-time-limit": [_format_text(rival.time_limit, language) for rival in rivals],
         "head-received": [_format_receipt(rival, footnoted_rivals, language) for rival in rivals],
         "head-rank": [_format_rank(rival, language) for rival in rivals],
     }
@@ -131,6 +132,10 @@ def _format_rank(rival: RivalAssignment, language: Language) -> Content:
     if rival.had_notice is None:
         return rank
     return StackedLines([rank, case_clause("had-notice" if rival.had_notice else "had-no-notice").text(language)])
+
+
+def _format_text(text: LocalizedText | None, language: Language) -> str:
+    return text.in_language(language) if text else ""
 
 
 def _format_day(day: date | None, language: Language) -> str:
