@@ -163,8 +163,10 @@ def test_a_refusal_is_stated_once_among_several_statements(report):
     accepted = wording("ask.holds-did-enter", office="CNIPA", act="the assignment")
     assert pattern("ask.on-occasion", occasion=wording("ask.occasion-again"), clause=accepted).search(answer)
     assert not pattern("law.consent-lacking").search(terminal)
+    assert wording("case-note.with-consent", parties="Vesta") in terminal
 
 
-def test_a_statement_is_not_repeated_as_a_note(report):
-    _, folder = report("us-royalty-after-expiry")
-    assert read_file(folder, "summary.md").count("owes 4,000 USD") == 1
+def test_a_statement_is_not_repeated_as_a_note():
+    layout = lay_out_answer(ipchain.run("us-royalty-after-expiry").answer)
+    texts = (*(text for statement in layout.questions for text in statement.answer), *layout.remarks)
+    assert sum("owes 4,000 USD" in text.en for text in texts) == 1
