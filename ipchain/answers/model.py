@@ -4,10 +4,12 @@
 hold finished text in every language, and are stored in `summary.json` and in the report page's data.
 """
 
+from datetime import date
 from typing import Annotated, Any, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.vote_model import VoteCount
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
@@ -59,6 +61,57 @@ class LawQuestion(Struct, frozen=True, kw_only=True):
     is_open: Annotated[bool, Meta(description="true if the replies are examples, as for a period or an amount")]
 
 
+Caveat = Literal["assumed", "date-assumed", "inferred", "unverified", "unmodelled", "forked"]
+"""What limits a value.
+
+`assumed` is about the law, and `date-assumed` about the day of a recordal. A `forked` value follows one of several
+copies of the ledger that disagree on the right.
+"""
+
+
+class JurisdictionAnswer(Struct, frozen=True, kw_only=True):
+    """The answer for one right in one jurisdiction, with its ground."""
+
+    office: str
+    right: str
+    place: Annotated[LocalizedText, Meta(description="the country or region")]
+    scope: Annotated[LocalizedText | None, Meta(description="the classes or states, if not all")] = None
+    value: Annotated[LocalizedText, Meta(description="the owners in law, or whether it is effective or in force")]
+    tone: Tone = "done"
+    details: Annotated[tuple[LocalizedText, ...], Meta(description="dates, exceptions and encumbrances")] = ()
+    record: Annotated[
+        LocalizedText | None, Meta(description="the owners on the ledger, or whether the dealing is recorded")
+    ] = None
+    ground: Annotated[LocalizedText | None, Meta(description="the deciding rule or fact, in brief")] = None
+    citation: LocalizedText | None = None
+    caveats: tuple[Caveat, ...] = ()
+
+
+class RivalAssignment(Struct, frozen=True, kw_only=True):
+    """One of the assignments that compete under the law of one office."""
+
+    office: str
+    step: str
+    assignee: LocalizedText
+    contract_on: date
+    time_limit: Annotated[LocalizedText | None, Meta(description="for the recordal")] = None
+    received_on: Annotated[date | None, Meta(description="null: no request for recordal counts at this office")] = None
+    entered_on: Annotated[date | None, Meta(description="the day of the ledger entry, if it is later")] = None
+    is_receipt_assumed: Annotated[bool, Meta(description="that the day of receipt counts is assumed")] = False
+    had_notice: Annotated[bool | None, Meta(description="of the earlier assignment; null unless it decides")] = None
+    rank: Literal["prevails", "outranked", "outranked-in-part", "unknown"]
+
+
+class JurisdictionTable(Struct, frozen=True, kw_only=True):
+    """A legal answer by jurisdiction."""
+
+    subject: Annotated[Literal["owner", "effect", "protection", "status"], Meta(description="what the values say")]
+    rows: tuple[JurisdictionAnswer, ...]
+    rivals: tuple[RivalAssignment, ...] = ()
+    notes: Annotated[tuple[LocalizedText, ...], Meta(description="the main grounds that no row states")] = ()
+    is_law_assumed: Annotated[bool, Meta(description="the run assumes some law, even if no row is marked")] = False
+
+
 class QuestionReply(Struct, frozen=True):
     """A run's reply to one question.
 
@@ -81,6 +134,9 @@ class QuestionReply(Struct, frozen=True):
     few_samples: int = 0
     """The number of samples, if the value is a percentile of so few that it is their maximum."""
     not_bound: dict[str, list[str]] = {}
+    samples: int = 0
+    vote: VoteCount | None = None
+    table: JurisdictionTable | None = None
 
 
 class Cause(Struct, frozen=True, kw_only=True):
@@ -109,6 +165,10 @@ class Cause(Struct, frozen=True, kw_only=True):
         bool, Meta(description="the value is the same, but a date, the validity or whom a dealing binds is not")
     ] = False
     """Whether a change with the finding `same` alters a date, the validity of a dealing, or whom it binds."""
+    label: Annotated[LocalizedText | None, Meta(description="the change in words")] = None
+    """The change in words; `None` if only `said` describes it."""
+    results: Annotated[tuple[LocalizedText, ...], Meta(description="the finding in brief: the values that differ")] = ()
+    """The finding in brief, such as the values that differ; empty if only `said` describes it."""
 
 
 class OutcomeDifference(Struct, frozen=True, omit_defaults=True):
@@ -199,6 +259,14 @@ class Asked(Struct, frozen=True, kw_only=True):
         tuple[LocalizedText, ...], Meta(description="an answer that differs between jurisdictions, as a list")
     ] = ()
     """The answer as one sentence for each group of jurisdictions; empty if it is the same for all."""
+    brief: Annotated[LocalizedText | None, Meta(description="the answer without its subject")] = None
+    """The answer without its subject, such as `Yes` or `1.2 s`; `None` in a run of a release before 0.6.0."""
+    samples: Annotated[int, Meta(description="of a percentile: its samples; otherwise 0")] = 0
+    """The number of samples behind a percentile; otherwise 0."""
+    vote: Annotated[VoteCount | None, Meta(description="of a question on a motion: ballots and rule")] = None
+    """The ballots on the motion that the question names, and the rule that applied to it; otherwise `None`."""
+    table: Annotated[JurisdictionTable | None, Meta(description="of an owner, a status or a legal effect")] = None
+    """The answer on an owner, a status or a legal effect by jurisdiction, each with its ground and citation."""
 
     def __str__(self) -> str:
         return self.text()
@@ -317,6 +385,11 @@ class Answer(Struct, frozen=True, kw_only=True):
 def list_reported_answers(answer: Answer) -> tuple[Asked, ...]:
     """List the answers that a report shows. A guessed question is not among them."""
     return answer.statements or answer.questions
+
+
+def has_asked_question(answer: Answer | None) -> bool:
+    """Return whether the scenario asked the answer's questions. Otherwise one was only guessed."""
+    return answer is not None and not answer.statements
 
 
 def split_sentences(answer: Answer) -> tuple[tuple[LocalizedText, ...], tuple[LocalizedText, ...]]:

@@ -36,18 +36,16 @@ from ipchain.answers.model import QuestionReply, TopicStatement
 from ipchain.answers.refusals import describe_refusal_reason
 from ipchain.answers.steps import describe_refused_load, describe_step
 from ipchain.answers.unverified import refusal_is_unverified
+from ipchain.answers.vote_counts import count_votes, describe_blocking_grounds
 from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.experiment.facts.records import Motion
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.governance.game import build_blocking_game
 from ipchain.metrics.metric import PERCENTILES, MetricReading, has_too_few_samples
 from ipchain.metrics.ordinary_latency import LONG_WAIT_US
 from ipchain.metrics.outcome_metrics import describe_effective_targets
 from ipchain.metrics.requests import WAIT_ENDS
 from ipchain.names import HOUR
 from ipchain.rights.acts import get_act_kind
-from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.change_names import describe_event, name_step
 from ipchain.scenario.completing.requirements import describe_limited_metric
@@ -56,7 +54,7 @@ from ipchain.scenario.sections.expectations import Always, Expectation, Limit
 from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS, REGISTRY_METRICS
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.sections.steps import Disclose, Propose, Prove, Recognise, Step, Verify, Vote
+from ipchain.scenario.sections.steps import Disclose, Propose, Prove, Recognise, Step, Verify, Vote, Withdraw
 from ipchain.scenario.sections.witness import TIME_TO_WITNESSED
 from ipchain.sentences.amounts import Amount, format_rounded_percentage, translate_units
 from ipchain.sentences.clauses import (
@@ -82,11 +80,6 @@ UNREFUSED_SUFFIX: Final = "-unrefused"
 
 _RAISED_BY_WAITS: Final = frozenset({*WAIT_ENDS, "downtime", "time_without_leader"})
 """The durations that leave out the days of a jump during which a request waited."""
-
-_EXPLAINED_BY_DELAYS: Final = frozenset(
-    {"technical_pass_rate", "divergence", "staleness", "deadlines_met", "disagreement_time"}
-)
-"""The interoperability metrics that a fault or a late upgrade can explain."""
 
 
 # ---- how a step ended ------------------------------------------------------------------------------
@@ -250,6 +243,8 @@ def _find_statement_on_step(run: RunFacts, step: Step) -> TopicStatement | None:
         statement = moves.describe_cross_ledger_step(run, step)
     if statement is None and isinstance(step.act, Vote):
         statement = members.describe_motion(ledger, run.steps[step.act.proposal])
+    if statement is None and isinstance(step.act, Withdraw):
+        statement = members.describe_membership_changes(ledger, step.id)
     return statement
 
 
@@ -331,29 +326,17 @@ def answer_decision(run: RunFacts, question: Question) -> QuestionReply:
     step = run.steps[question.proposal]
     ledger = run.find_ledger(step)
     question_text = question_clause("decision", motion=_name_motion(run, step))
-    motion = ledger.motions.get(step.id)
-    if motion is None:
+    vote = count_votes(ledger, step)
+    if vote is None:
         return _reply_without_motion(run, step, question_text)
 
-    value = motion.decided.outcome if motion.decided else "open"
+    value = vote.outcome
     grounds = _list_clauses(members.describe_motion(ledger, step))
     vote_ids = (related.id for related in run.list_steps_referring_to(step.id) if isinstance(related.act, Vote))
     answer = question_clause(f"motion-{value}")
-    if decided_on := _find_day_of_decision(run, motion):
-        answer = question_clause(f"motion-{value}-on", day=format_date(decided_on))
-    return QuestionReply(question_text, value, answer, grounds, (step.id, *vote_ids))
-
-
-def _find_day_of_decision(run: RunFacts, motion: Motion) -> date | None:
-    """Find the day of the deciding ballot or of the deadline. None if the motion is open, or votes have no dates."""
-    if motion.decided is None or motion.decided_us is None:
-        return None
-    if run.scenario.clock.is_dated:
-        return run.scenario.clock.ledger_time_to_datetime(motion.decided.decided_at).date()
-    voting_days = find_voting_days(run.scenario)
-    if not voting_days.jumps:
-        return None
-    return voting_days.find_day(motion.decided.decided_at, motion.decided_us, run.calendar.date_at(motion.decided_us))
+    if vote.decided_on:
+        answer = question_clause(f"motion-{value}-on", day=format_date(vote.decided_on))
+    return QuestionReply(question_text, value, answer, grounds, (step.id, *vote_ids), vote=vote)
 
 
 def answer_power(run: RunFacts, question: Question) -> QuestionReply:
@@ -364,21 +347,20 @@ def answer_power(run: RunFacts, question: Question) -> QuestionReply:
     step = run.steps[question.proposal]
     ledger = run.find_ledger(step)
     question_text = question_clause("power", motion=_name_motion(run, step))
-    motion = ledger.motions.get(step.id)
-    if motion is None or not isinstance(step.act, Propose):
+    vote = count_votes(ledger, step)
+    if vote is None:
         return _reply_without_motion(run, step, question_text)
 
-    grounds = _list_clauses(members.describe_motion(ledger, step))
-    game = build_blocking_game(members.find_electorate(ledger, step.act, motion.opened))
-    veto_players = game.veto_players
-    fewest_to_block = game.smallest_blocking_size
+    fewest_to_block = vote.blocking_groups[0].size
+    blockers = {office for group in vote.blocking_groups for office in group.offices if group.size == 1}
+    veto_players = [voter.office for voter in vote.voters if voter.office in blockers]
     if veto_players:
         answer = question_clause("block-alone", offices=run.names.offices(veto_players), count=len(veto_players))
     else:
         answer = question_clause("block-together", count=fewest_to_block)
-    return QuestionReply(
-        question_text, {"alone": list(veto_players), "fewest": fewest_to_block}, answer, grounds, (step.id,)
-    )
+    value = {"alone": veto_players, "fewest": fewest_to_block}
+    grounds = tuple(describe_blocking_grounds(run, vote))
+    return QuestionReply(question_text, value, answer, grounds, (step.id,), vote=vote)
 
 
 def _describe_purpose(run: RunFacts, proposal_id: str) -> LocalizedText:
@@ -437,13 +419,10 @@ def answer_always(run: RunFacts, question: Question) -> QuestionReply:
     if verdict.finding is finding_if_violated:
         return QuestionReply(question_text, "no", question_clause("no"), (as_clause(verdict.observed),))
 
-    grounds: list[Sentence] = []
-    if not run.ledgers and not run.fork:
-        grounds += _list_clauses(faults.describe_lost_votes(run))
-        grounds += _list_clauses(
-            faults.describe_durability(run) if guarantee == "nothing-lost" else faults.describe_agreed_ledger(run)
-        )
-    return QuestionReply(question_text, "yes", question_clause("yes"), tuple(grounds))
+    if run.ledgers or run.fork:
+        return QuestionReply(question_text, "yes", question_clause("yes"))
+    ground = faults.describe_durability(run) if guarantee == "nothing-lost" else faults.describe_agreed_ledger(run)
+    return QuestionReply(question_text, "yes", question_clause("yes"), (ground,))
 
 
 def _find_verdict(run: RunFacts, guarantee: str) -> Verdict | None:
@@ -496,7 +475,7 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
     grounds = [
         *effective_targets,
         *exchanges.describe_basis(run, expectation),
-        *filter(None, _explain_metric(run, check)),
+        *filter(None, _describe_metric_basis(run, check)),
     ]
     few_samples = sample_count if has_too_few_samples(check.stat, sample_count) else 0
     if is_percentile and 1 < sample_count < _FEW_SAMPLES:
@@ -510,6 +489,7 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
         tuple(grounds),
         is_lower_bound=reading.is_lower_bound,
         few_samples=few_samples,
+        samples=sample_count if is_percentile else 0,
     )
 
 
@@ -606,12 +586,12 @@ def _describe_left_out_offices(run: RunFacts, fault_id: str) -> Sentence | None:
     return question_clause("requests-left-out", offices=offices) if offices else None
 
 
-def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
-    """Yield the events of the run that explain the metric's value, with None for each that does not apply."""
+def _describe_metric_basis(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
+    """Yield what the metric counts or leaves out, with None for each that does not apply. No clause gives a cause."""
     definition = ALL_METRICS[check.metric]
-    if definition.is_whole_run and check.metric not in _EXPLAINED_BY_DELAYS:
+    if definition.is_whole_run:
         return
-    if check.except_hit_by:  # the impact of the faults would describe requests that the value does not count
+    if check.except_hit_by:
         yield _describe_left_out_offices(run, check.except_hit_by)
         return
     witness = run.scenario.witness
@@ -635,11 +615,4 @@ def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
     if check.metric == "lapsed_by_delay":
         yield from (clause for clause in describe_refused_load(run) if clause.key == "load-renewals-late")
     if definition.prerequisite == "motions":
-        yield from _list_clauses(members.describe_motion_load(run))
-    elif late_upgrades := settings.describe_late_upgrades(run):
-        yield late_upgrades.main_clause
-        if check.metric == "time_to_final":
-            yield settings.describe_wait_for_upgrade(run, check.at_office or "")
-        yield late_upgrades.extra_clause
-    if run.faults:
-        yield faults.describe_fault_impact(run, check.at_office or "")
+        yield members.describe_motion_load(run)

@@ -1,6 +1,7 @@
 """Answers a question about a finished run, by passing it to the function for its kind."""
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Final
 
 from msgspec.structs import replace
@@ -16,10 +17,14 @@ from ipchain.answers.missing_subjects import explain_missing_subject
 from ipchain.answers.model import Asked, Cause, QuestionReply
 from ipchain.answers.recordal_requests import explain_recordal_requests
 from ipchain.answers.scope import explain_scope
+from ipchain.answers.short import format_heading
 from ipchain.answers.statements import split_by_place, state_answer, state_question
+from ipchain.answers.table import tabulate_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
 from ipchain.sentences.clauses import as_sentence
+from ipchain.sentences.localized import LocalizedText, in_every_language
+from ipchain.sentences.moments import format_wait
 
 _READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], QuestionReply]]] = {
     "owner": on_rights.answer_owner,
@@ -56,7 +61,8 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
         reply = add_assumptions(run, question, reply)
     if law_questions := tuple(list_law_questions(run, reply.missing_facts)):
         reply = replace(reply, law_questions=law_questions, assume_yaml=format_assume_yaml(run, law_questions))
-    return replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
+    reply = replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
+    return replace(reply, table=tabulate_answer(run_on_day, question, reply))
 
 
 def _add_dating_rules(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
@@ -92,4 +98,15 @@ def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Caus
         is_lower_bound=reply.is_lower_bound,
         not_bound=reply.not_bound,
         parts=tuple(map(as_sentence, split_by_place(statement))),
+        brief=_format_brief_answer(question, reply),
+        samples=reply.samples,
+        vote=reply.vote,
+        table=reply.table,
     )
+
+
+def _format_brief_answer(question: Question, reply: QuestionReply) -> LocalizedText:
+    """Format the answer without its subject. A measured time has the digits that it has in a table of measures."""
+    if question.kind == "metric" and reply.answer.key == "duration":
+        return in_every_language(partial(format_wait, int(reply.value)))
+    return format_heading(reply.answer)

@@ -2,15 +2,14 @@
 
 import os
 import sys
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
-from dataclasses import replace
 from math import ceil
 from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.next_steps import offer_next_steps
+from ipchain.cli.next_steps import format_next_steps, list_next_steps
 from ipchain.cli.options import OutputOptions
 from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, is_ci
 from ipchain.experiment.plan import Plan, PlannedRun
@@ -21,11 +20,11 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
 from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
-from ipchain.report.terminal.run import format_conclusion, format_run_header, format_single_run
+from ipchain.report.terminal.run import format_single_run
+from ipchain.report.terminal.verdict import format_conclusion
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.version import VERSION
 
 _UNATTENDED_PROGRESS_DELAY_US: Final = 30 * SECOND
 """The delay before the first progress line if a script reads standard error: it may take any line for an error."""
@@ -61,26 +60,20 @@ class RunPrinter:
         self.is_terminal = stream.isatty() and os.environ.get("TERM") != "dumb" and not is_ci()
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
         self.terminal = TerminalRenderer(stream, colour=colour, width=find_terminal_width(stream))
-        self._header: Paragraph | None = None
-        self._next_steps: list[Paragraph] = []
+        self._next_steps: Mapping[str, str] = {}
         self._is_live = False
         self._language: Language | None = None
 
     def prepare(self, plan: Plan, settings: RunSettings) -> None:
-        """Announce how long live runs will take, and prepare the header, which is printed later, below the answer."""
+        """Announce how long live runs will take, and prepare the next steps."""
         if self.output.quiet or not plan:
             return
         self._is_live = settings.transport != "simulated"
         self._language = settings.language
         self.announce_duration(settings, sum(scenario.duration_us for _, scenario in plan))
-        if self._is_single_run:
+        if self._is_single_run and not self._is_live:
             run, scenario = plan[0]
-            signatures = "ed25519" if settings.transport in PROCESS_TRANSPORTS else settings.signatures
-            self._header = format_run_header(
-                replace(scenario, seed=run.seed), VERSION, describe_transport(settings), signatures
-            )
-            if not self._is_live:
-                self._next_steps = list(offer_next_steps(scenario, run.scenario))
+            self._next_steps = list_next_steps(scenario, run.scenario)
 
     def announce_duration(self, settings: RunSettings, duration_us: Micros) -> None:
         """Print on standard error how long live runs of this total duration will take."""
@@ -122,7 +115,7 @@ class RunPrinter:
     def print_run(self, finished_run: FinishedRun) -> None:
         """Print the verdicts of a finished run."""
         run = finished_run.printable
-        self.terminal.print_blocks(format_single_run(run, verbose=self.output.verbose, head=self._header))
+        self.terminal.print_blocks(format_single_run(run, verbose=self.output.verbose))
         self.print_annotations(list_annotations(run.summary, finished_run.planned_run.scenario))
 
     def print_comparison(self, run_comparison: Callable[[], FinishedComparison]) -> FinishedComparison:
@@ -150,7 +143,7 @@ class RunPrinter:
 
         self.terminal.print_blocks(format_conclusion(finished[0].printable, exit_code.value))
         if exit_code is Exit.SUCCESS:
-            self.terminal.print_blocks(self._next_steps)
+            self.terminal.print_blocks(format_next_steps(self._next_steps, finished[0].printable.language))
 
     def print_lines(self, lines: Iterable[str]) -> None:
         """Print lines without colour. Control characters are made visible."""

@@ -19,10 +19,10 @@ from ipchain.report.captions import caption_added_steps, caption_finished_step
 from ipchain.report.timeline.added_steps import group_added_steps
 from ipchain.report.timeline.condense import condense_timeline, merge_elections
 from ipchain.report.timeline.model import RowKind, Timeline, TimelineRow
-from ipchain.report.timeline.outcomes import describe_outcome
+from ipchain.report.timeline.outcomes import describe_outcome, find_outcome_code, find_outcome_detail
 from ipchain.report.timeline.recorder import TimelineEvent, TimelineRecorder
 from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
-from ipchain.scenario.sections.steps import Jump, Step, Vote
+from ipchain.scenario.sections.steps import Jump, Step, Vote, Withdraw
 from ipchain.sentences.clauses import as_clause, as_sentence, format_date, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
 from ipchain.trace import Event
@@ -68,6 +68,7 @@ def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -
         seats=recorder.ledger_offices,
         rows=tuple(merge_elections(rows, run.clock)),
         clock=run.clock,
+        has_rotation=any(ledger.has_rotated for ledger in recorder.ledgers.values()),
     )
     return condense_timeline(timeline, MAX_STORED_ROWS)
 
@@ -154,7 +155,7 @@ def _drop_repeated_decisions(run: RunFacts, happenings: list[TimelineEvent]) -> 
 
 
 def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEvent]) -> list[TimelineEvent]:
-    """Tell a vote before the change of members that it adopted.
+    """Tell a vote before the changes of members and rules that it adopted, and a notice before its effect.
 
     The change is seen at the first office that commits it, but the step ends only when its own office has.
     A change that precedes the last ballots by a second or more keeps its place.
@@ -164,17 +165,18 @@ def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEven
         for step in run.steps.values()
         if isinstance(step.act, Vote) and run.get_step_outcome(step.id) == "adopted"
     }
+    adopted_motions |= {name: name for name in run.steps if isinstance(run.steps[name].act, Withdraw)}
     ordered: list[TimelineEvent] = []
-    changes: dict[str, TimelineEvent] = {}
+    changes: dict[str, list[TimelineEvent]] = {}
     for happening in happenings:
         if happening.kind == "membership":
-            changes[happening.subject] = happening
+            changes.setdefault(happening.subject, []).append(happening)
         motion = adopted_motions.get(happening.subject) if happening.kind == "step" else None
-        change = changes.pop(motion, None) if motion else None
         ordered.append(happening)
-        if change is not None and happening.at_us - change.at_us < SECOND:
-            ordered.remove(change)
-            ordered.append(replace(change, at_us=happening.at_us, states=happening.states))
+        for change in changes.pop(motion, ()) if motion else ():
+            if happening.at_us - change.at_us < SECOND:
+                ordered.remove(change)
+                ordered.append(replace(change, at_us=happening.at_us, states=happening.states))
     return ordered
 
 
@@ -191,7 +193,16 @@ def _merge_agreements(happenings: list[TimelineEvent]) -> list[TimelineEvent]:
             merged.append(happening)
             continue
         clause = say("then-agree", recovery=previous.clause, delay=round_duration(delay_us), agreement=happening.clause)
-        merged[-1] = replace(previous, kind="agreement", clause=clause)
+        is_on_one_of_several_ledgers = happening.clause.key == "on-ledger"
+        merged[-1] = replace(
+            previous,
+            kind="agreement",
+            clause=clause,
+            event=previous.clause,
+            outcome="caught-up",
+            after_us=delay_us,
+            detail=happening.clause if is_on_one_of_several_ledgers else None,
+        )
     return merged
 
 
@@ -203,7 +214,8 @@ def _add_fault_periods(run: RunFacts, happenings: list[TimelineEvent]) -> list[T
         if happening.kind != "fault" or happening.subject not in periods:
             return happening
         clause = say("fault-with-period", fault=happening.clause, period=periods[happening.subject])
-        return replace(happening, clause=clause)
+        period = periods[happening.subject]
+        return replace(happening, clause=clause, event=happening.event or happening.clause, detail=period)
 
     return list(map(add_period, happenings))
 
@@ -216,7 +228,8 @@ def _mark_missed_faults(run: RunFacts, happenings: list[TimelineEvent]) -> list[
         is_missed = happening.kind == "fault" and happening.subject in missed_ids
         if not is_missed or happening.clause.key == "no-target":
             return happening
-        return replace(happening, clause=say("fault-missed", fault=happening.clause))
+        clause = say("fault-missed", fault=happening.clause)
+        return replace(happening, clause=clause, event=happening.clause, outcome="no-effect")
 
     return list(map(mark_if_missed, happenings))
 
@@ -238,12 +251,17 @@ def _make_row(
         latency_us = run.clock.measure(result.due_us, result.decided_us)
     outcome, notes = describe_outcome(run, step, line)
     caption = as_clause(caption_added_steps(run, added_steps) if added_steps else caption_finished_step(run, step))
+    outcome_code = find_outcome_code(run, step, line)
+    details = [find_outcome_detail(outcome, outcome_code)]
     requested_on = find_earlier_request_day(run, step)
     if requested_on:
+        details.append(say("request-received", day=format_date(requested_on)))
         if latency_us > NOTABLE_LATENCY_US:
             outcome = say("after-latency", latency=round_duration(latency_us), outcome=outcome)
         clause = say("after-request", step=caption, day=format_date(requested_on), outcome=outcome)
     elif days := find_waiting_days(run, step.id):
+        if tone != "refused":  # the reason for a late refusal has the day
+            details.append(say("decided-on", day=format_date(days[1])))
         clause = say("late-step", step=caption, day=format_date(days[1]), outcome=outcome)
     elif latency_us > NOTABLE_LATENCY_US:
         clause = say("slow-step", step=caption, latency=round_duration(latency_us), outcome=outcome)
@@ -251,8 +269,18 @@ def _make_row(
         clause = say("step", step=caption, outcome=outcome)
 
     kind: RowKind = "recordal" if added_steps and tone != "refused" else "step"
+    finished = replace(
+        happening,
+        kind=kind,
+        clause=clause,
+        tone=tone,
+        event=caption,
+        outcome=outcome_code,
+        after_us=latency_us or None,
+        detail=join_clauses(details) if any(details) else None,
+    )
     return structs.replace(
-        replace(happening, kind=kind, clause=clause, tone=tone).to_row(),
+        finished.to_row(),
         notes=tuple(map(as_sentence, notes)),
         is_essential=step.id == asked_step,
         requested_on=requested_on,
