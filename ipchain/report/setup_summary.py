@@ -5,6 +5,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from ipchain.answers.expected import list_expectation_remarks
+from ipchain.answers.faults import describe_missed_faults
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.timeline.wording import get_protocol_name
 from ipchain.scenario.model import Scenario
@@ -37,6 +38,7 @@ class RunSetup(Struct, frozen=True, kw_only=True):
     expectation_remarks: Annotated[
         tuple[LocalizedText, ...], Meta(description="which expectations are suspended, or hold under an older law")
     ]
+    missed_faults: Annotated[tuple[LocalizedText, ...], Meta(description="remarks on faults that hit nothing")] = ()
 
 
 def summarise_setup(run: RunFacts) -> RunSetup:
@@ -49,6 +51,7 @@ def summarise_setup(run: RunFacts) -> RunSetup:
         has_load=bool(scenario.load),
         warm_up_us=scenario.warm_up_us,
         expectation_remarks=tuple(map(as_sentence, list_expectation_remarks(run))),
+        missed_faults=tuple(map(as_sentence, describe_missed_faults(run))),
     )
 
 

@@ -87,8 +87,9 @@ def test_the_terminal_shows_the_note_for_each_of_two_seeds_in_a_row(tmp_path, ca
     file = INPUTS / "idle-link.ipchain.yaml"
     assert main(["run", str(file), "--seeds", "1-3", "--jobs", "1", "--runs", str(tmp_path)]) == 0
 
-    *runs, _ = re.split(r"(?m)^HOLDS .* seed \d.*$", capsys.readouterr().out)
-    assert [has_note(output, "fault-met-no-message", "fault-1") for output in runs] == [True, True, False]
+    _, *details, _ = capsys.readouterr().out.split("\n\n")
+    assert [re.search(r"seed (\d)", text)[1] for text in details] == ["1", "2"]
+    assert all(has_note(text, "fault-met-no-message", "fault-1") for text in details)
 
 
 @pytest.mark.slow

@@ -14,7 +14,8 @@ from ipchain.report.document.blocks import Block, HangingLine, Paragraph, Styled
 from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line, count_columns
 from ipchain.report.markdown import VERDICT_LABELS, describe_failure_counts, format_verdict
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
-from ipchain.report.terminal.checks import VERDICT_TONES, format_diagram, format_notices, format_run_checks
+from ipchain.report.terminal.checks import VERDICT_TONES, format_diagram, format_run_checks
+from ipchain.report.terminal.notices import format_ledger_failure, list_caveats
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section, Sentence
@@ -158,7 +159,7 @@ def format_run_details(run: PrintableRun, *, verbose: int, names_seed: bool) -> 
     blocks = [*(_format_answer(run) if verbose else ()), *format_run_checks(run, verbose=verbose)]
     if run.diagram and verbose:
         blocks += format_diagram(run.diagram, run.language)
-    blocks += format_notices(summary)
+    blocks += _format_notices(run, verbose=verbose)
     for alert in find_run_alerts(summary):
         blocks.append(HangingLine("  ", StyledText(alert.message, "doubt" if alert.is_error else "bad")))
     if not blocks:
@@ -168,6 +169,21 @@ def format_run_details(run: PrintableRun, *, verbose: int, names_seed: bool) -> 
     seed = f" · {LABELS('seed', seed=summary.made_from.seed).text(run.language)}" if names_seed else ""
     heading = (StyledText(summary.made_from.scenario + seed, "strong"), StyledText(f" · {title}", "faint"))
     return [HangingLine("", heading), *blocks]
+
+
+def _format_notices(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
+    """Format what no check shows: a stall or an overload, faults that hit nothing, and suspended expectations."""
+    summary = run.summary
+    notices = [*list_caveats(run), *map(run.translate_remark, summary.notices)]
+    if summary.setup is not None:
+        remarks = summary.setup.expectation_remarks
+        if not verbose:  # the answer has them
+            remarks += summary.setup.missed_faults
+        notices += (remark.in_language(run.language) for remark in remarks)
+
+    if not verbose and _find_register_state(summary) in {"whole", "stalled"}:
+        yield from (HangingLine("  ", line.text) for line in format_ledger_failure(run))
+    yield from (HangingLine("  ", StyledText(notice, "doubt")) for notice in dict.fromkeys(notices))
 
 
 def _format_answer(run: PrintableRun) -> Iterator[Block]:

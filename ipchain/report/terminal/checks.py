@@ -143,9 +143,3 @@ def format_diagram(diagram: Diagram, language: Language = ENGLISH) -> Iterator[P
     """Format the messages that led to a violation."""
     for line, tone in diagram.lines(language):
         yield Paragraph(f"  {line}", _DIAGRAM_TONES[tone])
-
-
-def format_notices(summary: Summary) -> Iterator[Block]:
-    """Format the notices about a run, such as a fault that missed."""
-    for notice in summary.notices:
-        yield HangingLine("  ", StyledText(notice, "doubt"))

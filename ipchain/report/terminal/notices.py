@@ -16,7 +16,7 @@ from ipchain.sentences.sentence import Section
 _say: Final = Section("run-view")
 
 
-def format_ledger_failure(run: PrintableRun) -> Iterator[Block]:
+def format_ledger_failure(run: PrintableRun) -> Iterator[HangingLine]:
     """Say how the ledger split, broke, stalled or was overloaded. A failed check has its own section."""
     answer = run.summary.answer
     if answer is None or (answer.register == "whole" and answer.topic == "check"):
@@ -51,15 +51,22 @@ def _list_limits(run: PrintableRun) -> Iterator[str]:
     language = run.language
     if summary.ended != "completed":
         yield _say(f"run-{summary.ended}").text(language)
-    failure_texts, caveats = split_sentences(summary.answer) if summary.answer else ((), ())
-    yield from (caveat.in_language(language) for caveat in caveats)
-    if summary.bottlenecks:
-        saturation = describe_bottlenecks(summary.bottlenecks)
-        if not any(saturation.lower() in text.en.lower() for text in (*failure_texts, *caveats)):
-            yield as_sentence(saturation).in_language(language)
+    yield from list_caveats(run)
 
     if BEYOND_FAULT_BOUND in summary.cautions:
         yield _say("beyond-fault-bound").text(language)
     if BEYOND_LINK_BOUND in summary.cautions:
         yield _say("beyond-link-bound").text(language)
     yield from map(run.translate_remark, summary.notices)
+
+
+def list_caveats(run: PrintableRun) -> Iterator[str]:
+    """List the caveats of the answer, and what was saturated unless the answer says so."""
+    summary = run.summary
+    language = run.language
+    failure_texts, caveats = split_sentences(summary.answer) if summary.answer else ((), ())
+    yield from (caveat.in_language(language) for caveat in caveats)
+    if summary.bottlenecks:
+        saturation = describe_bottlenecks(summary.bottlenecks)
+        if not any(saturation.lower() in text.en.lower() for text in (*failure_texts, *caveats)):
+            yield as_sentence(saturation).in_language(language)
