@@ -388,8 +388,10 @@ def list_reported_answers(answer: Answer) -> tuple[Asked, ...]:
 
 
 def has_asked_question(answer: Answer | None) -> bool:
-    """Return whether the scenario asked the answer's questions. Otherwise one was only guessed."""
-    return answer is not None and not answer.statements
+    """Return whether the user asked a question, or for the causes of a guessed one, as `--why` does."""
+    if answer is None:
+        return False
+    return not answer.statements or any(statement.but_for for statement in answer.statements)
 
 
 def split_sentences(answer: Answer) -> tuple[tuple[LocalizedText, ...], tuple[LocalizedText, ...]]:

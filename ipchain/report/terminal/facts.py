@@ -62,11 +62,10 @@ def _shorten(facts: Sequence[CaseFact]) -> list[CaseFact]:
 
 def _format_fact(fact: CaseFact, language: Language, *, shows_law: bool) -> StackedLines:
     notes = [note.in_language(language) for note in fact.legal_notes] if shows_law else []
-    lines: list[Content] = []
-    for result in fact.results:
-        # A note repeats that a refused dealing is a competing claim.
-        if not any(result.text.in_language(language) in note for note in notes):
-            lines.append(_format_result(result, language))
+    # A note repeats that a refused dealing is a competing claim.
+    all_notes = " ".join(notes)
+    results = (result for result in fact.results if result.text.in_language(language) not in all_notes)
+    lines = [_format_result(result, language) for result in results]
     lines += (StyledText(note, "faint") for note in notes)
     return StackedLines([fact.caption.in_language(language), *(HangingLine("  ", line) for line in lines)])
 
