@@ -134,10 +134,10 @@ def test_other_models_have_one_electorate_at_all_times():
 
 
 def test_every_model_has_the_name_that_scenario_files_use():
-    from ipchain.scenario.sections.top_level import GOVERNANCE_MODELS
+    from ipchain.scenario.sections.governance import GOVERNANCE_KEYWORDS
 
     # A scenario names a plugin by its file.
-    assert set(MODEL_NAMES.values()) == {*GOVERNANCE_MODELS.keywords, "plugin"}
+    assert set(MODEL_NAMES.values()) == {*GOVERNANCE_KEYWORDS.keywords, "plugin"}
 
 
 def test_every_kind_of_decision_of_scenario_files_is_known():

@@ -183,7 +183,7 @@ def test_a_quorum_lets_an_office_block_by_absence_and_changes_no_share_of_power(
 
 @pytest.mark.parametrize(
     ("rule", "code", "named"),
-    [("quota: 1/3, present: 100 %", "W650", "more_than"), ("quorum: 1/2", "E201", "'participation_quorum'")],
+    [("quota: 1/3, present: 100 %", "W650", "rule: majority"), ("quorum: 1/2", "E201", "'participation_quorum'")],
 )
 def test_a_doubtful_quorum_gets_its_remedy(rule, code, named):
     _, (problem,) = parse(f"ipchain: 1\ntitle: T\nduration: 5 s\noffices: 3\ngovernance: {{{rule}}}", "votes")

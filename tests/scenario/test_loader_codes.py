@@ -94,7 +94,7 @@ CASES = [
     ("E308", "tags: [⟦trade mark⟧]", "write 'trade-mark'"),
     ("E309", "consensus: {election_timeout: ⟦[⟧2 s, 1 s]}", "write '[1 s, 2 s]'"),
     ("E309", "expect:\n  - limit: {metric: leader_changes, between: ⟦[⟧2, 1]}", "write '[1, 2]'"),
-    ("E310", "governance: {quota: ⟦most⟧}", "is not a share"),
+    ("E310", "governance: {quota: ⟦most⟧}", "is neither a voting rule nor a share"),
     ("E311", "load:\n  - {register: {kind: patent}, rate: ⟦often⟧}", "is not a rate"),
     ("E312", "network: {bandwidth: ⟦much⟧}", "is not a bandwidth"),
     ("E313", 'title: ⟦""⟧', "the text is empty"),
