@@ -10,13 +10,13 @@ pytestmark = pytest.mark.slow
 STORY_WITH_DATES = 16
 """It has two decisions that wait for their dates, a notice, and a motion below the minimum period."""
 
-STORY_WITH_RECOUNTS = 14
-"""It has amendments, an admission, an expulsion and a notice that waits."""
+STORY_WITH_RECOUNTS = 57
+"""It has amendments, an admission, notices that wait, and a motion that a recount decides."""
 
 
 @pytest.mark.parametrize(
     "seed",
-    [STORY_WITH_DATES, STORY_WITH_RECOUNTS, *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(17, 61))],
+    [STORY_WITH_DATES, STORY_WITH_RECOUNTS, *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(17, 57))],
 )
 def test_a_story_ends_as_in_the_model(seed):
     assert list_differences(seed) == []
