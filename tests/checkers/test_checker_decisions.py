@@ -256,9 +256,10 @@ class Late(Council):
             replace(self._state, pending_decisions=(*held.pending_decisions, *self._state.pending_decisions))
         )
         for one in due:
-            standing, enacted = council._enact(self._state, one)
+            waiting = tuple(other for other in self._state.pending_decisions if other != one)
+            standing, effects = council._enact(replace(self._state, pending_decisions=waiting), one)
             self._set_state(standing)
-            happened = (*happened, enacted)
+            happened = (*happened, *effects)
         return happened
 
 

@@ -9,8 +9,8 @@ from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.names import DAY, MINUTE
-from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution
+from ipchain.names import DAY, HOUR, MINUTE
+from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, forecast_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.workbench.calls import Workbench
@@ -53,6 +53,11 @@ def get_periods(text):
     return [step.act.open_for_us for step in load(text).steps if step.verb == "propose"]
 
 
+def list_deadlines(text):
+    """The end of each vote in ledger time, which counts from the midnight before the first step."""
+    return [poll.closes_at for poll in forecast_votes(load(text)).polls]
+
+
 # ---- periods ---------------------------------------------------------------------------------------
 
 
@@ -69,7 +74,8 @@ def get_periods(text):
 def test_months_count_on_the_calendar_from_the_day_of_the_proposal(day, period, days):
     text = write(f"id: motion, at: {day} 10:00, {UPGRADE[:-1]}, open_for: {period}}}")
 
-    assert get_periods(text) == [days * DAY]
+    assert list_deadlines(text) == [(days + 1) * DAY]
+    assert get_periods(text + "\nlaw: 2027-04") == [days * DAY]
     assert parse(text, "vote")[1] == ()
 
 
@@ -78,7 +84,8 @@ def test_the_months_of_a_rule_count_from_the_day_on_which_an_earlier_vote_ends()
     expulsion = "propose: {at_office: EM, decision: expel-office, office: DE}"
     text = write(MOTION, ONE_YES, expulsion, governance=rules)
 
-    assert get_periods(text) == [31 * DAY, 61 * DAY]  # to 2 April, and from there to 2 June
+    assert list_deadlines(text) == [32 * DAY, 94 * DAY]  # through 2 April, and from 3 April through 3 June
+    assert get_periods(text + "\nlaw: 2027-04") == [31 * DAY, 61 * DAY]  # to 2 April, and from there to 2 June
     assert describe_constitution(load(text))[0].endswith("votes can be cast for 1 month.")
 
 
@@ -93,7 +100,7 @@ def test_a_ballot_that_waits_for_another_vote_keeps_its_motion_open():
     other = "id: other, propose: {at_office: EM, decision: expel-office, office: DE, open_for: 30 days}"
     text = write(MOTION, other, ONE_YES.replace("motion", "other"), ALL_YES)
 
-    assert get_periods(text) == [30 * DAY + 2 * MINUTE, 30 * DAY]
+    assert get_periods(text) == [30 * DAY + 14 * HOUR + 2 * MINUTE, 30 * DAY]
 
 
 @pytest.mark.parametrize("rules", ["{open_for: 2 min}", "{decisions: {upgrade: {open_for: 2 min}}}"])

@@ -10,7 +10,7 @@ from ipchain.governance.constitution import LeadOffice, OneOfficeOneVote, Rotati
 from ipchain.governance.electorate import Chamber, Rule
 from ipchain.governance.motions import (
     AdmitOffice,
-    ChangeRules,
+    AmendRule,
     ChangeWeight,
     ReadmitOffice,
     SuspendOffice,
@@ -107,10 +107,10 @@ class TestMotions:
             ("decision: readmit-office, office: AU", ReadmitOffice("AU")),
             ("decision: admit-office, office: JP", AdmitOffice("JP")),
             ("decision: upgrade, version: 2.0", Upgrade("2.0")),
-            ("decision: change-rules, becomes: {quota: 3/4}", ChangeRules("", 3, 4, "all", False, (), 2 * MINUTE)),
+            ("decision: change-rules, becomes: {quota: 3/4}", AmendRule("", quota=(3, 4))),
             (
                 "decision: change-rules, rule: upgrade, becomes: {more_than: yes, veto: [RU], open_for: 1 min}",
-                ChangeRules("upgrade", 2, 3, "all", True, ("RU",), MINUTE),
+                AmendRule("upgrade", more_than=True, veto=("RU",), period_us=MINUTE),
             ),
         ],
     )  # fmt: skip
@@ -124,10 +124,10 @@ class TestMotions:
         asked = "decision: change-weight, office: AU, weight: 4, chamber: most"
         assert motion(asked, chambers).content == ChangeWeight("AU", 4, "most")
 
-    def test_what_a_new_rule_does_not_say_stays_as_the_file_has_it_for_that_decision(self):
+    def test_what_a_new_rule_does_not_say_is_not_in_its_entry(self):
         governance = "{quota: 1/2, decisions: {upgrade: {quota: 3/4, veto: [AU]}}}"
         changed = motion("decision: change-rules, rule: upgrade, becomes: {quota_of: cast}", governance).content
-        assert changed == ChangeRules("upgrade", 3, 4, "cast", False, ("AU",), 2 * MINUTE)
+        assert changed == AmendRule("upgrade", quota_of="cast")
 
     def test_the_voting_period_of_one_motion_is_its_own(self):
         assert motion("decision: suspend-office, office: AU, open_for: 30 s").open_for_us == 30 * SECOND
