@@ -63,7 +63,8 @@ class StepMoments:
         self._slack_us = slack_us
         self._calendar = LedgerCalendar.starting_on(scenario.calendar)
         laws = (scenario.law, *filter(None, (parse_law_version(step.proposed_version) for step in scenario.steps)))
-        self._can_have_named_changes = any(map(NAMED_CHANGES.is_in_version, laws))
+        self.can_have_named_changes = any(map(NAMED_CHANGES.is_in_version, laws))
+        """True if a period can end at midnight, whatever the clock showed when it began."""
         self._can_have_older_law = not all(map(NAMED_CHANGES.is_in_version, laws))
         self._steps = {step.id: step for step in scenario.steps}
         self._earliest_us = find_earliest_step_times(scenario.steps)
@@ -173,7 +174,7 @@ class StepMoments:
 
     def _list_departures(self) -> set[Micros]:
         """Return the moments at which a member can leave, which can decide an open motion."""
-        if not self._can_have_named_changes:
+        if not self.can_have_named_changes:
             return set()
         moments = self._list_due_moments()
         for vote_id, vote in self._votes.items():
@@ -186,7 +187,7 @@ class StepMoments:
         """Return the moments at which one of these periods can end if it begins with the step."""
         starts = self.get_moments(step_id)
         ends = list_deadlines(starts, tuple(periods_us)) if self._can_have_older_law else set()
-        if not self._can_have_named_changes:
+        if not self.can_have_named_changes:
             return ends
 
         for start_us, period_us in product(starts, periods_us):

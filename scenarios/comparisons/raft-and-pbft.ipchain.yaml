@@ -35,11 +35,13 @@ variants:
       model: one-office-one-vote
       quota: 2/3                     # five of seven
       quota_of: all                  # an abstention counts against
+      voting_period: 1 min
     weighted:
       model: weighted
       weights: {QM: 30, QN: 15, QP: 15, QR: 20, QS: 5, QT: 10, QX: 5}
       quota: 75 %
       quota_of: all
+      voting_period: 1 min
 
 compare:
   axes:
@@ -80,7 +82,6 @@ steps:
       at_office: QM
       decision: suspend-office
       office: QX
-      voting_period: 1 min
 
   - id: ballots
     label: The offices vote; the ballots are the same in every run

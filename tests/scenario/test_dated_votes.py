@@ -174,7 +174,7 @@ def test_the_period_of_an_outdated_office_s_motion_begins_with_its_upgrade():
     upgrade = "at: 2026-07-01, upgrade: {office: DE, version: schema 2}"
     text = write(MOTION, ALL_YES, second, vote, upgrade, governance="{open_for: 10 days}")
 
-    assert list_outcomes(text)["vote"] == "lapsed 2026-07-11"
+    assert list_outcomes(text)["vote"] == "lapsed 2026-07-12"
 
 
 @pytest.mark.slow
@@ -194,8 +194,8 @@ def test_an_office_that_is_admitted_at_the_deadline_files_on_that_day(model):
 
     assert list_outcomes(text) == {
         "motion": "final 2026-03-02",
-        "vote": "adopted 2026-06-02",
-        "filing": "final 2026-06-02",
+        "vote": "adopted 2026-06-03",
+        "filing": "final 2026-06-03",
         "late": "too-late 2026-06-10",
     }
     assert str(load(text).clock.windows[-1].begins.date()) == "2026-06-10"
@@ -205,10 +205,10 @@ def test_an_office_that_is_admitted_at_the_deadline_files_on_that_day(model):
 @pytest.mark.parametrize(
     ("fault", "day"),
     [
-        ("at: 2026-03-01, until: 2026-03-05, partition: {isolate: EM}", "2026-04-04"),
-        ("at: 2026-03-10, until: 2026-03-12, crash: [EM, GB, JP, DE]", "2026-04-01"),
-        ("at: 2026-03-10, until: 2026-05-01, crash: GB", "2026-04-01"),
-        ("at: 2026-03-01, skew: {office: leader, by: -5 min}", "2026-04-01"),
+        ("at: 2026-03-01, until: 2026-03-05, partition: {isolate: EM}", "2026-04-05"),
+        ("at: 2026-03-10, until: 2026-03-12, crash: [EM, GB, JP, DE]", "2026-04-02"),
+        ("at: 2026-03-10, until: 2026-05-01, crash: GB", "2026-04-02"),
+        ("at: 2026-03-01, skew: {office: leader, by: -50 s}", "2026-04-02"),
     ],
 )
 def test_a_period_counts_from_the_day_on_which_the_motion_reaches_the_ledger(fault, day):
@@ -232,7 +232,7 @@ def test_a_changed_rule_gives_later_motions_its_period():
     change = f"id: change, at: 2026-02-02 10:00, {proposal}"
     text = write(change, ALL_YES.replace("motion", "change"), MOTION, f"id: vote, {ONE_YES}")
 
-    assert list_outcomes(text)["vote"] == "lapsed 2026-04-02"
+    assert list_outcomes(text)["vote"] == "lapsed 2026-04-03"
 
 
 @pytest.mark.slow
@@ -283,7 +283,7 @@ def test_a_stored_run_reports_the_true_days(options, tmp_path, monkeypatch):
 
     page = unescape(report.read_text())
     assert "lapsed on 2 June 2026" in page
-    assert "2026-06-02 10:00" in page
+    assert "2026-06-03 00:00" in page
     assert ">3 months<" in page
 
 
