@@ -251,14 +251,13 @@ class Late(Council):
         held = self._state
         self._set_state(replace(held, pending_decisions=()))
         happened = super().end_block(height, at)
-        due = tuple(one for one in held.pending_decisions if one.from_height == height)
-        self._set_state(
-            replace(self._state, pending_decisions=(*held.pending_decisions, *self._state.pending_decisions))
-        )
-        for one in due:
-            standing, enacted = council._enact(self._state, one)
+        due = [decision for decision in held.pending_decisions if decision.from_height == height]
+        waiting = [decision for decision in held.pending_decisions if decision not in due]
+        self._set_state(replace(self._state, pending_decisions=(*waiting, *self._state.pending_decisions)))
+        for decision in due:
+            standing, events = council._enact(self._state, decision)
             self._set_state(standing)
-            happened = (*happened, enacted)
+            happened = (*happened, *events)
         return happened
 
 
