@@ -1,13 +1,21 @@
 """Amendments, dates of entry into force and notices in scenario files: how they are read, written and run."""
 
+import json
+import re
+from datetime import date
+
 import pytest
 
 from ipchain.checkers.verdict import Finding
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.governance.motions import AdmitOffice, AdmitWithVotes, AmendRule, ChangeRules
+from ipchain.report.data.governance import gather_governance
+from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import apply_older_law, parse
 from ipchain.trace import DecisionEnacted, EntryExecuted
+from ipchain.workbench.description import describe_format
 
 HEAD = "ipchain: 1\ntitle: Decisions\n"
 FOUR = "offices: [EM, GB, JP, US]\n"
@@ -159,6 +167,29 @@ def test_dates_as_jumps_give_the_same_results_without_waiting_in_vain():
     assert not result.scenario.clock.is_dated
     assert list_broken(result) == []
     assert find_enactments(result)["leave"] < 30_000_000
+
+
+@pytest.mark.slow
+def test_the_timeline_and_the_report_give_old_and_new_values_dates_and_notices():
+    result = run(read(DATED + "calendar: 2027-01-01"), keep_messages=False)
+
+    governance = gather_governance(RunFacts(result))
+    amendment, (notice,) = governance.motions[0], governance.notices
+    timeline = summarise(result, collect_run_inputs(result, b""), None).timeline
+    rows = [row.text.in_language("en") for row in timeline.rows if row.kind == "membership"]
+
+    assert (amendment.in_force_on, amendment.closes_on) == (date(2027, 4, 1), date(2027, 2, 28))
+    assert (notice.office, notice.last_day, notice.in_force_from is not None) == ("US", date(2027, 5, 1), True)
+    assert re.search("JPO.*none", amendment.changes_said.in_language("en"))
+    for facts_of_row in ("1 April 2027", "USPTO.*1 May 2027", "JPO.*none"):
+        assert any(re.search(facts_of_row, row) for row in rows), facts_of_row
+
+
+@pytest.mark.slow
+def test_the_workbench_offers_the_new_keys():
+    description = json.dumps(describe_format())
+
+    assert all(f'"{key}"' in description for key in ("withdraw", "in_force_from", "min_voting_period", "notice_period"))
 
 
 @pytest.mark.slow
