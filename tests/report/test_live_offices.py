@@ -5,6 +5,7 @@ from fractions import Fraction
 
 import pytest
 
+import ipchain
 from ipchain.experiment.runner import run
 from ipchain.identity.keys import is_signed_with_key
 from ipchain.identity.purposes import KeyRole
@@ -15,7 +16,7 @@ from ipchain.scenario.loader import load
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario_driver.office_keys import format_simulated_network
 from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import EntryExecuted, LedgerShown, VotesCounted
+from ipchain.trace import EntryExecuted, KeyChanged, LedgerShown, VotesCounted
 
 SCENARIO = """\
 ipchain: 1
@@ -204,3 +205,14 @@ def test_each_of_several_ledgers_is_followed_by_itself():
     for ledger, part in result.parts.items():
         assert heads(history.at(ledger=ledger)) == final_heads(part)
         assert waiting(history.at(ledger=ledger)) == {}
+
+
+def test_the_late_revocation_of_a_replaced_key_leaves_the_new_key_in_force():
+    status = LedgerStatus(ipchain.load("tour").value, "ed25519")
+    old_key, new_key = "aa" * 32, "bb" * 32
+    status.observe(KeyChanged("EM", 0, "EM", "event", old_key, new_key, revoked=False))
+    status.observe(KeyChanged("EM", 0, "EM", "event", old_key, "", revoked=True))
+    assert status.offices["EM"].keys[KeyRole.EVENT] == bytes.fromhex(new_key)
+
+    status.observe(KeyChanged("EM", 0, "EM", "event", new_key, "", revoked=True))
+    assert status.offices["EM"].keys[KeyRole.EVENT] == "revoked"

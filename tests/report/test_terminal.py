@@ -38,7 +38,7 @@ def test_the_header_says_what_was_run():
         format_header(shown(with_overrides(summary(), "network.loss=1 %")), verbose=0)
     ).splitlines()
     assert title == "FAILED: Filings arrive at three offices"
-    assert settings == "3 simulated nodes · Raft, quorum 2 of 3 · seed 7 · network.loss=1 % · -v for more"
+    assert settings == "3 simulated nodes · Raft, quorum 2 of 3 · seed 7 · network.loss=1 %"
 
 
 def test_an_office_alone_is_one_node():

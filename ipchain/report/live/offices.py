@@ -52,6 +52,8 @@ class OfficeStatus:
     key_changes: list[KeyChanged] = field(default_factory=list)
     """Changes of its keys that are on its ledger, but apply only from a later block."""
     epoch_stride: int = 0
+    ended_keys: set[tuple[str, str]] = field(default_factory=set)
+    """The role and the public key of each key that it no longer signs with."""
 
     def format_round(self) -> str:
         """Format the round as users see it, without the offset of its epoch."""
@@ -148,8 +150,12 @@ class LedgerStatus:
     def _apply_key_changes(self, status: OfficeStatus) -> None:
         """Switch to the keys for the office's next block."""
         for change in tuple(status.key_changes):
-            if change.height <= status.height:
-                status.key_changes.remove(change)
+            if change.height > status.height:
+                continue
+            status.key_changes.remove(change)
+            # A revocation from another ledger may arrive after its key has been replaced.
+            if change.new or (change.role, change.old) not in status.ended_keys:
+                status.ended_keys.add((change.role, change.old))
                 self._set_key(status, KeyRole(change.role), bytes.fromhex(change.new) or "revoked")
 
     def _set_key(self, status: OfficeStatus, role: KeyRole, key: SigningKey) -> None:

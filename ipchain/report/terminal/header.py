@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.report.document.blocks import Block, HangingLine, StyledText
+from ipchain.report.document.terminal import PIPE_WIDTH, count_columns
 from ipchain.report.markdown import format_verdict
 from ipchain.report.setup_summary import LedgerSetup
 from ipchain.report.summary import Summary
@@ -37,9 +38,13 @@ def format_header(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     ]
     if run.outcome == "identical":
         fields.append(_say("identical-run"))
-    elif not verbose:
-        fields.append(_say("more-detail"))
-    yield HangingLine("", StyledText(" · ".join(translate(field, run.language) for field in fields), "faint"))
+    settings = " · ".join(translate(field, run.language) for field in fields)
+
+    with_hint = f"{settings} · {_say('more-detail').text(run.language)}"
+    would_wrap_only_hint = count_columns(settings) <= PIPE_WIDTH < count_columns(with_hint)
+    if not (verbose or run.outcome == "identical" or would_wrap_only_hint):
+        settings = with_hint
+    yield HangingLine("", StyledText(settings, "faint"))
 
 
 def _describe_nodes(summary: Summary) -> Sentence:

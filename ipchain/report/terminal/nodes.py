@@ -41,7 +41,9 @@ def format_nodes(summary: Summary, language: Language, *, verbose: int) -> Itera
         messages = _format_message_count(node.messages_sent, is_lower_bound=is_lower_bound)
         rows.append([name, _format_key(node, language), messages, _format_copy(node, states[index], language)])
     if others := [node for index, node in enumerate(nodes) if index not in listed_indices]:
-        count = _say("others-of-all" if summary.ledgers else "others", count=len(others)).text(language)
+        if summary.ledgers:
+            rows.append([StyledText(_say("all-ledgers").text(language), "faint")])
+        count = _say("others", count=len(others)).text(language)
         messages = _format_message_count(sum(node.messages_sent for node in others), is_lower_bound=is_lower_bound)
         rows.append([StyledText(count, "faint"), "", messages, _format_other_copies(others, language)])
 

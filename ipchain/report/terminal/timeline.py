@@ -6,6 +6,8 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Final
 
+from msgspec.structs import replace
+
 from ipchain.report.document.blocks import (
     Block,
     Content,
@@ -56,7 +58,7 @@ _EVENT_TONES: Final[dict[RowKind, Tone]] = {
     "evidence": "doubt",
     "view-wait": "doubt",
 }
-_BAD_OUTCOMES: Final = frozenset({"refused", "invalid", "outdated", "lost"})
+_BAD_OUTCOMES: Final = frozenset({"refused", "invalid", "outdated", "lost", "differs"})
 _DOUBTFUL_OUTCOMES: Final = frozenset({"partly", "rejected", "lapsed", "no-effect", "evidence"})
 
 
@@ -86,10 +88,7 @@ def format_rows(
     with_footnotes: bool = False,
 ) -> Iterator[Block]:
     """Format these rows as a table. The legend heads the events. In a dated run, each day begins with its date."""
-    state_columns = build_state_columns(seats, rows)
-    groups = [list(group) for _, group in groupby(state_columns, key=attrgetter("ledger"))]
-    if sum(map(_measure_group, groups)) + len(" | ") * (len(groups) - 1) > MAX_STATES_WIDTH:
-        groups = []
+    groups = _group_state_columns(build_state_columns(seats, rows))
     footnote_numbers = number_footnotes(rows, language) if with_footnotes else {}
     times = [_format_time(row, clock) for row in rows]
 
@@ -144,6 +143,21 @@ def _format_day(day: date, language: Language, key: str = "day") -> str:
     return _say(key, day=day.day, month=day.month, year=day.year).text(language)
 
 
+def _group_state_columns(columns: Sequence[StateColumn]) -> list[list[StateColumn]]:
+    """Group the columns by ledger, and widen each group for its name while there is room. Empty if they do not fit."""
+    groups = [list(group) for _, group in groupby(columns, key=attrgetter("ledger"))]
+    spare_width = MAX_STATES_WIDTH - sum(map(_measure_group, groups)) - len(" | ") * (len(groups) - 1)
+    if spare_width < 0:
+        return []
+    for group in groups:
+        last = group[-1]
+        missing_width = count_columns(last.ledger) - _measure_group(group)
+        if 0 < missing_width <= spare_width:
+            group[-1] = replace(last, heading=last.heading.ljust(last.width + missing_width))
+            spare_width -= missing_width
+    return groups
+
+
 def _measure_group(group: Sequence[StateColumn]) -> int:
     return sum(column.width + 1 for column in group) - 1
 
@@ -158,7 +172,7 @@ def _format_states(groups: Sequence[Sequence[StateColumn]], index: int) -> Conte
         pieces.append(StyledText(" | ", "faint") if pieces else "")
         for column in group:
             cell = column.cells[index]
-            is_counted = column.heading in SIGNS.values()
+            is_counted = column.heading.rstrip() in SIGNS.values()
             tone = "" if is_counted else _SIGN_TONES.get(cell, "doubt")
             pieces.append(("" if column is group[0] else " ", StyledText(cell.ljust(column.width), tone)))
     return tuple(pieces)

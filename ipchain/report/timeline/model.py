@@ -64,7 +64,7 @@ class TimelineRow(Struct, frozen=True, kw_only=True, omit_defaults=True):
     requested_on: Annotated[date | None, Meta(description="the day of a request for recordal, if earlier")] = None
     event: Annotated[LocalizedText | None, Meta(description="the text without the fields below; else absent")] = None
     outcome: Annotated[
-        str, Meta(description="as in 'steps', or waiting, undecided, lost, evidence, caught-up or no-effect")
+        str, Meta(description="as in 'steps', or waiting, undecided, lost, differs, evidence, caught-up or no-effect")
     ] = ""
     after_us: Annotated[int | None, Meta(description="time from the submission or the recovery to the outcome")] = None
     detail: Annotated[LocalizedText | None, Meta(description="what qualifies the outcome, such as a reason")] = None

@@ -41,6 +41,8 @@ def find_outcome_code(run: RunFacts, step: Step, line: Sentence) -> str:
     keys = {clause.key for clause in iter_clauses(line)}
     if not keys.isdisjoint({"line-lost", "line-taken-back"}):
         return "lost"
+    if "line-judged-apart" in keys:
+        return "differs"
     if "line-evidence" in keys:
         return "evidence"
     if not keys.isdisjoint({"line-entered", "line-status"}):
