@@ -103,30 +103,32 @@ class Diagram(Struct, frozen=True, kw_only=True):
         used = {mark for row in self.rows for mark in row.marks}
         return [(mark, diagram_sentence(f"mark-{key}").localize()) for mark, key in MEANINGS.items() if mark in used]
 
-    def lines(self, language: Language = ENGLISH) -> Iterator[tuple[str, Tone]]:
+    def lines(self, language: Language = ENGLISH, columns: int = _COLUMNS) -> Iterator[tuple[str, Tone]]:
         """Yield the whole diagram as lines of text, each with its tone.
 
         Args:
             language: `"en"` for English or `"zh"` for Chinese.
+            columns: The width at which texts wrap.
         """
         yield self.title.in_language(language), ""
-        yield from self.format_table(language)
+        yield from self.format_table(language, columns)
         if self.rows:
             yield "   ".join(f"{mark} {meaning.in_language(language)}" for mark, meaning in self.legend), ""
         for note in self.notes:
-            yield from ((line, "") for line in wrap(note.in_language(language), _COLUMNS))
+            yield from ((line, "") for line in wrap(note.in_language(language), columns))
 
-    def format_table(self, language: Language = ENGLISH) -> Iterator[tuple[str, Tone]]:
+    def format_table(self, language: Language = ENGLISH, columns: int = _COLUMNS) -> Iterator[tuple[str, Tone]]:
         """Yield the names of the lanes, then the rows. A long text wraps in its own column.
 
         Args:
             language: `"en"` for English or `"zh"` for Chinese.
+            columns: The width at which texts wrap.
         """
         if not self.rows:
             return
         time_width = max(len(row.time) + 2 if row.time else 0 for row in self.rows)
         lane_width = max(5 if time_width else 8, 1 + max(map(len, self.lanes)))
-        text_width = max(_MIN_TEXT_WIDTH, _COLUMNS - time_width - lane_width * len(self.lanes))
+        text_width = max(_MIN_TEXT_WIDTH, columns - time_width - lane_width * len(self.lanes))
         yield " " * time_width + "".join(lane.ljust(lane_width) for lane in self.lanes).rstrip(), ""
 
         for row in self.rows:

@@ -244,11 +244,11 @@ def test_the_documents_show_what_the_demo_prints_and_draws(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_demo_fits_43_lines_of_80_columns_also_when_it_is_repeated(tmp_path):
+def test_the_demo_fits_43_lines_of_100_columns_also_when_it_is_repeated(tmp_path):
     for _ in range(2):
         lines = run_demo(tmp_path).splitlines()
         assert len(lines) <= 43
-        assert max(len(line) for line in lines if " run " not in line) <= 80
+        assert max(map(len, lines)) <= 100
     assert lines[-2].endswith("ipchain run tour --signatures ed25519 --transport memory")
     assert lines[-1].endswith("ipchain run crash-recovery --where offices=4 --seeds 1-9")
 

@@ -7,7 +7,7 @@ from ipchain.diagram.model import Diagram
 from ipchain.problems import OVERRIDE_SOURCE
 from ipchain.report.check_values import LABELS, LabelledValue, label_values
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, SpreadLine, StyledText
-from ipchain.report.document.terminal import BLANK, Tone, count_columns
+from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, count_columns
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.summary import Judged, RunVerdictName, Summary, shows_violation
 from ipchain.report.terminal.printable import PrintableRun
@@ -141,5 +141,5 @@ def choose_verdict_tone(summary: Summary) -> Tone:
 
 def format_diagram(diagram: Diagram, language: Language = ENGLISH) -> Iterator[Paragraph]:
     """Format the messages that led to a violation."""
-    for line, tone in diagram.lines(language):
+    for line, tone in diagram.lines(language, PIPE_WIDTH - 2):
         yield Paragraph(f"  {line}", _DIAGRAM_TONES[tone])
