@@ -2,8 +2,8 @@
 
 The state is a pure function of the entries in order, each with its height and the ledger time of its block. Entries
 never raise: an impossible act gets a ruling with a reason. A block ends in two steps. First, polls whose time is over
-are closed, oldest first, so an explicit `close` in the same block comes earlier. Then decisions that are due are
-enacted.
+are closed, oldest first; before the edition 2027-05, an explicit `close` in the same block comes earlier. Then
+decisions that are due are enacted.
 
 A motion adopted in block h is enacted when that block ends, and governs from block h + `ENACT_AFTER` on. All entries of
 one block are therefore judged under the same rules, and an idle ledger does not delay a decision. An amendment that
@@ -364,12 +364,16 @@ def _check_notice(standing: GovernanceState, office: OfficeId, name: str) -> str
 
 
 def _rule_by_queue(standing: GovernanceState, act: Motion | Ballot | CloseVote, at: Micros) -> GovernanceRuling | None:
-    """Rule on an act that names a notice, or that wakes the ledger for a waiting decision. None for any other act."""
+    """Rule on an act that names a notice, or that only wakes the ledger. None for any other act."""
     if isinstance(act, CloseVote):
         if decision := standing.get_scheduled(act.motion):
             return GovernanceRuling("" if at >= decision.due_at else "still-open")
         if act.motion in standing.notices:
             return GovernanceRuling("closed-before")
+        # Many votes end at one midnight. The end of the block closes them oldest first, whichever entry came first.
+        poll = standing.voting_record.get_poll(act.motion)
+        if standing.voting_record.has_named_changes and poll and not poll.closed and at >= poll.closes_at:
+            return GovernanceRuling()
     if isinstance(act, Motion) and act.name in standing.notices:
         return GovernanceRuling("motion-exists")
     return None

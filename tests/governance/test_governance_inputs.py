@@ -127,3 +127,10 @@ def test_a_member_withdraws_without_a_vote():
     assert [change.members for change in list_events(result, ConstitutionChanged)] == [("DE", "EM", "GB", "JP")]
     assert list_events(result, MotionDecided) == []
     assert list_failures(result) == []
+
+
+def test_amendments_that_close_at_one_midnight_take_effect_oldest_first():
+    result = run(read_input("one-midnight"))
+
+    assert [decision.motion for decision in list_events(result, DecisionEnacted)] == ["first", "second", "third"]
+    assert list_failures(result) == []

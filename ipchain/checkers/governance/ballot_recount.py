@@ -159,7 +159,7 @@ class BallotRecount:
             self._record_ballot(act, event, at)
             return None if was_accepted else observation_sentence("ballot.refused", reason=event.reason)
 
-        if isinstance(act, CloseVote) and was_accepted:
+        if isinstance(act, CloseVote) and was_accepted and not self._has_named_changes:
             self._close_if_expired(act.motion, event.height, at)
         return None
 
