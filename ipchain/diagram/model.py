@@ -35,7 +35,6 @@ MEANINGS: Final = {SENDS: "sends", READS: "reads", REFUSES: "refuses", LOST: "lo
 Tone = Literal["", "fault", "lie", "violation"]
 
 _COLUMNS: Final = 120
-_MIN_TEXT_WIDTH: Final = 60
 
 
 def format_seconds(at_us: Micros) -> str:
@@ -128,7 +127,7 @@ class Diagram(Struct, frozen=True, kw_only=True):
             return
         time_width = max(len(row.time) + 2 if row.time else 0 for row in self.rows)
         lane_width = max(5 if time_width else 8, 1 + max(map(len, self.lanes)))
-        text_width = max(_MIN_TEXT_WIDTH, columns - time_width - lane_width * len(self.lanes))
+        text_width = max(columns // 2, columns - time_width - lane_width * len(self.lanes))
         yield " " * time_width + "".join(lane.ljust(lane_width) for lane in self.lanes).rstrip(), ""
 
         for row in self.rows:
