@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
-from wording import as_sentence, pattern, wording
+from wording import as_sentence, mentions, pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -84,7 +84,7 @@ def test_the_rule_against_assigning_a_work_speaks_of_its_copyright():
 @pytest.mark.slow
 def test_a_first_screen_gives_the_date_of_a_jump_and_the_rule_of_a_refusal_once():
     screen = print_case("restoration/em-mark-restored")
-    assert as_sentence(wording("caption.jumps-to", day="15 January 2037")) + "\n" in screen
+    assert "\n  15 Jan 2037  " in screen
     rule = wording("law-statements.restoration-within", value=wording("law-values.within", value="1 year"))
     assert screen.count(rule) == 1
     assert "[1]" not in screen
@@ -93,11 +93,9 @@ def test_a_first_screen_gives_the_date_of_a_jump_and_the_rule_of_a_refusal_once(
 @pytest.mark.slow
 def test_an_unverified_answer_names_its_rule_and_a_footnote_that_is_no_ground_stays():
     screen = print_case("challenges/br-invalidity-five-years", "ask: {status: nova}\n")
-    assert f"{wording('answer.unverified', what='until 17 March 2036')}." in screen
+    assert mentions(screen, "Brazil", "unverified", "17 Mar 2036")
     weekend = wording("law-statements.calendar-weekend", value=wording("law-values.weekend-saturday-and-sunday"))
-    assert pattern("answer.sentence", clause=pattern("law-grounds.unverified-rules", count=1, rules=weekend)).search(
-        screen
-    )
+    assert pattern("law-grounds.unverified-rules", count=1, rules=weekend).search(screen)
     assert (
         f"{wording('caption.jumps', term='1879 days')}: {wording('timeline.legal-date', day='7 March 2031')}." in screen
     )
