@@ -10,7 +10,8 @@ from ipchain.checkers.verdict import Finding
 from ipchain.experiment.validation.rows import Progress, PublishedMeasurement, Quantity, ValidationResult, ValidationRow
 from ipchain.names import SECOND, Micros
 from ipchain.report.document.blocks import Block, Paragraph, StyledText, Table
-from ipchain.report.document.terminal import BLANK, Tone, align_table, build_labelled_line
+from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
+from ipchain.report.document.terminal_text import align_table
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.progress import build_line_printer
 from ipchain.report.summary import CHECK_VERDICT_BY_FINDING

@@ -18,7 +18,6 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
-from ipchain.report.document.terminal import extract_plain_text
 from ipchain.report.document.terminal_layout import lay_out_block
 from ipchain.report.terminal.answer import format_answers
 from ipchain.scenario.files import list_shipped_scenarios

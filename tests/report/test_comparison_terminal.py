@@ -20,7 +20,8 @@ from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.comparison.summary import AxisTold
 from ipchain.report.comparison.terminal.range_plot import choose_scale, draw_range
 from ipchain.report.comparison.terminal.series import CellValue
-from ipchain.report.document.terminal import count_columns, extract_plain_text
+from ipchain.report.document.terminal import count_columns
+from ipchain.report.document.terminal_text import extract_plain_text
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.sentences.localized import LocalizedText

@@ -2,7 +2,7 @@
 
 Text in a block is plain text, even if a user wrote it: the renderer escapes it. A `style` names CSS classes on the
 page and a tone on the terminal; Markdown ignores it. An `id` always comes from ipchain, never from a user.
-The HTML renderer supports every kind of block; the other two support only those that their documents use.
+Each renderer supports the kinds of block that its documents use.
 """
 
 from collections.abc import Mapping, Sequence

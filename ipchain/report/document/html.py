@@ -9,6 +9,7 @@ from markupsafe import Markup, escape
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.errors import InvariantViolation
 from ipchain.report.charts.grid import VERDICT_SIGNS, draw_bar
 from ipchain.report.charts.svg import estimate_text_width, line
 from ipchain.report.document import blocks
@@ -96,6 +97,8 @@ class HtmlRenderer(Struct, frozen=True):
                 )
             case blocks.BlockGroup(kind, content, style):
                 return _build_element(kind, self._draw_lines(content), style)
+            case blocks.SpreadLine() | blocks.StackedLines() | blocks.TerminalTable():
+                raise InvariantViolation("document.drawn-on-page", block=type(node).__name__)
             case _:
                 assert_never(node)
 

@@ -27,7 +27,7 @@ from ipchain.report.document.blocks import (
     TerminalColumn,
     TerminalTable,
 )
-from ipchain.report.document.terminal import align_table, list_pieces
+from ipchain.report.document.terminal_text import align_table, list_pieces
 
 STYLES: Final = {
     "good": "green",

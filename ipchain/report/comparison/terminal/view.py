@@ -16,7 +16,8 @@ from ipchain.report.document.blocks import (
     TerminalColumn,
     TerminalTable,
 )
-from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, count_columns, extract_plain_text
+from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, count_columns
+from ipchain.report.document.terminal_text import extract_plain_text
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
