@@ -1,0 +1,40 @@
+"""Flattens the content of a terminal line into texts with their tones."""
+
+from collections.abc import Iterator
+
+from ipchain.errors import InvariantViolation
+from ipchain.report.document.blocks import Content, HangingLine, Paragraph, StyledText, Table
+from ipchain.sentences.visible_text import escape_controls
+
+Piece = tuple[str, str]
+"""A text and its tone."""
+
+
+def align_table(table: Table) -> Iterator[Paragraph]:
+    """Yield the head and rows as indented lines. The first column is left-aligned, and the others right-aligned."""
+    rows = [list(map(extract_plain_text, row)) for row in (table.headings, *table.rows)]
+    name_width, *cell_widths = (max(map(len, column)) for column in zip(*rows, strict=True))
+    for index, (name, *cells) in enumerate(rows):
+        line = "  ".join((name.ljust(name_width), *map(str.rjust, cells, cell_widths)))
+        yield Paragraph(f"    {line}".rstrip(), "faint" if index == 0 else "")
+
+
+def extract_plain_text(content: Content) -> str:
+    """Return the text of the content without its tones."""
+    return "".join(text for text, _ in list_pieces(content, ""))
+
+
+def list_pieces(node: Content, tone: str) -> Iterator[Piece]:
+    """Yield the texts of one line, escaped for printing, each with its tone."""
+    match node:
+        case str():
+            yield escape_controls(node), tone
+        case tuple():
+            for child in node:
+                yield from list_pieces(child, tone)
+        case HangingLine(label, text):
+            yield from list_pieces((label, text), tone)
+        case StyledText(text, style) | Paragraph(text, style):
+            yield from list_pieces(text, style)
+        case _:
+            raise InvariantViolation("document.drawn-on-terminal", block=type(node).__name__)
