@@ -96,9 +96,7 @@ def test_an_unverified_answer_names_its_rule_and_a_footnote_that_is_no_ground_st
     assert mentions(screen, "Brazil", "unverified", "17 Mar 2036")
     weekend = wording("law-statements.calendar-weekend", value=wording("law-values.weekend-saturday-and-sunday"))
     assert pattern("law-grounds.unverified-rules", count=1, rules=weekend).search(screen)
-    assert (
-        f"{wording('caption.jumps', term='1879 days')}: {wording('timeline.legal-date', day='7 March 2031')}." in screen
-    )
+    assert mentions(screen, "7 Mar 2031", "Borealis", "25 Mar 2031", "Umbra", "17 March 2031")
     time_limit = wording(
         "law-statements.challenges-within", ground="invalidity", value=wording("law-values.within", value="5 years")
     )
