@@ -39,12 +39,12 @@ def license_to_bob(office, territory):
     return {"id": "licence", "license": terms}
 
 
-def print_case(name, added_text=""):
+def print_case(name, added_text="", verbose=0):
     text = (CASES / f"{name}.ipchain.yaml").read_text(encoding="utf-8")
     result = run(ipchain.load_text(text + added_text, "case").value, measured=False)
     summary = summarise(result, collect_run_inputs(result, b""), None)
     stream = io.StringIO()
-    blocks = format_single_run(PrintableRun(summary, Path("runs/it"), "new", "", 1, "en"), verbose=0)
+    blocks = format_single_run(PrintableRun(summary, Path("runs/it"), "new", "", 1, "en"), verbose=verbose)
     TerminalRenderer(stream, colour=False).print_blocks(blocks)
     return stream.getvalue()
 
@@ -91,7 +91,7 @@ def test_a_first_screen_gives_the_date_of_a_jump_and_the_rule_of_a_refusal_once(
 
 
 @pytest.mark.slow
-def test_an_unverified_answer_names_its_rule_and_a_footnote_that_is_no_ground_stays():
+def test_an_unverified_answer_names_its_rule_and_verbose_the_rule_of_another_refusal():
     screen = print_case("challenges/br-invalidity-five-years", "ask: {status: nova}\n")
     assert mentions(screen, "Brazil", "unverified", "17 Mar 2036")
     weekend = wording("law-statements.calendar-weekend", value=wording("law-values.weekend-saturday-and-sunday"))
@@ -100,7 +100,8 @@ def test_an_unverified_answer_names_its_rule_and_a_footnote_that_is_no_ground_st
     time_limit = wording(
         "law-statements.challenges-within", ground="invalidity", value=wording("law-values.within", value="5 years")
     )
-    assert pattern("answer.rule", words=time_limit).search(screen)
+    verbose = print_case("challenges/br-invalidity-five-years", "ask: {status: nova}\n", verbose=1)
+    assert pattern("answer.rule", words=time_limit).search(verbose)
 
 
 def test_the_date_of_a_note_on_an_ended_term_belongs_to_the_status():
