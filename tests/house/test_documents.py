@@ -260,7 +260,7 @@ def list_readme_blocks(language):
     return re.findall(rf"```{language}\n(.*?)```", read(ROOT / "README.md"), re.DOTALL)
 
 
-@pytest.mark.parametrize("text", list_readme_blocks("yaml"), ids=["sale", "suspension"])
+@pytest.mark.parametrize("text", list_readme_blocks("yaml"), ids=["sale", "suspension", "constitutions"])
 def test_the_scenarios_of_the_readme_hold_without_advice(text):
     scenario, problems = parse(text, "sale.ipchain.yaml")
 
