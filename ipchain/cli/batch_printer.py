@@ -15,6 +15,7 @@ from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, TerminalRenderer
 from ipchain.report.github import list_annotations
 from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import batch
+from ipchain.report.terminal.common_lines import format_reproduce_line
 from ipchain.sentences.catalogue import ENGLISH, language_or_english
 from ipchain.version import VERSION
 
@@ -73,7 +74,7 @@ class BatchPrinter(RunPrinter):
             self._rows.append(row)
         else:
             details = self._format_details(finished_run)
-            self._add_row(row, [*details, batch.format_reproduce_line(run)] if details else [])
+            self._add_row(row, [*details, format_reproduce_line(run.reproduce)] if details else [])
         self.print_annotations(list_annotations(run.summary, finished_run.planned_run.scenario))
 
     def print_comparison(self, run_comparison: Callable[[], FinishedComparison]) -> FinishedComparison:
@@ -118,7 +119,11 @@ class BatchPrinter(RunPrinter):
         for finished_run, row in zip(finished, self._rows, strict=True):
             details = self._format_details(finished_run)
             if details and exit_code is Exit.SUCCESS:
-                details = [self._table.format_row(row), *details, batch.format_reproduce_line(finished_run.printable)]
+                details = [
+                    self._table.format_row(row),
+                    *details,
+                    format_reproduce_line(finished_run.printable.reproduce),
+                ]
             self.terminal.print_blocks(details)
         if exit_code is Exit.SUCCESS:
             self.terminal.print_blocks(batch.format_assumed_law(self._rows, self._table_language))

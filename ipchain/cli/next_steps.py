@@ -8,8 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import build_labelled_line, count_columns
-from ipchain.report.terminal.verdict import LABEL_WIDTH
+from ipchain.report.terminal.common_lines import format_command
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section
@@ -35,8 +34,7 @@ def list_next_steps(scenario: Scenario, name_or_path: str) -> dict[str, str]:
 def format_next_steps(commands: Mapping[str, str], language: Language) -> Iterator[Paragraph]:
     """Format the commands in line with `Reproduce:`."""
     for key, command in commands.items():
-        label = say(key).text(language)
-        yield build_labelled_line(f"  {label}{' ' * (LABEL_WIDTH - count_columns(label))} ", "faint", command)
+        yield format_command(say(key).text(language), command)
 
 
 def _find_program() -> str:

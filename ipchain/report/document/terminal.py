@@ -6,7 +6,6 @@ Control characters in text are escaped, so the terminal never executes them. Col
 import os
 from collections.abc import Iterable
 from typing import Final, Literal, TextIO
-from unicodedata import east_asian_width
 
 from ipchain.report.document.blocks import Block, Content, Paragraph, StyledText
 
@@ -51,8 +50,22 @@ def find_terminal_width(stream: TextIO) -> int:
 
 
 def count_columns(text: str) -> int:
-    """Count the columns that a text takes on a terminal. A Chinese character takes two."""
-    return sum(2 if east_asian_width(character) in "WF" else 1 for character in text)
+    """Count the columns that a text takes on a terminal. A Chinese character takes two, a combining mark none."""
+    if text.isascii():
+        return len(text)
+    from rich.cells import cell_len  # noqa: PLC0415 - rich, which --help does not need
+
+    return cell_len(text)
+
+
+def pad_right(text: str, width: int) -> str:
+    """Left-align a text in this many columns."""
+    return text + " " * (width - count_columns(text))
+
+
+def pad_left(text: str, width: int) -> str:
+    """Right-align a text in this many columns."""
+    return " " * (width - count_columns(text)) + text
 
 
 def build_labelled_line(label: str, tone: Tone, text: Content, remark: str = "") -> Paragraph:

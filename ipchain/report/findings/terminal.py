@@ -6,7 +6,7 @@ from typing import Final
 import msgspec
 
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import BLANK, count_columns
+from ipchain.report.document.terminal import BLANK, count_columns, pad_right
 from ipchain.report.findings.file import HARMONISATION_NUMBER, Finding
 from ipchain.report.findings.runs import list_commands
 from ipchain.report.findings.shown import FindingTable, LocalizedFinding, LocalizedFindings
@@ -57,7 +57,7 @@ def align_columns(rows: Sequence[Sequence[str]]) -> Iterator[str]:
     """Left-align the columns by their width on a terminal, where a Chinese character takes two places."""
     widths = [max(map(count_columns, column)) for column in zip(*rows, strict=True)]
     for row in rows:
-        cells = (text + " " * (width - count_columns(text)) for text, width in zip(row, widths, strict=True))
+        cells = (pad_right(text, width) for text, width in zip(row, widths, strict=True))
         yield INDENT + "  ".join(cells).rstrip()
 
 

@@ -16,7 +16,7 @@ from ipchain.answers.model import (
     list_reported_answers,
 )
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
-from ipchain.report.document.terminal import BLANK, count_columns
+from ipchain.report.document.terminal import BLANK, count_columns, pad_left, pad_right
 from ipchain.report.terminal.jurisdictions import format_jurisdiction_table
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.reruns import format_reruns
@@ -169,22 +169,22 @@ def _format_notes(remarks: Iterable[LocalizedText], language: Language) -> Itera
 
 def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
     """List the steps by id, with their outcomes and reason codes."""
-    time_width = max((len(step.when.en) for step in steps), default=0)
+    time_width = max((count_columns(step.when.in_language(language)) for step in steps), default=0)
     id_width = _compute_id_width(step.step for step in steps)
     for step in steps:
-        time = StyledText(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
+        time = StyledText(f"  {pad_left(step.when.in_language(language), time_width)}  ", "faint")
         outcome = StyledText(step.became.in_language(language), STEP_TONES[step.tone])
         origin = Section("recordal")("added-for", step=step.repeats).text(language) if step.repeats else ""
-        yield HangingLine((time, f"{escape_controls(step.step):<{id_width}}  "), (outcome, StyledText(origin, "faint")))
+        step_id = pad_right(escape_controls(step.step), id_width)
+        yield HangingLine((time, f"{step_id}  "), (outcome, StyledText(origin, "faint")))
 
 
 def _format_labelled_text(label: str, text: Content) -> HangingLine:
     """Format a text with a faint label in the left margin."""
-    padding = " " * (_LABEL_WIDTH - count_columns(label))
-    return HangingLine(StyledText(f"  {label}{padding}  ", "faint"), text)
+    return HangingLine(StyledText(f"  {pad_right(label, _LABEL_WIDTH)}  ", "faint"), text)
 
 
 def _compute_id_width(ids: Iterable[str]) -> int:
     """Compute the width of a column of ids: that of the longest, up to a limit."""
-    max_length = max((len(escape_controls(identifier)) for identifier in ids), default=0)
+    max_length = max((count_columns(escape_controls(identifier)) for identifier in ids), default=0)
     return min(_MAX_ID_WIDTH, max_length)

@@ -11,19 +11,18 @@ from ipchain.answers.model import RegisterState, join_sentences, list_headline_s
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.check_values import LABELS
 from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
-from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line, count_columns
+from ipchain.report.document.terminal import BLANK, Tone, count_columns, pad_left, pad_right
 from ipchain.report.markdown import VERDICT_LABELS, describe_failure_counts, format_verdict
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
 from ipchain.report.terminal.checks import VERDICT_TONES, format_diagram, format_run_checks
+from ipchain.report.terminal.common_lines import VERDICT_WIDTH, flatten_title, format_heading
 from ipchain.report.terminal.notices import format_ledger_failure, list_caveats
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section, Sentence
-from ipchain.sentences.translation import translate_text
 from ipchain.sentences.visible_text import escape_controls
 
 _GAP: Final = "   "
-_VERDICT_WIDTH: Final = len("NOT TESTED")
 _LEDGER_WIDTH: Final = len("STALLED")
 _MIN_NAME_WIDTH: Final = 12
 _VERDICT_BY_LABEL: Final = {label: verdict for verdict, label in VERDICT_LABELS.items()}
@@ -91,7 +90,7 @@ class BatchTable:
     def __init__(self, plan: Sequence[PlannedRow], language: Language, width: int) -> None:
         self._language = language
         has_checks = all(row.has_checks for row in plan)
-        self._verdict_width = _VERDICT_WIDTH if has_checks else len(VERDICT_LABELS["nothing-to-judge"])
+        self._verdict_width = VERDICT_WIDTH if has_checks else len(VERDICT_LABELS["nothing-to-judge"])
         self._seed_width = self._measure("head-seed", (self._format_seeds(row.seeds) for row in plan))
         self._met_width = self._measure("head-met", (self._format_met(row.total, row.total) for row in plan))
 
@@ -104,7 +103,7 @@ class BatchTable:
         """Format the names of the columns."""
         keys = ("head-scenario", "head-seed", "head-met", "head-ledger", "head-results")
         name, seed, met, ledger, results = (LABELS(key).text(self._language) for key in keys)
-        cells = (" " * self._verdict_width, self._align(name, seed, met), _pad(ledger, _LEDGER_WIDTH), results)
+        cells = (" " * self._verdict_width, self._align(name, seed, met), pad_right(ledger, _LEDGER_WIDTH), results)
         return Paragraph(_GAP.join(cells), "faint")
 
     def format_row(self, row: BatchRow) -> Paragraph:
@@ -114,16 +113,17 @@ class BatchTable:
         ledger = LABELS("whole").text(self._language) if is_whole else row.register.upper()
         return Paragraph(
             (
-                StyledText(_pad(row.label, self._verdict_width) + _GAP, _choose_tone(row.label)),
+                StyledText(pad_right(row.label, self._verdict_width) + _GAP, _choose_tone(row.label)),
                 self._align(name, self._format_seeds(row.seeds), self._format_met(row.met_count, row.total)) + _GAP,
-                StyledText(_pad(ledger, _LEDGER_WIDTH) + _GAP, "faint" if is_whole else "bad"),
+                StyledText(pad_right(ledger, _LEDGER_WIDTH) + _GAP, "faint" if is_whole else "bad"),
                 StyledText(str(row.folder), "faint"),
             )
         )
 
     def _align(self, name: str, seeds: str, met: str) -> str:
-        seed_padding = " " * (self._seed_width - count_columns(seeds))
-        return _GAP.join((_pad(name, self._name_width), seed_padding + seeds, _pad(met, self._met_width)))
+        return _GAP.join(
+            (pad_right(name, self._name_width), pad_left(seeds, self._seed_width), pad_right(met, self._met_width))
+        )
 
     def _measure(self, heading_key: str, cells: Iterable[str]) -> int:
         return max(map(count_columns, (LABELS(heading_key).text(self._language), *cells)))
@@ -133,10 +133,6 @@ class BatchTable:
 
     def _format_met(self, met_count: int, total: int) -> str:
         return LABELS("met", count=met_count, total=total).text(self._language) if total else "-"
-
-
-def _pad(text: str, width: int) -> str:
-    return text + " " * (width - count_columns(text))
 
 
 def _shorten(name: str, width: int) -> str:
@@ -165,10 +161,9 @@ def format_run_details(run: PrintableRun, *, verbose: int, names_seed: bool) -> 
     if not blocks:
         return []
 
-    title = " ".join(translate_text(summary.title, run.language).split())
+    title = flatten_title(summary.title, run.language)
     seed = f" · {LABELS('seed', seed=summary.made_from.seed).text(run.language)}" if names_seed else ""
-    heading = (StyledText(summary.made_from.scenario + seed, "strong"), StyledText(f" · {title}", "faint"))
-    return [HangingLine("", heading), *blocks]
+    return [format_heading(summary.made_from.scenario + seed, f" · {title}"), *blocks]
 
 
 def _format_notices(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
@@ -198,11 +193,6 @@ def _format_answer(run: PrintableRun) -> Iterator[Block]:
         yield HangingLine("  ", StyledText(note.in_language(run.language), "faint"))
 
 
-def format_reproduce_line(run: PrintableRun) -> Paragraph:
-    """Format the command that repeats a run. Nothing follows it, so that it can be pasted."""
-    return build_labelled_line("  Reproduce: ", "faint", run.reproduce)
-
-
 def rank_by_verdict(row: BatchRow) -> int:
     """Return a sort key that puts the worst verdict last, next to the tally."""
     return -_WORST_FIRST.index(row.label)
@@ -220,7 +210,7 @@ def conclude_batch(rows: Sequence[BatchRow], exit_code: int, language: Language)
     label = min((row.label for row in rows), key=_WORST_FIRST.index)
     tally = (_count_verdicts(rows, label).text(language), StyledText(f"        exit {exit_code}", "faint"))
     yield BLANK
-    yield HangingLine(StyledText(_pad(label, _VERDICT_WIDTH) + _GAP, _choose_tone(label)), tally)
+    yield HangingLine(StyledText(pad_right(label, VERDICT_WIDTH) + _GAP, _choose_tone(label)), tally)
 
     runs = [row for row in rows if not row.is_comparison]
     states: Counter[str] = Counter(row.register for row in runs if row.register != "whole")

@@ -7,9 +7,10 @@ from ipchain.diagram.model import Diagram
 from ipchain.problems import OVERRIDE_SOURCE
 from ipchain.report.check_values import LABELS, LabelledValue, label_values
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, SpreadLine, StyledText
-from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, count_columns
+from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, pad_right
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.summary import Judged, RunVerdictName, Summary, shows_violation
+from ipchain.report.terminal.common_lines import format_label
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.catalogue import ENGLISH, Language
@@ -83,8 +84,7 @@ def format_check(
 def format_values(values: Iterable[LabelledValue], tone: Tone = "") -> Iterator[HangingLine]:
     """Format the lines below a check's subject. The observed value has this tone."""
     for field, label, text in values:
-        padding = " " * (_LABEL_WIDTH - count_columns(label))
-        styled_label = StyledText(f"{_VALUE_INDENT}{label}{padding}", "faint")
+        styled_label = StyledText(_VALUE_INDENT + pad_right(label, _LABEL_WIDTH), "faint")
         yield HangingLine(styled_label, StyledText(text, tone if field == "observed" else ""))
 
 
@@ -119,18 +119,23 @@ def _choose_tone(check: Judged) -> Tone:
 
 def _format_verdict(check: Judged) -> StyledText:
     label = "VIOLATED" if _is_expected_violation(check) else VERDICT_LABELS[check.verdict]
-    return StyledText(f"  {label:<11}", _choose_tone(check))
+    return format_label(label, _choose_tone(check))
 
 
 def _format_location(check: Judged, file: str, language: Language, *, strict: bool) -> Content:
+    is_required = decides_verdict(check.severity, strict=strict)
+    return format_location(file, check.line, language, is_built_in=check.built_in, is_required=is_required)
+
+
+def format_location(file: str, line: int, language: Language, *, is_built_in: bool, is_required: bool) -> Content:
     """Say where a check is written, and whether the verdict ignores it."""
-    remarks = [LABELS("built-in")] if check.built_in else []
-    if not decides_verdict(check.severity, strict=strict):
+    remarks = [LABELS("built-in")] if is_built_in else []
+    if not is_required:
         remarks.append(LABELS("optional"))
     remark = StyledText(LABELS("remarks", remarks=tuple(remarks)).text(language), "faint")
-    if check.built_in:
+    if is_built_in:
         return remark
-    position = StyledText(f"{file}:{check.line}" if check.line else file, "accent")
+    position = StyledText(f"{file}:{line}" if line else file, "accent")
     return (remark, "  ", position) if remarks else position
 
 

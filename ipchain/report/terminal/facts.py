@@ -17,6 +17,7 @@ from ipchain.report.document.blocks import (
     TerminalTable,
 )
 from ipchain.report.document.terminal import BLANK
+from ipchain.report.terminal.common_lines import format_heading
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.sentences.catalogue import Language
 
@@ -38,7 +39,7 @@ def format_facts(run: PrintableRun, *, verbose: int) -> list[Block]:
         is_selection = case.subject and len(relevant_facts) < len(case.facts)
         key = "facts-about" if is_selection else "facts-shortened"
         remark = case_clause(key, subject=case.subject or "", count=hidden_count).text(language)
-    heading = HangingLine("", (StyledText(case_clause("facts").text(language), "strong"), StyledText(remark, "faint")))
+    heading = format_heading(case_clause("facts").text(language), remark)
 
     # The answer to a question states the law itself.
     shows_law = bool(verbose) or not has_asked_question(run.summary.answer)

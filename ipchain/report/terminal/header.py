@@ -9,11 +9,11 @@ from ipchain.report.markdown import format_verdict
 from ipchain.report.setup_summary import LedgerSetup
 from ipchain.report.summary import Summary
 from ipchain.report.terminal.checks import choose_verdict_tone
+from ipchain.report.terminal.common_lines import flatten_title
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.sentence import Count, Section, Sentence, translate
-from ipchain.sentences.translation import translate_text
 
 _say: Final = Section("run-view")
 
@@ -23,7 +23,7 @@ _USUAL_GOVERNANCE: Final = "one-office-one-vote"
 def format_header(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     """Format the title, behind the verdict unless the run holds, and the line of settings."""
     summary = run.summary
-    title = StyledText(" ".join(translate_text(summary.title, run.language).split()), "strong")
+    title = StyledText(flatten_title(summary.title, run.language), "strong")
     if summary.has_failed or summary.verdict in ("does-not-hold", "not-tested"):
         yield HangingLine("", (StyledText(f"{format_verdict(summary)}: ", choose_verdict_tone(summary)), title))
     else:

@@ -12,13 +12,13 @@ from ipchain.answers.table_rows import format_short_date
 from ipchain.report.document.blocks import (
     Block,
     Content,
-    HangingLine,
     StackedLines,
     StyledText,
     TerminalColumn,
     TerminalTable,
 )
 from ipchain.report.document.terminal import BLANK
+from ipchain.report.terminal.footnotes import Footnotes
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import make_literal_clause
 from ipchain.sentences.localized import LocalizedText
@@ -101,27 +101,26 @@ def _format_rivals(table: JurisdictionTable, language: Language) -> Iterator[Blo
         names = case_clause("places", places=tuple(places_by_office[office] for office in offices)).text(language)
         places += [names if len(places_by_office) > 1 else "", *[""] * (len(contest) - 1)]
 
-    footnoted_rivals = [rival for rival in rivals if rival.is_receipt_assumed]
+    footnotes = Footnotes()
     cells: dict[str, list[Content]] = {
         "head-jurisdiction": places,
         "head-assignee": [rival.assignee.in_language(language) for rival in rivals],
         "head-contract": [_format_day(rival.contract_on, language) for rival in rivals],
         "head-time-limit": [_format_text(rival.time_limit, language) for rival in rivals],
-        "head-received": [_format_receipt(rival, footnoted_rivals, language) for rival in rivals],
+        "head-received": [_format_receipt(rival, footnotes, language) for rival in rivals],
         "head-rank": [_format_rank(rival, language) for rival in rivals],
     }
     yield _build_table(cells, language, gap=2 if any(places) else 3)
-    for number, rival in enumerate(footnoted_rivals, 1):
-        footnote = case_clause("receipt-assumed", day=_format_day(rival.entered_on, language))
-        yield HangingLine(StyledText(f"  [{number}] ", "doubt"), footnote.text(language))
+    yield from footnotes.take()
 
 
-def _format_receipt(rival: RivalAssignment, footnoted_rivals: Sequence[RivalAssignment], language: Language) -> Content:
+def _format_receipt(rival: RivalAssignment, footnotes: Footnotes, language: Language) -> Content:
     if rival.received_on is None:
         return case_clause("not-received").text(language)
     day = _format_day(rival.received_on, language)
-    if rival in footnoted_rivals:
-        return day, StyledText(f" [{footnoted_rivals.index(rival) + 1}]", "doubt")
+    if rival.is_receipt_assumed:
+        footnote = case_clause("receipt-assumed", day=_format_day(rival.entered_on, language))
+        return day, footnotes.add_numbered(footnote.text(language))
     if rival.entered_on:
         return StackedLines([day, case_clause("entered", day=format_short_date(rival.entered_on)).text(language)])
     return day

@@ -27,6 +27,7 @@ from ipchain.report.measure_tiles import MeasureTile
 from ipchain.report.measures import describe_load, find_worst_office
 from ipchain.report.metric_summary import Measured
 from ipchain.report.summary import Summary
+from ipchain.report.terminal.footnotes import Footnotes
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.moments import format_wait
@@ -62,30 +63,12 @@ class _Ledger(NamedTuple):
     values: Mapping[str, _Value]
 
 
-class _Footnotes:
-    """Numbers the caveats in the order in which their values are printed."""
-
-    def __init__(self, language: Language) -> None:
-        self._language = language
-        self._numbers: dict[str, int] = {}
-
-    def mark(self, caveat: Sentence | None) -> Content:
-        if caveat is None:
-            return ""
-        number = self._numbers.setdefault(caveat.text(self._language), len(self._numbers) + 1)
-        return StyledText(f" [{number}]", "doubt")
-
-    def format_notes(self) -> Iterator[Block]:
-        for text, number in self._numbers.items():
-            yield HangingLine(StyledText(f"  [{number}] ", "doubt"), text)
-
-
 def format_measures(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     """Format the measures of consensus, and those of the other topics that concern the run (all if `verbose`)."""
     summary = run.summary
     language = run.language
     ledgers = list(_measure_ledgers(summary, language))
-    footnotes = _Footnotes(language)
+    footnotes = Footnotes()
     topics = {
         "interoperability": list(_format_interoperability(run)),
         "governance": list(_format_governance(run, verbose=verbose)),
@@ -96,12 +79,12 @@ def format_measures(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     if topics and len(ledgers) == 1 and not has_load:
         consensus = list(_format_consensus_lines(ledgers[0], footnotes, language))
         yield _build_topic_table({"consensus": consensus, **topics}, language)
-        yield from footnotes.format_notes()
+        yield from footnotes.take()
         yield from _format_scope(summary, language)
         return
 
     yield _build_consensus_table(ledgers, footnotes, language)
-    yield from footnotes.format_notes()
+    yield from footnotes.take()
     yield from _format_scope(summary, language)
     if topics:
         yield BLANK
@@ -177,14 +160,16 @@ def _format_time(metric: Measured, stat: str, language: Language) -> _Value:
     return _Value(text, tone="doubt" if is_lower_bound else "")
 
 
-def _build_consensus_table(ledgers: Sequence[_Ledger], footnotes: _Footnotes, language: Language) -> TerminalTable:
+def _build_consensus_table(ledgers: Sequence[_Ledger], footnotes: Footnotes, language: Language) -> TerminalTable:
     measured_keys = {key for ledger in ledgers for key in ledger.values}
     keys = [key for key in _CONSENSUS_KEYS if key in measured_keys]
     columns = [TerminalColumn(_say(f"head-{key}").text(language)) for key in keys]
     rows: list[list[Content]] = []
     for ledger in ledgers:
         values = (ledger.values.get(key, _Value("0" if key in _OTHER_FATES else _NOT_MEASURED)) for key in keys)
-        rows.append([(StyledText(value.text, value.tone), footnotes.mark(value.caveat)) for value in values])
+        rows.append(
+            [(StyledText(value.text, value.tone), _mark_caveat(value, footnotes, language)) for value in values]
+        )
 
     if not ledgers[0].name:
         return TerminalTable(columns, rows, gap=3 if len(keys) <= _USUAL_COLUMN_COUNT else 2, key_columns=0)
@@ -192,13 +177,17 @@ def _build_consensus_table(ledgers: Sequence[_Ledger], footnotes: _Footnotes, la
     return TerminalTable([TerminalColumn(_say("head-ledger").text(language)), *columns], named_rows)
 
 
-def _format_consensus_lines(ledger: _Ledger, footnotes: _Footnotes, language: Language) -> Iterator[Content]:
+def _format_consensus_lines(ledger: _Ledger, footnotes: Footnotes, language: Language) -> Iterator[Content]:
     for key in _CONSENSUS_KEYS:
         value = ledger.values.get(key)
         if value is None or key in ("median", "p95"):
             continue
         text = _say(f"label-{key}", value=value.text, count=value.number).text(language)
-        yield _highlight_value(text, value), footnotes.mark(value.caveat)
+        yield _highlight_value(text, value), _mark_caveat(value, footnotes, language)
+
+
+def _mark_caveat(value: _Value, footnotes: Footnotes, language: Language) -> Content:
+    return "" if value.caveat is None else footnotes.add_numbered(value.caveat.text(language))
 
 
 def _highlight_value(text: str, value: _Value) -> Content:

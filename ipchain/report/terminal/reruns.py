@@ -7,13 +7,13 @@ from ipchain.answers.short_grounds import case_clause
 from ipchain.report.document.blocks import (
     Block,
     Content,
-    HangingLine,
     StackedLines,
     StyledText,
     TerminalColumn,
     TerminalTable,
 )
 from ipchain.report.document.terminal import BLANK
+from ipchain.report.terminal.common_lines import format_heading
 from ipchain.sentences.catalogue import Language
 
 
@@ -22,7 +22,7 @@ def format_reruns(causes: Sequence[Cause], language: Language) -> Iterator[Block
     if not causes:
         return
     yield BLANK
-    yield HangingLine("", StyledText(case_clause("reruns").text(language), "strong"))
+    yield format_heading(case_clause("reruns").text(language))
     yield TerminalTable((TerminalColumn(), TerminalColumn()), [_format_row(cause, language) for cause in causes], gap=3)
 
 

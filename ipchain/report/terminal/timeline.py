@@ -17,7 +17,7 @@ from ipchain.report.document.blocks import (
     TerminalColumn,
     TerminalTable,
 )
-from ipchain.report.document.terminal import Tone, count_columns
+from ipchain.report.document.terminal import Tone, count_columns, pad_right
 from ipchain.report.timeline.condense import condense_timeline
 from ipchain.report.timeline.layout import (
     StateColumn,
@@ -208,4 +208,4 @@ def _fit(text: str, width: int) -> str:
         while count_columns(text) >= width:
             text = text[:-1]
         text += "~"
-    return text + " " * (width - count_columns(text))
+    return pad_right(text, width)

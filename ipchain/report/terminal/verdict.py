@@ -6,11 +6,11 @@ from typing import Final
 
 from ipchain.answers.model import list_reported_answers
 from ipchain.report.alerts import find_run_alerts
-from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
-from ipchain.report.folder import PAGE
+from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.markdown import format_verdict
 from ipchain.report.summary import ASSUMED_LAW_NOTE, TERRITORIAL_NOTE, CheckVerdictName, Judged, Summary
 from ipchain.report.terminal.checks import choose_verdict_tone
+from ipchain.report.terminal.common_lines import format_reproduce_line, format_verdict_line
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
@@ -20,9 +20,6 @@ from ipchain.sentences.moments import describe_run_length, format_wall_time
 from ipchain.sentences.sentence import Section, Sentence, translate
 
 _say: Final = Section("run-view")
-
-LABEL_WIDTH: Final = len("NOT TESTED")
-"""The width of the verdict, and of the labels of the commands below it."""
 
 
 def format_footer(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
@@ -52,10 +49,9 @@ def format_conclusion(run: PrintableRun, exit_code: int) -> Iterator[Block]:
     for remark in _list_verdict_remarks(summary):
         yield HangingLine("  ", StyledText(translate(remark, run.language), "doubt"))
 
-    verdict = StyledText(f"  {format_verdict(summary):<{LABEL_WIDTH}} ", choose_verdict_tone(summary))
     tally = _count_checks(summary).text(run.language)
-    yield Paragraph((verdict, tally, " · ", StyledText(str(run.folder / PAGE), "accent")))
-    yield Paragraph((StyledText("  Reproduce: ", "faint"), run.reproduce, StyledText(f"  # exit {exit_code}", "faint")))
+    yield format_verdict_line(format_verdict(summary), choose_verdict_tone(summary), tally, run.folder)
+    yield format_reproduce_line(run.reproduce, exit_code)
 
 
 def _states_law(summary: Summary, *, verbose: int) -> bool:

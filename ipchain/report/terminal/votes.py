@@ -17,6 +17,7 @@ from ipchain.report.document.blocks import (
     TerminalTable,
 )
 from ipchain.report.document.terminal import BLANK
+from ipchain.report.terminal.common_lines import format_heading
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.vote_results import OUTCOME_TONES, format_decision, name_chamber, name_voters, say
 from ipchain.sentences.amounts import format_whole_percentage, translate_units
@@ -112,17 +113,13 @@ def _format_ledger(ledger: str, language: Language) -> str:
     return f" · {say('ledger', ledger=ledger).text(language)}" if ledger else ""
 
 
-def _format_heading(heading: str, remark: str) -> HangingLine:
-    return HangingLine("", (StyledText(heading, "strong"), StyledText(remark, "faint")))
-
-
 # ---- one motion ------------------------------------------------------------------------------------
 
 
 def _format_motion(motion: _Motion, language: Language, *, verbose: int) -> Iterator[Block]:
     vote = motion.vote
     heading = say("proposes", office=vote.proposer, purpose=vote.purpose).text(language)
-    yield _format_heading(heading, motion.context)
+    yield format_heading(heading, motion.context)
 
     entitled_voters = [voter for voter in vote.voters if any(voter.votes) or voter.has_veto]
     positions = [position for position in range(len(vote.chambers)) if _is_weighted(vote, position, entitled_voters)]
@@ -248,7 +245,7 @@ def _format_share(votes: int, total: int, language: Language) -> str:
 def _format_overview(motions: Sequence[_Motion], language: Language) -> Iterator[Block]:
     """Give each motion a row with its votes and outcome. Of too many, the last are only counted."""
     heading = say("motions", count=len(motions)).text(language)
-    yield _format_heading(heading, say("more-ballots").text(language))
+    yield format_heading(heading, say("more-ballots").text(language))
 
     listed = motions if len(motions) <= _MAX_MOTION_ROWS else motions[: _MAX_MOTION_ROWS - 2]
     rows: list[list[Content]] = []
@@ -291,7 +288,7 @@ def _format_outcome(vote: VoteCount, language: Language) -> StackedLines:
 
 def _format_generated_motions(outcomes: Counter[str], ledger: str, language: Language) -> Iterator[Block]:
     heading = say("generated-motions", count=Count(outcomes.total())).text(language)
-    yield _format_heading(heading, _format_ledger(ledger, language))
+    yield format_heading(heading, _format_ledger(ledger, language))
     columns = [TerminalColumn(say(outcome).text(language).upper(), wraps=False) for outcome in OUTCOME_TONES]
     yield TerminalTable(columns, [[f"{outcomes[outcome]:,}" for outcome in OUTCOME_TONES]], gap=3)
 
@@ -311,6 +308,6 @@ def _format_withdrawals(run: PrintableRun, notices: Sequence[NoticeData], ledger
         period_end = format_date(notice.last_day) if notice.last_day else say("ledger-time", at=notice.due_at)
         rows.append([names.get(notice.office, notice.office), period_end.text(language), state.text(language)])
 
-    yield _format_heading(say("withdrawals").text(language), _format_ledger(ledger, language))
+    yield format_heading(say("withdrawals").text(language), _format_ledger(ledger, language))
     columns = [TerminalColumn(say(f"head-{key}").text(language)) for key in ("office", "notice-ends", "outcome")]
     yield TerminalTable(columns, rows, gap=3)

@@ -18,11 +18,12 @@ from ipchain.report.comparison.terminal.evidence import Evidence
 from ipchain.report.comparison.terminal.main_metric import MainMetricTable
 from ipchain.report.comparison.terminal.other_metrics import OtherMetricsTable
 from ipchain.report.comparison.terminal.series import read_metric, read_question
-from ipchain.report.comparison.terminal.view import ComparisonView, format_title
+from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.document.blocks import Block, Content, HangingLine, StyledText
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.terminal.checks import VERDICT_TONES
+from ipchain.report.terminal.common_lines import format_heading
 from ipchain.sentences.translation import translate_text
 
 _MAX_UNASKED_GRIDS: Final = 3
@@ -56,7 +57,7 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
             yield from main_table.format(asked_series[index])
         else:
             if question.kind in _DECIDED_BY_TIMING and len(summary.made_from.seeds) == 1 < len(summary.cells):
-                view.add_note(words.say("comparison-view.one-seed"))
+                view.notes.add(words.say("comparison-view.one-seed"))
             yield from _format_worded_answers(view, words.said(question.question), shorten_answers(question, words))
     if not summary.questions:
         if not main_series:
@@ -93,7 +94,7 @@ def _select_metrics(view: ComparisonView, *, verbose: int) -> tuple[list[FigureT
 
 def _format_worded_answers(view: ComparisonView, title: str, answers: ShortAnswers) -> Iterator[Block]:
     """Yield a table of the answers, or one line if every run gave the same."""
-    yield format_title(title)
+    yield format_heading(title)
     distinct_lines = {line for lines in answers.lines_by_cell.values() for line in lines}
     is_unanimous = (
         len(distinct_lines) == 1
@@ -109,7 +110,7 @@ def _format_worded_answers(view: ComparisonView, title: str, answers: ShortAnswe
             (StyledText(distinct_lines.pop(), "strong"), StyledText(f"  {scope}", "faint")),
         )
         for note in answers.cells_by_note:
-            view.add_note(note)
+            view.notes.add(note)
     else:
         yield view.build_grid(answers.lines_by_cell, answers.cells_by_note, answers.heading)
     yield BLANK
@@ -127,7 +128,7 @@ def _format_verdicts(view: ComparisonView) -> Iterator[Block]:
             lines_by_cell[name] = [state if cell.verdict == "holds" else (verdict, " ", state)]
         else:
             lines_by_cell[name] = [verdict]
-    yield format_title(view.words.say("comparison-view.verdicts"))
+    yield format_heading(view.words.say("comparison-view.verdicts"))
     yield view.build_grid(lines_by_cell, {}, marks_problems=False)
     yield BLANK
     yield from view.take_notes()

@@ -39,8 +39,8 @@ class Caveats:
         if cells := [cell for cell, value in series.values.items() if value.is_lower_bound]:
             explanation = describe_lower_bounds(view.summary, view.summary.figures, cells, view.words)
             if not any(explanation in text for text in texts):
-                view.add_note(view.words.say("comparison-view.lower-bound"), "\N{GREATER-THAN OR EQUAL TO}")
-        return tuple(map(view.add_footnote, texts))
+                view.notes.add(view.words.say("comparison-view.lower-bound"), "\N{GREATER-THAN OR EQUAL TO}")
+        return tuple(map(view.notes.add_numbered, texts))
 
     def is_set_by_timeouts(self, metric: Compared) -> bool:
         """Return whether the protocols have unequal leader timeouts, and these decide much of this metric.
@@ -68,7 +68,7 @@ class Caveats:
         """Add the footnote on unequal timeouts, and return its mark. For a grid, the note lists them."""
         view = self._view
         if view.grid.is_list:
-            return view.add_footnote(view.words.say("comparison-view.timeouts-differ"))
+            return view.notes.add_numbered(view.words.say("comparison-view.timeouts-differ"))
 
         describe_cells = VariantNamer(view.summary, view.words).describe_cells_briefly
         cells = [cell for cell in view.cells if view.page_data.protocols[cell].leader_timeout_us]
@@ -76,7 +76,7 @@ class Caveats:
             view.words.say("compared.amount-where", amount=self.format_timeout(group[0]), where=describe_cells(group))
             for group in group_cells(cells, self.format_timeout)
         )
-        return view.add_footnote(
+        return view.notes.add_numbered(
             view.words.say("comparison-view.timeouts-are", timeouts=view.words.join_list(timeouts))
         )
 
@@ -85,8 +85,8 @@ class Caveats:
         view = self._view
         general_notes = (note.text for note in self._notes if note.is_about_runs)
         for text in (*general_notes, *describe_measuring_conditions(view.summary, view.words)):
-            view.add_note(text, _WARNING)
-        return view.take_notes()
+            view.notes.add(text, _WARNING)
+        yield from view.take_notes()
 
     def _note_offered_load(self) -> Iterator[ColumnNote]:
         """Mark every metric if the loads differ, but only a throughput if the load is what the comparison varies."""

@@ -11,10 +11,10 @@ from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.document.blocks import Block, Content, HangingLine, SpreadLine, StyledText
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
-from ipchain.report.terminal.checks import VERDICT_TONES, format_values
+from ipchain.report.terminal.checks import VERDICT_TONES, format_location, format_values
+from ipchain.report.terminal.common_lines import format_label
 from ipchain.scenario.sections.steps.ids import find_generated_number
 
-_VERDICT_WIDTH: Final = len("NOT TESTED ")
 _VIOLATION_TONE: Final[Tone] = "bad"
 _MAX_LISTED_OPTIONS: Final = 6
 
@@ -44,7 +44,7 @@ def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = Fal
 
     if consequences:
         names = view.words.join_list(check.printed_name for check in consequences)
-        line = HangingLine(_format_verdict(VERDICT_LABELS["does-not-hold"], "bad"), names)
+        line = HangingLine(format_label(VERDICT_LABELS["does-not-hold"], "bad"), names)
         blocks.append(SpreadLine(line, _locate_check(consequences[0], path, view)))
     yield from blocks
     if blocks and not is_quiet:
@@ -66,10 +66,6 @@ def _is_expected_violation(check: CheckTold, result: CheckInCell) -> bool:
     return check.kind == "violates" and result.verdict == "holds" and result.held > 0
 
 
-def _format_verdict(label: str, tone: Tone) -> StyledText:
-    return StyledText(f"  {label:<{_VERDICT_WIDTH}}", tone)
-
-
 def _format_check(view: ComparisonView, check: CheckTold, results: Sequence[CheckInCell], path: str) -> Iterator[Block]:
     """Yield the subject, the cells, and the values of the first such run. All `results` have the same verdict."""
     words = view.words
@@ -80,7 +76,7 @@ def _format_check(view: ComparisonView, check: CheckTold, results: Sequence[Chec
         ("VIOLATED", _VIOLATION_TONE) if verdict == "holds" else (VERDICT_LABELS[verdict], VERDICT_TONES[verdict])
     )
     subject = StyledText(_describe_subject(check, example.values if example else None, view), "strong")
-    yield SpreadLine(HangingLine(_format_verdict(label, tone), subject), _locate_check(check, path, view))
+    yield SpreadLine(HangingLine(format_label(label, tone), subject), _locate_check(check, path, view))
 
     values = [LabelledValue("options", words.say("comparison-view.label-options"), _list_options(view, results))]
     if check.runs != "all":
@@ -118,15 +114,7 @@ def _describe_subject(check: CheckTold, values: CheckValues | None, view: Compar
 
 
 def _locate_check(check: CheckTold, path: str, view: ComparisonView) -> Content:
-    """Say where a check is written, and whether the verdict ignores it."""
-    remarks = [LABELS("built-in")] if check.built_in else []
-    if not check.needed:
-        remarks.append(LABELS("optional"))
-    remark = StyledText(LABELS("remarks", remarks=tuple(remarks)).text(view.words.language), "faint")
-    if check.built_in:
-        return remark
-    position = StyledText(f"{path}:{check.line}" if check.line else path, "accent")
-    return (remark, "  ", position) if remarks else position
+    return format_location(path, check.line, view.words.language, is_built_in=check.built_in, is_required=check.needed)
 
 
 def _describe_required_runs(check: CheckTold, view: ComparisonView) -> str:

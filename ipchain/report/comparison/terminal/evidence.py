@@ -46,7 +46,7 @@ class Evidence:
         pair = (series.values[difference.cell], series.values[difference.baseline])
         lower_estimate = min(value.estimate for value in pair)
         if any(value.is_lower_bound and value.estimate == lower_estimate for value in pair):
-            self._view.add_note(self._say("comparison-view.order-unknown"), _NOT_KNOWN)
+            self._view.notes.add(self._say("comparison-view.order-unknown"), _NOT_KNOWN)
             return _NOT_KNOWN
         if self._significance[series.figure.name, difference.cell, difference.baseline]:
             return ""
@@ -55,7 +55,7 @@ class Evidence:
         if self._shortfall:
             seeds, needed = self._shortfall.seeds, self._shortfall.seeds_needed
             text = self._words.sentences(text, self._say("comparison-view.too-few-seeds", seeds=seeds, needed=needed))
-        self._view.add_note(text, _NOT_SIGNIFICANT)
+        self._view.notes.add(text, _NOT_SIGNIFICANT)
         return _NOT_SIGNIFICANT
 
     def name_baseline(self) -> str:
@@ -71,11 +71,11 @@ class Evidence:
         if len(series.values) < 2 or (series.figure and any(map(is_exact, series.figure.differences))):
             return
         if not self._has_several_seeds:
-            self._view.add_note(self._say("comparison-view.one-seed"))
+            self._view.notes.add(self._say("comparison-view.one-seed"))
         elif not differences:
-            self._view.add_note(self._say("comparison-view.untested" if series.figure else "comparison-view.unlisted"))
+            self._view.notes.add(self._say("comparison-view.untested" if series.figure else "comparison-view.unlisted"))
         elif not any(self.mark_difference(series, difference) for difference in differences):
-            self._view.add_note(self._say("comparison-view.significant", baseline=self.name_baseline()))
+            self._view.notes.add(self._say("comparison-view.significant", baseline=self.name_baseline()))
 
     def format_change(self, series: Series, difference: DifferenceTold) -> Content:
         """Format a cell's change from its baseline, or only a symbol if that is not established."""

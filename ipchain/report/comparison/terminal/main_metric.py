@@ -7,9 +7,10 @@ from ipchain.report.comparison.terminal.caveats import Caveats
 from ipchain.report.comparison.terminal.evidence import Evidence
 from ipchain.report.comparison.terminal.range_plot import choose_scale, draw_range
 from ipchain.report.comparison.terminal.series import Series, format_amount
-from ipchain.report.comparison.terminal.view import ComparisonView, format_title, measure_width, pad_left
+from ipchain.report.comparison.terminal.view import ComparisonView, measure_width
 from ipchain.report.document.blocks import Block, Content, StyledText, TerminalColumn, TerminalTable
-from ipchain.report.document.terminal import BLANK, count_columns
+from ipchain.report.document.terminal import BLANK, count_columns, pad_left
+from ipchain.report.terminal.common_lines import format_heading
 
 _MIN_PLOT_WIDTH: Final = 14
 _MAX_PLOT_WIDTH: Final = 42
@@ -51,7 +52,7 @@ class MainMetricTable:
             table = self._build_grid(series)
         self._evidence.explain_evidence(series)
 
-        yield format_title((series.title, marks))
+        yield format_heading((series.title, marks))
         yield table
         yield BLANK
         yield from self._view.take_notes()

@@ -9,9 +9,9 @@ from ipchain.report.comparison.qualifications import has_unserved_load
 from ipchain.report.comparison.terminal.caveats import Caveats
 from ipchain.report.comparison.terminal.evidence import Evidence
 from ipchain.report.comparison.terminal.series import Series
-from ipchain.report.comparison.terminal.view import ComparisonView, measure_width, pad_left
+from ipchain.report.comparison.terminal.view import ComparisonView, measure_width
 from ipchain.report.document.blocks import Block, Content, StackedLines, StyledText, TerminalColumn, TerminalTable
-from ipchain.report.document.terminal import BLANK, count_columns
+from ipchain.report.document.terminal import BLANK, count_columns, pad_left
 
 _USUAL_AMOUNT_WIDTH: Final = 10
 _MAX_OPTIONS_AS_COLUMNS: Final = 4
@@ -49,7 +49,7 @@ class OtherMetricsTable:
             yield self._build_table_by_cell(properties, cells)
             if any(series.do_runs_vary for series in all_series):
                 estimators = [(series.title, series.leading) for series in all_series]
-                self._view.add_note(describe_estimators(estimators, self._words))
+                self._view.notes.add(describe_estimators(estimators, self._words))
         yield BLANK
         yield from self._view.take_notes()
 

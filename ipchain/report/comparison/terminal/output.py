@@ -9,19 +9,25 @@ from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.comparison.terminal.answers import format_findings
 from ipchain.report.comparison.terminal.checks import format_unmet_checks
-from ipchain.report.comparison.terminal.view import ComparisonView, format_title
+from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.comparison.wording import format_verdict_label
-from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText, TerminalColumn, TerminalTable
-from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
-from ipchain.report.folder import PAGE
+from ipchain.report.document.blocks import Block, HangingLine, StyledText, TerminalColumn, TerminalTable
+from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.verdict import translate_territorial_note
 from ipchain.report.summary import ASSUMED_LAW_NOTE
 from ipchain.report.terminal.checks import VERDICT_TONES
+from ipchain.report.terminal.common_lines import (
+    flatten_title,
+    format_command,
+    format_heading,
+    format_label,
+    format_reproduce_line,
+    format_verdict_line,
+)
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.translation import translate_text
 
 _english: Final = Section("terminal")
 
@@ -32,7 +38,6 @@ _EARLY_END_KEYS: Final = {
 }
 _FACT_TONES: Final[dict[str, Tone]] = {"assumed": "doubt"}
 _MAX_FACTS: Final = 10
-_LABEL_WIDTH: Final = len("Reproduce: ")
 
 
 def format_comparison(view: ComparisonView, path: str, *, verbose: int) -> Iterator[Block]:
@@ -46,7 +51,7 @@ def format_comparison(view: ComparisonView, path: str, *, verbose: int) -> Itera
 def _format_header(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
     summary = view.summary
     say = view.words.say
-    title = " ".join(translate_text(summary.title, view.words.language).split()) or summary.made_from.scenario
+    title = flatten_title(summary.title, view.words.language) or summary.made_from.scenario
     has_verdict = summary.verdict in {"does-not-hold", "not-tested"}
     verdict = f"{VERDICT_LABELS[summary.verdict]}: " if has_verdict else ""
     yield HangingLine("", (StyledText(verdict, VERDICT_TONES[summary.verdict]), StyledText(title, "strong")))
@@ -88,7 +93,7 @@ def _format_facts(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
     remark = ""
     if omitted_count := len(facts) - len(indices):
         remark = f" {view.words.say('comparison-view.more-facts', count=omitted_count)}"
-    yield format_title((view.words.say("comparison-view.facts"), StyledText(remark, "faint")))
+    yield format_heading(view.words.say("comparison-view.facts"), remark)
     rows = [
         (StyledText(view.words.said(fact.when), _FACT_TONES.get(fact.kind, "faint")), view.words.said(fact.text))
         for fact in map(facts.__getitem__, indices)
@@ -136,8 +141,7 @@ def format_verdict(view: ComparisonView, report: Path | None) -> Block:
     register = summary.answer.register if summary.answer else "whole"
     tone: Tone = VERDICT_TONES[summary.verdict] if register == "whole" else "bad"
     label = format_verdict_label(summary.verdict, register)
-    location = (" · ", StyledText(str(report / PAGE), "accent")) if report else ""
-    return build_labelled_line(f"  {label:<{_LABEL_WIDTH - 1}} ", tone, (_count_options(view), location))
+    return format_verdict_line(label, tone, _count_options(view), report)
 
 
 def _count_options(view: ComparisonView) -> str:
@@ -164,12 +168,9 @@ def _count_options(view: ComparisonView) -> str:
 
 def format_commands(view: ComparisonView, exit_code: int) -> Iterator[Block]:
     """Yield the commands that repeat the comparison, and its first failed run."""
-    yield Paragraph(
-        (StyledText("  Reproduce: ", "faint"), view.page_data.command, StyledText(f"  # exit {exit_code}", "faint"))
-    )
+    yield format_reproduce_line(view.page_data.command, exit_code)
     if view.page_data.broken and view.summary.made_from.transport == "simulated":
-        label = f"  {_english('failed-run'):<{_LABEL_WIDTH}}"
-        yield build_labelled_line(label, "faint", view.page_data.broken[0].command)
+        yield format_command(_english("failed-run"), view.page_data.broken[0].command)
 
 
 def format_register_warning(summary: ComparisonSummary, language: Language = ENGLISH) -> tuple[Block, ...]:
@@ -178,4 +179,4 @@ def format_register_warning(summary: ComparisonSummary, language: Language = ENG
     if answer.register == "whole":
         return ()
     text = f"{summary.made_from.scenario}: {answer.sentences[0].in_language(language)}"
-    return (HangingLine(StyledText(f"  {answer.register.upper():<{_LABEL_WIDTH}}", "bad"), text),)
+    return (HangingLine(format_label(answer.register.upper(), "bad"), text),)

@@ -1,7 +1,7 @@
 """What the parts of a comparison's terminal output share: its data, the arrangement of its cells, and its footnotes."""
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Final
 
 from ipchain.report.comparison.answer import find_register_states
@@ -10,21 +10,20 @@ from ipchain.report.comparison.option_grid import OptionGrid
 from ipchain.report.document.blocks import (
     Block,
     Content,
-    HangingLine,
     StackedLines,
     StyledText,
     TerminalColumn,
     TerminalTable,
 )
-from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, count_columns
+from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, count_columns
 from ipchain.report.document.terminal_text import extract_plain_text
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
+from ipchain.report.terminal.footnotes import Footnotes
 from ipchain.sentences.catalogue import Language
 
 GAP: Final = "-"
 _COUNTED_HEADING: Final = re.compile(r"(\D+) ([^\W\d]+ \d.*)")
-_MARK_WIDTH: Final = len("[1]")
 
 
 class ComparisonView:
@@ -44,39 +43,12 @@ class ComparisonView:
             for result in check.cells
             if check.needed and result.verdict == "does-not-hold" and result.broke
         }
-        self._marks: dict[str, str] = {}
-        self._footnote_count = 0
-        self._unprinted_notes: list[str] = []
+        self.notes = Footnotes()
 
-    def add_footnote(self, text: str) -> StyledText:
-        """Add a numbered footnote unless it exists. Return its mark, with a space before it."""
-        if not self._marks.get(text, "").startswith("["):
-            self._footnote_count += 1
-            self._marks[text] = f"[{self._footnote_count}]"
-            self._unprinted_notes.append(text)
-        return StyledText(f" {self._marks[text]}", "doubt")
-
-    def add_note(self, text: str, symbol: str = "") -> None:
-        """Add a note that explains a symbol, or without one concerns a whole table, unless it exists."""
-        if text not in self._marks:
-            self._marks[text] = symbol
-            self._unprinted_notes.append(text)
-
-    def take_notes(self) -> Iterator[Block]:
-        """Yield the notes that were added since the last call, and then a blank line."""
-        texts = sorted(dict.fromkeys(self._unprinted_notes), key=self._rank_note)
-        self._unprinted_notes = []
-        for text in texts:
-            mark = self._marks[text]
-            tone: Tone = "doubt" if mark.startswith(("[", "!")) else "faint"
-            yield HangingLine(StyledText(f"  {mark.center(_MARK_WIDTH)} " if mark else "  ", tone), text)
-        if texts:
-            yield BLANK
-
-    def _rank_note(self, text: str) -> tuple[bool, bool]:
-        """Put first the notes without a mark, and then the numbered ones."""
-        mark = self._marks[text]
-        return bool(mark), not mark.startswith("[")
+    def take_notes(self) -> list[Block]:
+        """Return the notes that were added since the last call, and then a blank line."""
+        blocks = list(self.notes.take())
+        return [*blocks, BLANK] if blocks else []
 
     def list_problems(self, cell: str) -> list[StyledText]:
         """List what a reader of any value of this cell must know: a failed ledger or expectation, missing runs."""
@@ -98,7 +70,7 @@ class ComparisonView:
         """Format the place of a cell that was not run, or has no value."""
         if cell is not None and self.cells[cell].runs:
             return StyledText(self.words.say("comparison-view.no-value"), "faint")
-        self.add_note(self.words.say("comparison-view.not-run"), GAP)
+        self.notes.add(self.words.say("comparison-view.not-run"), GAP)
         return StyledText(GAP, "faint")
 
     def build_grid(
@@ -117,9 +89,9 @@ class ComparisonView:
         marks_by_cell: dict[str, list[Content]] = {cell: [] for cell in lines_by_cell}
         for note, cells in cells_by_note.items():
             if len(cells) == len(lines_by_cell):
-                self.add_note(note)
+                self.notes.add(note)
                 continue
-            mark = self.add_footnote(note)
+            mark = self.notes.add_numbered(note)
             places = grid.place_mark(cells)
             for index in places.rows:
                 row_labels[index] = (row_labels[index], mark)
@@ -152,16 +124,6 @@ def _split_off_common_words(headings: Sequence[str]) -> tuple[str, list[str]]:
     return matches[0][1], [match[2] for match in matches]
 
 
-def format_title(text: Content) -> HangingLine:
-    """Format the heading of a part."""
-    return HangingLine("", StyledText(text, "strong"))
-
-
 def measure_width(content: Content) -> int:
     """Count the columns of one line."""
     return count_columns(extract_plain_text(content))
-
-
-def pad_left(text: str, width: int) -> str:
-    """Right-align a text in this many columns."""
-    return " " * (width - count_columns(text)) + text
