@@ -175,9 +175,16 @@ def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Qu
         said=as_sentence(clause),
         event=as_sentence(event) if event else None,
         changes_details=details is not None,
-        label=change_name.localize(),
+        label=_shorten_change_name(run, change_name).localize(),
         results=tuple(result.localize() for result in results),
     )
+
+
+def _shorten_change_name(run: RunFacts, change_name: Sentence) -> Sentence:
+    """Leave out which step a change concerns, if it can concern no other."""
+    if change_name.key == "without-receipt" and sum(bool(step.received_on) for step in run.scenario.written_steps) == 1:
+        return case_clause("rerun-without-receipt")
+    return change_name
 
 
 def _list_results(key: str, reply: QuestionReply, new_reply: QuestionReply | None) -> list[Sentence]:

@@ -129,6 +129,9 @@ class NoteSelector:
         # A note names acts that read alike only once, so they are compared by their names.
         self._act_names = {run.names.act(step) for step in steps}
         self._act_names |= {name_step(step, run.scenario, run.names) for step in steps}
+        # The table of rivals has the days of their receipt and of their entry.
+        rivals = (rival for reply in replies if reply.table for rival in reply.table.rivals if rival.entered_on)
+        self._rival_names_with_two_days = {run.names.act(run.steps[rival.step]) for rival in rivals}
 
     def is_relevant(self, remark: Sentence) -> bool:
         """Return whether a first screen shows this remark."""
@@ -145,6 +148,8 @@ class NoteSelector:
             return False
 
         acts = _list_names(remark, "step")
+        if "received-earlier" in keys and self._rival_names_with_two_days.issuperset(acts):
+            return False
         if keys & _ON_ONE_ACT:
             return self._is_about_asked_act(acts)
         if acts:

@@ -52,7 +52,7 @@ _VALUE_BY_VERDICT: Final[Mapping[str, tuple[str, str]]] = {
     "not-passed": ("no", "not-passed"),
     "not-created": ("no", "not-created"),
     "no-effect": ("no", ""),
-    "ended": ("no-longer", ""),
+    "ended": ("no", ""),  # not "no longer": it may never have bound third parties
     "never-protected": ("never", ""),
     "contested": ("contested", ""),
     "unknown": ("unknown", ""),
@@ -198,6 +198,8 @@ def list_owner_rows(run: RunFacts, reply: QuestionReply) -> Iterator[Jurisdictio
             if isinstance(owners, str):
                 value = case_clause(owners)
                 ground = _explain_open_title(run, right, office, owners)
+                if owners == "contested" and _do_ledgers_differ(run, right):
+                    details.insert(0, case_clause("no-ledger-prevails"))
             else:
                 value = describe_owners(run, owners, right, office)
                 ground = _explain_title(run, right, office, owners)
@@ -214,9 +216,13 @@ def list_owner_rows(run: RunFacts, reply: QuestionReply) -> Iterator[Jurisdictio
             )
 
 
+def _do_ledgers_differ(run: RunFacts, right: Right) -> bool:
+    return len(set(map(frozenset, window.find_owners_by_ledger(run, right.id).values()))) > 1
+
+
 def _describe_owners_of_record(run: RunFacts, right: Right, office: OfficeId, owners: Owners | str) -> Sentence:
     """Name the owners of record. If copies or ledgers disagree on them, none is named."""
-    if len(set(map(frozenset, window.find_owners_by_ledger(run, right.id).values()))) > 1:
+    if _do_ledgers_differ(run, right):
         return case_clause("ledgers-differ")
     assignments = list_assignment_effects(run, right, office)
     if owners == "contested" and any(run.step_flaws.get(row.act) == "ledgers-differ" for row in assignments):

@@ -51,9 +51,9 @@ class CaseFacts(Struct, frozen=True):
 
 
 def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence, Tone]]) -> CaseFacts:
-    """Collect the steps, except jumps of the calendar. A scenario with nothing but open or decided motions has none."""
-    steps = [step for step in run.scenario.steps if step.verb != "jump"]
-    if all(_is_among_ballots(run, step) for step in steps):
+    """Collect the steps, except jumps of the calendar and what the tables of ballots show."""
+    steps = [step for step in run.scenario.steps if step.verb != "jump" and not _is_among_ballots(run, step)]
+    if not steps:
         return CaseFacts(())
 
     questions = list_questions(run.scenario) if has_written_question(run.scenario) else ()
@@ -63,7 +63,8 @@ def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence,
     subject_steps = [step for related in related_steps for step in related] if all(related_steps) else []
     subject_ids = {step.id for step in subject_steps or steps}
     right_ids = dict.fromkeys(step.right.partition("/")[0] for step in subject_steps if step.right)
-    subject = join_with_and(map(run.names.right, right_ids)).localize() if right_ids else None
+    right_names = {name.localize(): name for name in map(run.names.right, right_ids)}  # several may read alike
+    subject = join_with_and(right_names.values()).localize() if right_names else None
 
     facts = []
     for step in sorted(steps, key=lambda step: _find_request_time(run, step)):

@@ -65,11 +65,11 @@ steps:
     extend: {right: nova, at_office: QP, to: [QX], route: direct}
   - id: earlier
     at: 10 s
-    label: Lumen assigns NOVA to Daintree
+    label: Lumen assigns NOVA to Daintree at Pacifica
     assign: {right: nova, at_office: QP, from: Lumen, to: Daintree}
   - id: later
     at: 10 s 50 ms
-    label: Lumen also assigns NOVA to Umbra
+    label: Lumen also assigns NOVA to Umbra, at Examplia
     assign: {right: nova, at_office: QX, from: Lumen, to: Umbra}
 
 expect:

@@ -58,7 +58,7 @@ faults:
   - id: rewrite
     at: 15 s                            # the copy is made now
     until: 40 s                         # and restored now
-    label: All offices roll the ledger back to an earlier copy
+    label: All offices save a copy of the ledger, to roll back to it later
     disk: {office: all, what: rolled-back}
 
   - id: standstill

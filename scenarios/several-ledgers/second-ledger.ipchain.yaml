@@ -57,14 +57,14 @@ steps:
     extend: {right: boreal-mark, at_office: EM, to: [RU]}
   - id: first-order
     at: 30 s
-    label: The court freezes the first mark
+    label: The court freezes the first mark, AURORA
     freeze: {right: aurora-mark, at_office: QP}
   - id: sale-at-once
     label: Aurora assigns it at EUIPO as soon as the order is on the court's ledger
     assign: {right: aurora-mark, at_office: EM, from: aurora, to: volga}
   - id: second-order
     at: 40 s
-    label: The court freezes the second mark
+    label: The court freezes the second mark, BOREAL
     freeze: {right: boreal-mark, at_office: QP}
   - id: sale-later
     at: 100 s

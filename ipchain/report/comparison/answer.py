@@ -48,7 +48,7 @@ from ipchain.report.comparison.wording import (
 )
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import INVARIANT_CHECK_KINDS
-from ipchain.scenario.sections.comparison import list_qualifying_shares
+from ipchain.scenario.sections.comparison import Compared, list_qualifying_shares
 from ipchain.scenario.sections.guarantee_words import (
     AGREE_AFTER_FAULTS,
     GUARANTEE_DESCRIPTIONS,
@@ -83,7 +83,7 @@ _SAFETY_GUARANTEES: Final = tuple(
 _UNNAMED_GUARANTEE: Final = ""
 _GUARANTEES_WORST_FIRST: Final = (*_SAFETY_GUARANTEES, _UNNAMED_GUARANTEE, *_LIVENESS_GUARANTEES)
 
-_LONG_OPENING_US: Final = SECOND // 2
+LONG_OPENING_US: Final = SECOND // 2
 _DELAYED_BY_OPENING: Final = frozenset(
     {"time_to_final", "time_to_everywhere", "time_to_reply", "availability", "throughput"}
 )
@@ -115,9 +115,11 @@ def build_comparison_answer(summary: ComparisonSummary) -> ComparisonAnswer:
     )
 
 
-def describe_measuring_conditions(summary: ComparisonSummary, words: Localizer) -> tuple[str, ...]:
-    """Describe what limited or distorted the runs: bottlenecks, refused or held-back load, and the like."""
-    return _AnswerWriter(summary, tuple(_find_violations(summary)), (), words).write_conditions()
+def describe_measuring_conditions(
+    summary: ComparisonSummary, printed_metrics: Sequence[Compared], words: Localizer
+) -> tuple[str, ...]:
+    """Describe what limited the runs or distorted these metrics: bottlenecks, held-back load, and the like."""
+    return _AnswerWriter(summary, tuple(_find_violations(summary)), (), words).write_conditions(printed_metrics)
 
 
 def find_register_states(summary: ComparisonSummary) -> Mapping[str, RegisterState]:
@@ -302,13 +304,13 @@ class _AnswerWriter:
         load_note = self._describe_different_loads() if self._reports_throughput() else ()
         return (*self._write_findings(), *load_note, *self._describe_limits())
 
-    def write_conditions(self) -> tuple[str, ...]:
+    def write_conditions(self, printed_metrics: Sequence[Compared]) -> tuple[str, ...]:
         """Write those headlines and caveats that concern the conditions of the runs."""
         return (
             *self._describe_limits(),
             *self._describe_suspended_expectations(),
             *self._describe_unmeasured_metrics(),
-            *self._describe_opening_election(),
+            *self._describe_opening_election({metric.metric for metric in printed_metrics}),
             *self._limits.describe_held_back_load(),
         )
 
@@ -451,13 +453,14 @@ class _AnswerWriter:
         if unmeasured_metrics and self._summary.runs:
             yield self._say("compared.unmeasured", figures=self._name_metrics(unmeasured_metrics))
 
-    def _describe_opening_election(self) -> Iterator[str]:
-        """Warn if requests waited for the first leader under some models, and a compared metric includes that wait."""
+    def _describe_opening_election(self, metric_names: Collection[str] = _DELAYED_BY_OPENING) -> Iterator[str]:
+        """Warn if requests waited for the first leader under some models, and one of these metrics includes that."""
         cells = self._summary.cells
         waits_us = {
-            cell.name: cell.opening_election_us for cell in cells if cell.opening_election_us >= _LONG_OPENING_US
+            cell.name: cell.opening_election_us for cell in cells if cell.opening_election_us >= LONG_OPENING_US
         }
-        metrics = [figure for figure in self._summary.figures if figure.metric in _DELAYED_BY_OPENING]
+        delayed_names = _DELAYED_BY_OPENING.intersection(metric_names)
+        metrics = [figure for figure in self._summary.figures if figure.metric in delayed_names]
         if waits_us and metrics and self._compares_models:
             yield self._say(
                 "compared.opening-election",

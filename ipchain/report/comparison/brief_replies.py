@@ -28,7 +28,7 @@ def build_brief_reply(reply: QuestionReply, answer: Sentence, scenario: Scenario
         return BriefReply(value=value, notes=tuple(assumptions)) if assumptions else None
 
     # Assumed facts have notes, and processing times are among the facts. So options with one rule share its ground.
-    stated_caveats = {"assumed"} if assumptions else set()
+    stated_caveats = {"inferred", "assumed"} if assumptions else {"inferred"}  # a citation says that it is inferred
     if any(office.recordal_time for office in scenario.offices):
         stated_caveats.add("date-assumed")
     table = replace(table, rows=tuple(_drop_caveats(row, stated_caveats) for row in table.rows))
@@ -90,7 +90,14 @@ def _list_notes(table: JurisdictionTable, words: Localizer) -> Iterator[str]:
             ground = words.say(
                 "compared.filtered", figure=ground, filters=words.say("comparison-view.separator").join(sources)
             )
-        if has_several_offices:
-            yield words.say("comparison-view.ground-at", office=row.office, ground=ground)
-        else:
-            yield words.say("comparison-view.ground", ground=ground)
+        # A cited ground for an owner is the ruling on an assignment, which the question does not name.
+        key = (
+            "comparison-view.assignment-effect"
+            if table.subject == "owner" and row.citation
+            else "comparison-view.ground"
+        )
+        yield (
+            words.say(f"{key}-at", office=row.office, ground=ground)
+            if has_several_offices
+            else words.say(key, ground=ground)
+        )

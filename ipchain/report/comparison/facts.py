@@ -8,7 +8,7 @@ from typing import Annotated, NamedTuple
 
 from msgspec import Meta, Struct
 
-from ipchain.names import Micros
+from ipchain.names import SECOND, Micros
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
@@ -42,6 +42,7 @@ class _Event(NamedTuple):
     start: _Moment | None
     end: _Moment | None = None
     rate: Fraction | None = None
+    has_random_arrivals: bool = False
 
 
 def collect_facts(cells: Mapping[str, Scenario]) -> tuple[ComparisonFact, ...]:
@@ -82,7 +83,8 @@ def _list_events(scenario: Scenario) -> Iterator[_Event]:
     for load in scenario.load:
         start = locate(load.from_us)
         rate = None if load.acts or load.changes else load.total_rate
-        yield _Event("load", _describe_load(load), start, start, locate(load.until_us), rate)
+        is_random = rate is not None and load.model == "poisson" and not load.clients
+        yield _Event("load", _describe_load(load), start, start, locate(load.until_us), rate, is_random)
 
     positions: dict[str | None, _Moment] = {}
     for step in scenario.written_steps:
@@ -134,6 +136,8 @@ def _describe_events(events: Sequence[_Event], cell_count: int, language: Langua
         text = _describe_rates(rates, words)
 
     remarks = []
+    if all(event.has_random_arrivals for event in events):
+        remarks.append(words.say("comparison-view.random-arrivals"))
     if len(events) < cell_count:
         remarks.append(words.say("comparison-view.in-options", count=len(events)))
     if len(rates) > 1 or len({(event.start, event.end) for event in events}) > 1:
@@ -156,7 +160,12 @@ def _format_times(events: Sequence[_Event], language: Language) -> str:
     if days := [moment for moment in moments if isinstance(moment, date)]:
         return _format_days(min(days), max(days), Localizer(language))
     times_us = sorted(moment for moment in moments if isinstance(moment, int))
-    return "-".join(dict.fromkeys(map(format_run_time, (*times_us[:1], *times_us[-1:]))))
+    return "-".join(dict.fromkeys(map(_format_exact_time, (*times_us[:1], *times_us[-1:]))))
+
+
+def _format_exact_time(time_us: Micros) -> str:
+    """Keep a fraction of a second, which may decide a race: `0:10.05`."""
+    return format_run_time(time_us) + f".{time_us % SECOND:06}".rstrip(".0")
 
 
 def _format_days(first: date, last: date, words: Localizer) -> str:

@@ -20,6 +20,7 @@ from ipchain.report.comparison.variants import VariantNamer, group_cells
 from ipchain.report.comparison.wording import (
     MIN_FACTOR,
     add_filters_to_name,
+    find_printed_stat,
     format_factor,
     format_localized_amount,
     name_busiest_office_metric,
@@ -100,7 +101,10 @@ def name_asked_metric(question: QuestionTold, words: Localizer) -> str:
     if "name" not in question.slots:
         return words.say("compared.value")
     name = name_asked_office_maximum(question, words)
-    name = name or name_metric(question.slots["name"], find_asked_statistic(question), words, question.deadline_us)
+    metric = Compared(
+        question.slots["name"], find_asked_statistic(question), at_office=question.slots.get("at_office", "")
+    )
+    name = name or name_metric(metric.metric, find_printed_stat(metric), words, question.deadline_us)
     return add_filters_to_name(name, question.slots["name"], question.slots.get("of", ""), "", words)
 
 

@@ -22,6 +22,7 @@ from ipchain.sentences.sentence import Count, Section, Sentence
 say: Final = Section("votes")
 
 OUTCOME_TONES: Final = {"adopted": "good", "rejected": "doubt", "lapsed": "doubt", "open": "doubt"}
+_MAX_USUAL_DENOMINATOR: Final = 10
 
 
 class _Requirement(NamedTuple):
@@ -84,6 +85,13 @@ def _list_requirements(vote: VoteCount, language: Language) -> Iterator[_Require
         yield _Requirement(is_met, observed, needed)
 
 
+def _format_quota(quota: Fraction) -> str:
+    """Format a quota as `2/3`, or as `51 %` where nobody would write the fraction."""
+    per_cent = 100 * quota
+    is_per_cent = per_cent.denominator == 1 and quota.denominator > _MAX_USUAL_DENOMINATOR
+    return f"{per_cent} %" if is_per_cent else str(quota)
+
+
 def _format_majority(chamber: ChamberVotes, language: Language, *, is_stacked: bool) -> Content:
     quota = Fraction(*chamber.quota)
     base = chamber.total if chamber.quota_of == "all" else chamber.yes + chamber.no
@@ -92,7 +100,9 @@ def _format_majority(chamber: ChamberVotes, language: Language, *, is_stacked: b
         return say("majority-needed", majority=majority).text(language)
 
     key = "more-than" if chamber.more_than else "share"
-    rule = say(f"{'unanimity' if quota == 1 else key}-of-{chamber.quota_of}", quota=str(quota), count=Count(base))
+    rule = say(
+        f"{'unanimity' if quota == 1 else key}-of-{chamber.quota_of}", quota=_format_quota(quota), count=Count(base)
+    )
     needed = say("needed", count=Count(chamber.needed))
     if is_stacked:
         return StackedLines([needed.text(language), StyledText(rule.text(language), "faint")])

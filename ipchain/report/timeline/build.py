@@ -260,7 +260,8 @@ def _make_row(
             outcome = say("after-latency", latency=round_duration(latency_us), outcome=outcome)
         clause = say("after-request", step=caption, day=format_date(requested_on), outcome=outcome)
     elif days := find_waiting_days(run, step.id):
-        if tone != "refused":  # the reason for a late refusal has the day
+        # The reason for a late refusal has the day, and a motion that lapsed was not decided.
+        if tone != "refused" and outcome_code != "lapsed":
             details.append(say("decided-on", day=format_date(days[1])))
         clause = say("late-step", step=caption, day=format_date(days[1]), outcome=outcome)
     elif latency_us > NOTABLE_LATENCY_US:

@@ -58,6 +58,10 @@ def find_outcome_detail(clause: Sentence, outcome: str) -> Sentence | None:
         return None
     if clause.key in _REASON_ARGUMENTS:
         return _get_clause(clause.arguments[_REASON_ARGUMENTS[clause.key]])
+    if clause.key == "line-answered":
+        return _get_clause(clause.arguments["reply"])
+    if clause.key == "asked-issued":
+        return Section(clause.section)("asked-owner", **clause.arguments)
     if clause.key == "line-status":
         return say("now-state", state=clause.arguments["state"])
 

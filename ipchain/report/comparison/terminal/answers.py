@@ -57,7 +57,7 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
             yield from main_table.format(asked_series[index])
         else:
             if question.kind in _DECIDED_BY_TIMING and len(summary.made_from.seeds) == 1 < len(summary.cells):
-                view.notes.add(words.say("comparison-view.one-seed"))
+                view.notes.add(words.say("compared.one-seed"))
             yield from _format_worded_answers(view, words.said(question.question), shorten_answers(question, words))
     if not summary.questions:
         if not main_series:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from ipchain.report.comparison.answer import describe_measuring_conditions
+from ipchain.report.comparison.answer import LONG_OPENING_US, describe_measuring_conditions
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
 from ipchain.report.comparison.page_curves import LATENCY_METRICS
 from ipchain.report.comparison.page_notes import LEADER_TIMEOUT, ColumnNote, NoteWriter
@@ -22,13 +22,14 @@ class Caveats:
 
     def __init__(self, view: ComparisonView, all_series: Sequence[Series]) -> None:
         self._view = view
+        self._metrics = [series.compared for series in all_series]
         columns = {series.compared: series.figure for series in all_series}
         if view.cells.keys() <= view.page_data.protocols.keys():
             columns[LEADER_TIMEOUT] = None
         notes = NoteWriter(view.page_data, view.summary, columns, view.words).list_notes()
         self._timeout_note = next((note for note in notes if note.concerns(LEADER_TIMEOUT)), None)
         self._notes = [note for note in notes if note is not self._timeout_note]
-        self._notes += self._note_offered_load()
+        self._notes += (*self._note_offered_load(), *self._note_opening_election())
 
     def mark(self, series: Series) -> Content:
         """Add the footnotes on a metric, except that on timeouts, and return their marks."""
@@ -84,9 +85,17 @@ class Caveats:
         """Yield what went wrong or limited the runs, unless a footnote has said it."""
         view = self._view
         general_notes = (note.text for note in self._notes if note.is_about_runs)
-        for text in (*general_notes, *describe_measuring_conditions(view.summary, view.words)):
+        for text in (*general_notes, *describe_measuring_conditions(view.summary, self._metrics, view.words)):
             view.notes.add(text, _WARNING)
         yield from view.take_notes()
+
+    def _note_opening_election(self) -> Iterator[ColumnNote]:
+        """Mark the downtime if requests waited for the first leader: a fault that begins by then seems harmless."""
+        view = self._view
+        if cells := [cell.name for cell in view.summary.cells if cell.opening_election_us >= LONG_OPENING_US]:
+            where = VariantNamer(view.summary, view.words).describe_cells_briefly(cells)
+            text = view.words.say("comparison-view.opening-not-downtime", where=where)
+            yield ColumnNote(text, lambda metric: metric.metric == "downtime")
 
     def _note_offered_load(self) -> Iterator[ColumnNote]:
         """Mark every metric if the loads differ, but only a throughput if the load is what the comparison varies."""
