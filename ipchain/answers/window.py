@@ -38,10 +38,14 @@ def describe_crossings(run: RunFacts) -> Iterator[Sentence]:
         yield answer_clause("crossed-more", count=omitted_count)
 
 
-def describe_single_ledger_outcome(run: RunFacts, crossing: CrossedEntry) -> Sentence:
-    """Say briefly, for the line of a crossed step, which news came late and how a single ledger would have ruled."""
+def describe_single_ledger_outcome(run: RunFacts, crossing: CrossedEntry, *, in_words: bool = False) -> Sentence:
+    """Say briefly which news a crossed step lacked, and how a single ledger would have ruled, by code or `in_words`."""
     expected = crossing.reference_outcome
-    outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=make_literal_clause(expected.reason))
+    if in_words:
+        reason = describe_refusal_reason(run, run.steps[crossing.reference], expected.reason)
+    else:
+        reason = make_literal_clause(expected.reason)
+    outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=reason)
     news = _describe_news(run, crossing.update_reference)
 
     key = "line-crossed" if crossing.outcome.status == "refused" else "line-crossed-contested"

@@ -107,7 +107,7 @@ def test_the_governance_line_states_the_rule_and_who_can_block(governance, expec
 
 def test_motions_are_counted_and_a_changed_constitution_is_marked():
     assert lines_of(IDLE.replace("3 s", "10 s") + MOTIONS)["governance"] == (
-        "at first a motion needs 3 of 4 votes; 2 offices can block; 1 of 2 motions adopted, 1 undecided"
+        "at first a motion needs 3 of 4 votes; at first 2 offices can block; 1 of 2 motions adopted, 1 undecided"
     )
 
 

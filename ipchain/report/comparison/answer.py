@@ -83,7 +83,7 @@ _SAFETY_GUARANTEES: Final = tuple(
 _UNNAMED_GUARANTEE: Final = ""
 _GUARANTEES_WORST_FIRST: Final = (*_SAFETY_GUARANTEES, _UNNAMED_GUARANTEE, *_LIVENESS_GUARANTEES)
 
-LONG_OPENING_US: Final = SECOND // 2
+_LONG_OPENING_US: Final = SECOND // 2
 _DELAYED_BY_OPENING: Final = frozenset(
     {"time_to_final", "time_to_everywhere", "time_to_reply", "availability", "throughput"}
 )
@@ -457,7 +457,7 @@ class _AnswerWriter:
         """Warn if requests waited for the first leader under some models, and one of these metrics includes that."""
         cells = self._summary.cells
         waits_us = {
-            cell.name: cell.opening_election_us for cell in cells if cell.opening_election_us >= LONG_OPENING_US
+            cell.name: cell.opening_election_us for cell in cells if cell.opening_election_us >= _LONG_OPENING_US
         }
         delayed_names = _DELAYED_BY_OPENING.intersection(metric_names)
         metrics = [figure for figure in self._summary.figures if figure.metric in delayed_names]

@@ -15,8 +15,13 @@ from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 
 
-def build_brief_reply(reply: QuestionReply, answer: Sentence, scenario: Scenario) -> BriefReply | None:
-    """Build the brief form of a reply whose wording is `answer`. None if it would add nothing to that."""
+def build_brief_reply(
+    reply: QuestionReply, answer: Sentence, scenario: Scenario, crossing: Sentence | None = None
+) -> BriefReply | None:
+    """Build the brief form of a reply whose wording is `answer`. None if it would add nothing to that.
+
+    `crossing` says which news from another ledger came too late for the step in question.
+    """
     is_assumed = find_unmarked_clause(reply.answer) is not None
     assumptions = [ground.localize() for ground in reply.grounds if ground.section == assumed_clause.name]
     if is_assumed and not assumptions:
@@ -25,7 +30,8 @@ def build_brief_reply(reply: QuestionReply, answer: Sentence, scenario: Scenario
     table = reply.table
     if table is None or not table.rows:
         value = (find_unmarked_clause(answer) or answer).localize()
-        return BriefReply(value=value, notes=tuple(assumptions)) if assumptions else None
+        notes = (crossing.localize(), *assumptions) if crossing else tuple(assumptions)
+        return BriefReply(value=value, notes=notes) if notes else None
 
     # Assumed facts have notes, and processing times are among the facts. So options with one rule share its ground.
     stated_caveats = {"inferred", "assumed"} if assumptions else {"inferred"}  # a citation says that it is inferred
@@ -91,13 +97,9 @@ def _list_notes(table: JurisdictionTable, words: Localizer) -> Iterator[str]:
                 "compared.filtered", figure=ground, filters=words.say("comparison-view.separator").join(sources)
             )
         # A cited ground for an owner is the ruling on an assignment, which the question does not name.
-        key = (
-            "comparison-view.assignment-effect"
-            if table.subject == "owner" and row.citation
-            else "comparison-view.ground"
-        )
-        yield (
-            words.say(f"{key}-at", office=row.office, ground=ground)
-            if has_several_offices
-            else words.say(key, ground=ground)
-        )
+        is_on_assignment = table.subject == "owner" and row.citation is not None
+        key = "comparison-view.assignment-effect" if is_on_assignment else "comparison-view.ground"
+        if has_several_offices:
+            yield words.say(f"{key}-at", office=row.office, ground=ground)
+        else:
+            yield words.say(key, ground=ground)

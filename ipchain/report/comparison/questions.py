@@ -14,6 +14,7 @@ from msgspec.structs import replace
 
 from ipchain.answers.on_run import UNREFUSED_SUFFIX
 from ipchain.answers.replies import localize_reply, reply_to
+from ipchain.answers.window import describe_single_ledger_outcome
 from ipchain.experiment.comparisons.finished_runs import Replied
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.brief_replies import build_brief_reply
@@ -49,6 +50,8 @@ def build_short_reply(run: RunFacts, question: Question) -> Replied:
     needs_no_explanation = reply.value == "yes" or question.kind == "always"
     record = localize_reply(question, reply)
     answer = question_clause(reply.value) if needs_no_explanation else reply.answer
+    crossed_entry = run.crossed_steps.get(question.step) if question.kind == "outcome" else None
+    crossing = describe_single_ledger_outcome(run, crossed_entry, in_words=True) if crossed_entry else None
     short_reply = Replied(
         kind=record.kind,
         slots=record.slots,
@@ -57,7 +60,7 @@ def build_short_reply(run: RunFacts, question: Question) -> Replied:
         answer=answer.localize(),
         is_lower_bound=reply.is_lower_bound,
         few_samples=reply.few_samples,
-        brief=build_brief_reply(reply, answer, run.scenario),
+        brief=build_brief_reply(reply, answer, run.scenario, crossing),
     )
     if reply.question.key.endswith(UNREFUSED_SUFFIX):  # runs with and without refusals answer the same question
         general = question_clause(reply.question.key.removesuffix(UNREFUSED_SUFFIX), **reply.question.arguments)

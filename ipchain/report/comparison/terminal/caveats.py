@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from ipchain.report.comparison.answer import LONG_OPENING_US, describe_measuring_conditions
+from ipchain.report.comparison.answer import describe_measuring_conditions
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
 from ipchain.report.comparison.page_curves import LATENCY_METRICS
 from ipchain.report.comparison.page_notes import LEADER_TIMEOUT, ColumnNote, NoteWriter
@@ -15,6 +15,8 @@ from ipchain.report.document.blocks import Block, Content
 from ipchain.scenario.sections.comparison import Compared
 
 _WARNING: Final = "!"
+_LONGEST_TO_MEAN_ELECTION: Final = 3
+"""A cell has only its mean wait for the first leader. A run with split votes waits several times as long."""
 
 
 class Caveats:
@@ -90,9 +92,14 @@ class Caveats:
         yield from view.take_notes()
 
     def _note_opening_election(self) -> Iterator[ColumnNote]:
-        """Mark the downtime if requests waited for the first leader: a fault that begins by then seems harmless."""
+        """Mark the downtime if a fault may have begun before there was a leader, because it then seems harmless."""
         view = self._view
-        if cells := [cell.name for cell in view.summary.cells if cell.opening_election_us >= LONG_OPENING_US]:
+        cells = []
+        for name, curves in view.page_data.curves.items():
+            wait_us = _LONGEST_TO_MEAN_ELECTION * view.cells[name].opening_election_us
+            if wait_us and any(fault.since_us < view.summary.warm_up.greatest_us + wait_us for fault in curves.faults):
+                cells.append(name)
+        if cells:
             where = VariantNamer(view.summary, view.words).describe_cells_briefly(cells)
             text = view.words.say("comparison-view.opening-not-downtime", where=where)
             yield ColumnNote(text, lambda metric: metric.metric == "downtime")
