@@ -69,6 +69,7 @@ ask: {legal_effect: licence}
 def test_a_motion_that_lapsed_has_no_day_of_decision():
     steps = """\
 governance: {voting_period: 3 months}
+faults: [{at: 1 s, for: 3 s, crash: JP}]  # a time in seconds makes the calendar jump
 steps:
   - {id: motion, at: 2027-06-01, propose: {at_office: DE, decision: suspend-office, office: GB}}
   - {at: 2027-06-15, vote: {proposal: motion, ballots: {DE: yes}}}
