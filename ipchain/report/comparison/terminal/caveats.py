@@ -15,6 +15,8 @@ from ipchain.report.document.blocks import Block, Content
 from ipchain.scenario.sections.comparison import Compared
 
 _WARNING: Final = "!"
+_LONGEST_TO_MEAN_ELECTION: Final = 3
+"""A cell has only its mean wait for the first leader. A run with split votes waits several times as long."""
 
 
 class Caveats:
@@ -22,13 +24,14 @@ class Caveats:
 
     def __init__(self, view: ComparisonView, all_series: Sequence[Series]) -> None:
         self._view = view
+        self._metrics = [series.compared for series in all_series]
         columns = {series.compared: series.figure for series in all_series}
         if view.cells.keys() <= view.page_data.protocols.keys():
             columns[LEADER_TIMEOUT] = None
         notes = NoteWriter(view.page_data, view.summary, columns, view.words).list_notes()
         self._timeout_note = next((note for note in notes if note.concerns(LEADER_TIMEOUT)), None)
         self._notes = [note for note in notes if note is not self._timeout_note]
-        self._notes += self._note_offered_load()
+        self._notes += (*self._note_offered_load(), *self._note_opening_election())
 
     def mark(self, series: Series) -> Content:
         """Add the footnotes on a metric, except that on timeouts, and return their marks."""
@@ -39,8 +42,8 @@ class Caveats:
         if cells := [cell for cell, value in series.values.items() if value.is_lower_bound]:
             explanation = describe_lower_bounds(view.summary, view.summary.figures, cells, view.words)
             if not any(explanation in text for text in texts):
-                view.add_note(view.words.say("comparison-view.lower-bound"), "\N{GREATER-THAN OR EQUAL TO}")
-        return tuple(map(view.add_footnote, texts))
+                view.notes.add(view.words.say("comparison-view.lower-bound"), "\N{GREATER-THAN OR EQUAL TO}")
+        return tuple(map(view.notes.add_numbered, texts))
 
     def is_set_by_timeouts(self, metric: Compared) -> bool:
         """Return whether the protocols have unequal leader timeouts, and these decide much of this metric.
@@ -68,7 +71,7 @@ class Caveats:
         """Add the footnote on unequal timeouts, and return its mark. For a grid, the note lists them."""
         view = self._view
         if view.grid.is_list:
-            return view.add_footnote(view.words.say("comparison-view.timeouts-differ"))
+            return view.notes.add_numbered(view.words.say("comparison-view.timeouts-differ"))
 
         describe_cells = VariantNamer(view.summary, view.words).describe_cells_briefly
         cells = [cell for cell in view.cells if view.page_data.protocols[cell].leader_timeout_us]
@@ -76,7 +79,7 @@ class Caveats:
             view.words.say("compared.amount-where", amount=self.format_timeout(group[0]), where=describe_cells(group))
             for group in group_cells(cells, self.format_timeout)
         )
-        return view.add_footnote(
+        return view.notes.add_numbered(
             view.words.say("comparison-view.timeouts-are", timeouts=view.words.join_list(timeouts))
         )
 
@@ -84,9 +87,22 @@ class Caveats:
         """Yield what went wrong or limited the runs, unless a footnote has said it."""
         view = self._view
         general_notes = (note.text for note in self._notes if note.is_about_runs)
-        for text in (*general_notes, *describe_measuring_conditions(view.summary, view.words)):
-            view.add_note(text, _WARNING)
-        return view.take_notes()
+        for text in (*general_notes, *describe_measuring_conditions(view.summary, self._metrics, view.words)):
+            view.notes.add(text, _WARNING)
+        yield from view.take_notes()
+
+    def _note_opening_election(self) -> Iterator[ColumnNote]:
+        """Mark the downtime if a fault may have begun before there was a leader, because it then seems harmless."""
+        view = self._view
+        cells = []
+        for name, curves in view.page_data.curves.items():
+            wait_us = _LONGEST_TO_MEAN_ELECTION * view.cells[name].opening_election_us
+            if wait_us and any(fault.since_us < view.summary.warm_up.greatest_us + wait_us for fault in curves.faults):
+                cells.append(name)
+        if cells:
+            where = VariantNamer(view.summary, view.words).describe_cells_briefly(cells)
+            text = view.words.say("comparison-view.opening-not-downtime", where=where)
+            yield ColumnNote(text, lambda metric: metric.metric == "downtime")
 
     def _note_offered_load(self) -> Iterator[ColumnNote]:
         """Mark every metric if the loads differ, but only a throughput if the load is what the comparison varies."""
