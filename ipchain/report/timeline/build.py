@@ -238,7 +238,8 @@ def _make_row(
     run: RunFacts, happening: TimelineEvent, added_steps: Sequence[Step], step_lines: StepLines, asked_step: str
 ) -> TimelineRow:
     if happening.kind != "step":
-        return structs.replace(happening.to_row(), is_essential=happening.kind in ("fork", "end"))
+        is_essential = happening.is_essential or happening.kind in ("fork", "end")
+        return structs.replace(happening.to_row(), is_essential=is_essential)
 
     step = run.steps[happening.subject]
     if isinstance(step.act, Jump):

@@ -87,6 +87,7 @@ class TimelineEvent:
     after_us: Micros | None = None
     detail: Sentence | None = None
     jumped_to: date | None = None
+    is_essential: bool = False
 
     def to_row(self) -> TimelineRow:
         """Write the sentence in every language."""
@@ -422,9 +423,11 @@ class TimelineRecorder:
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
         elif step := self._find_waiting_step(event, ledger):
-            self._pending.pop((DecisionScheduled, event.motion), None)  # a notice without a period does not wait
+            self._pending.pop((DecisionScheduled, ledger, event.motion), None)  # a notice may have no period
             clause = self.prefix_ledger_name(ledger, decisions.describe_end_of_wait(event, step, self.names))
-            self._note("membership", clause, "doubt" if event.obstacle else "done", event.motion)
+            tone: Tone = "doubt" if event.obstacle else "done"
+            is_notice = isinstance(step.act, Withdraw)
+            self._note_event(TimelineEvent(self._now, "membership", clause, tone, event.motion, is_essential=is_notice))
         elif event.obstacle:
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "doubt")
@@ -443,7 +446,8 @@ class TimelineRecorder:
     def _note_consequence(self, event: ConstitutionChanged | DecisionScheduled | MotionRecounted, ledger: str) -> None:
         """Note what a decision changes, how long it waits, or on which motion a leaver no longer counts."""
         leavers = event.leavers if isinstance(event, MotionRecounted) else ()
-        if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion, *leavers):
+        identity = event.motion or event.height  # a refounding has no name
+        if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, identity, *leavers):
             return
 
         step = self._steps.get(event.motion)
@@ -457,8 +461,10 @@ class TimelineRecorder:
             clause = decisions.describe_recount(event, step.decision, self.names)
         if clause is not None:
             clause = self.prefix_ledger_name(ledger, clause)
-            self._pending[type(event), event.motion, *leavers] = TimelineEvent(
-                self._now, "membership", clause, subject=event.motion
+            is_notice = isinstance(event, DecisionScheduled) and event.is_notice
+            is_essential = is_notice or isinstance(event, ConstitutionChanged)
+            self._pending[type(event), ledger, event.motion, *leavers] = TimelineEvent(
+                self._now, "membership", clause, subject=event.motion, is_essential=is_essential
             )
 
     def _note_new_epoch(self, entry: RoundEntered, ledger: str) -> None:
