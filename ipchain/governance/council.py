@@ -10,7 +10,9 @@ one block are therefore judged under the same rules, and an idle ledger does not
 other decisions have meanwhile made impossible is enacted without effect, and the reason is recorded.
 
 A motion with a later date of entry into force, and a member's notice, wait in a queue. They are enacted at the end of
-the first block that reaches their time. When an office leaves, the undecided motions are recounted without it.
+the first block that reaches their time, and `ipchain.office.state` defers that block's entries to the next one. A block
+that passes several deadlines settles them in the order of time. When an office leaves, the undecided motions are
+recounted without it.
 
 The root is a running digest over the entries and their results, so equal roots mean equal histories. Replicas can
 therefore share results through a cache (`memory`), as they do for rights.
@@ -45,6 +47,7 @@ from ipchain.governance.motions import (
     needs_named_changes,
 )
 from ipchain.governance.periods import NO_DATES, LedgerCalendar
+from ipchain.governance.tally import decide_outcome
 from ipchain.governance.voting_record import (
     GovernanceRuling,
     Poll,
@@ -229,6 +232,21 @@ class Council:
         """Return the poll of the motion with this name; None if there is none."""
         return self._polls.get(name)
 
+    def has_decision_due(self, at: Micros) -> bool:
+        """Return whether a decision applies from a time up to `at`, but has not been enacted.
+
+        On a ledger with dates, that includes a motion that the end of its vote adopts.
+        """
+        queue = self._state.scheduled_decisions
+        if queue and queue[0].due_at <= at:
+            return True
+
+        record = self._state.voting_record
+        if not record.has_named_changes or not record.calendar.has_dates(at):
+            return False
+        expired_polls = (poll for poll in record.polls if poll.status == "open" and poll.closes_at <= at)
+        return any(decide_outcome(poll.electorate, poll.choices) == "adopted" for poll in expired_polls)
+
     def execute_entry(
         self, height: Height, index: int, at: Micros, entry: Digest, office: OfficeId, act: GovernanceAct | None
     ) -> tuple[GovernanceRuling, tuple[CouncilEvent, ...]]:
@@ -320,20 +338,42 @@ def apply_entry(
 
 
 def apply_block_end(standing: GovernanceState, height: Height, at: Micros) -> Progress:
-    """Apply the end of a block to the state."""
+    """Apply the end of a block to the state: first each deadline that it has passed, then its own decisions."""
+    events: list[CouncilEvent] = []
+    if standing.voting_record.has_named_changes:
+        own_decisions = standing.pending_decisions
+        while (deadline := _find_next_deadline(standing)) is not None and deadline <= at:
+            standing, effects = _settle(replace(standing, pending_decisions=()), height, at, until=deadline)
+            standing = replace(standing, pending_decisions=own_decisions)
+            events += effects
+
+    standing, effects = _settle(standing, height, at, until=at)
+    return standing, (*events, *effects)
+
+
+def _find_next_deadline(standing: GovernanceState) -> Micros | None:
+    """Find the earliest time at which an undecided vote ends or a waiting decision is due. None if there is none."""
+    deadlines = [poll.closes_at for poll in standing.voting_record.polls if poll.status == "open"]
+    deadlines += [decision.due_at for decision in standing.scheduled_decisions[:1]]
+    return min(deadlines, default=None)
+
+
+def _settle(standing: GovernanceState, height: Height, at: Micros, until: Micros) -> Progress:
+    """In a block with the time `at`, close the votes and enact the decisions that are due by `until`."""
     before = standing.voting_record
     events: list[CouncilEvent] = []
-    if any(not poll.closed and at >= poll.closes_at for poll in before.polls):
-        record, closed_polls = close_due(before, at)
-        closures = [event for poll in closed_polls for event in _list_closures(before, poll, height, "time", at)]
+    if any(not poll.closed and until >= poll.closes_at for poll in before.polls):
+        record, closed_polls = close_due(before, at, until)
+        closures = [event for poll in closed_polls for event in _list_closures(before, poll, height, "time", until)]
         standing = _record_events(replace(standing, voting_record=record), closures)
         events += closures
 
-    standing = _release_due_decisions(standing, height, at)
+    standing = _release_due_decisions(standing, height, until)
     # A decision can remove a voter, and so decide a motion that removes another.
     has_lost_voters = False
     while True:
         standing, recounts = _remove_leavers(standing, height, at)
+        standing = _void_notices_of_leavers(standing, height)
         events += recounts
         has_lost_voters = has_lost_voters or bool(recounts)
 
@@ -342,7 +382,7 @@ def apply_block_end(standing: GovernanceState, height: Height, at: Micros) -> Pr
             standing, effects = _enact(replace(standing, pending_decisions=tuple(later_decisions)), decision)
         elif has_lost_voters and (decided := decide_oldest_certain(standing.voting_record, at)):
             record, poll = decided
-            effects = outcome = _list_closures(standing.voting_record, poll, height, "ballots", at)
+            effects = outcome = _list_closures(standing.voting_record, poll, height, "ballots", until)
             standing = _record_events(replace(standing, voting_record=record), outcome)
         else:
             return standing, tuple(events)
@@ -447,13 +487,28 @@ def _record_events(standing: GovernanceState, events: Iterable[_RootEvent]) -> G
 
 
 def _release_due_decisions(standing: GovernanceState, height: Height, at: Micros) -> GovernanceState:
-    """Put the scheduled decisions whose time has come before those that this block has adopted."""
+    """Put the scheduled decisions that are due by `at` before the other pending ones."""
     queue = standing.scheduled_decisions
     due = [Enacted(waiting.motion, waiting.content, height + ENACT_AFTER) for waiting in queue if waiting.due_at <= at]
     if not due:
         return standing
     return replace(
         standing, pending_decisions=(*due, *standing.pending_decisions), scheduled_decisions=queue[len(due) :]
+    )
+
+
+def _void_notices_of_leavers(standing: GovernanceState, height: Height) -> GovernanceState:
+    """End the notices of offices that have left otherwise, so that none removes an office that returns."""
+    members = standing.voting_record.constitution.members
+    queue = standing.scheduled_decisions
+    notices = [waiting for waiting in queue if waiting.is_notice and waiting.proposer not in members]
+    if not notices:
+        return standing
+    void = (Enacted(notice.motion, notice.content, height + ENACT_AFTER, "not-a-member") for notice in notices)
+    return replace(
+        standing,
+        pending_decisions=(*void, *standing.pending_decisions),
+        scheduled_decisions=tuple(waiting for waiting in queue if waiting not in notices),
     )
 
 

@@ -216,10 +216,11 @@ def close(record: VotingRecord, name: str, at: Micros) -> Transition:
     return _replace_poll(record, replace(poll, closed=True)), GovernanceRuling()
 
 
-def close_due(record: VotingRecord, at: Micros) -> tuple[VotingRecord, tuple[Poll, ...]]:
-    """Close every vote whose period is over. Return the new record and the polls just closed, oldest first."""
+def close_due(record: VotingRecord, at: Micros, until: Micros | None = None) -> tuple[VotingRecord, tuple[Poll, ...]]:
+    """Close every vote whose period is over, or was by `until`. Also return the polls just closed, oldest first."""
     record = _advance_clock(record, at)
-    due_names = [poll.motion.name for poll in record.polls if not poll.closed and at >= poll.closes_at]
+    until = at if until is None else until
+    due_names = [poll.motion.name for poll in record.polls if not poll.closed and until >= poll.closes_at]
     for name in due_names:
         record, _ = close(record, name, at)
     return record, tuple(poll for poll in record.polls if poll.motion.name in due_names)
@@ -239,7 +240,7 @@ def remove_leavers(record: VotingRecord, poll: Poll, at: Micros) -> tuple[Voting
     try:
         poll = replace(poll, electorate=reduce(Electorate.remove_member, leavers, poll.electorate))
     except GovernanceError:
-        poll = replace(poll, status="lapsed", decided_at=at, closed=True)
+        poll = replace(poll, status="lapsed", decided_at=min(at, poll.closes_at), closed=True)
     return _replace_poll(record, poll), poll, leavers
 
 
@@ -247,7 +248,7 @@ def decide_oldest_certain(record: VotingRecord, at: Micros) -> tuple[VotingRecor
     """Decide the oldest undecided poll that no ballot can change any more. Return None if there is none."""
     for poll in record.polls:
         if poll.status == "open" and (outcome := find_certain_outcome(poll.electorate, poll.choices)):
-            decided_poll = _record_outcome(poll, outcome, at)
+            decided_poll = _record_outcome(poll, outcome, min(at, poll.closes_at))
             return _replace_poll(record, decided_poll), decided_poll
     return None
 

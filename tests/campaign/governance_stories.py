@@ -212,10 +212,19 @@ class Consortium:
         elif kind in {"readmit-office", "expel-office"}:
             self.suspended.discard(motion["office"])
         if kind == "expel-office":
+            self._end_notice_of(turn, motion["office"])
             for poll in self.list_open_polls():
                 poll.remove_voter(motion["office"])
                 if not all(any(chamber.values()) for chamber in poll.chambers):
                     self._decide(turn, poll, "lapsed")
+
+    def _end_notice_of(self, turn, office):
+        """End the notice of an office that has left otherwise. ipchain records that like an entry into force."""
+        for waiting in list(self.queue):
+            _, name, motion = waiting
+            if name not in self.polls and motion["office"] == office:
+                self.queue.remove(waiting)
+                self.turns_in_force[name] = turn
 
     def _apply(self, motion):
         """Return the members and rules after a decision, or None if it is impossible."""

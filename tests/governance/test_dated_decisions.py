@@ -9,9 +9,11 @@ import pytest
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.governance.council import Council
 from ipchain.governance.motions import AdmitOffice, AdmitWithVotes, AmendRule, ChangeRules
 from ipchain.report.data.governance import gather_governance
 from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.report.timeline.condense import condense_timeline
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import apply_older_law, parse
 from ipchain.trace import DecisionEnacted, EntryExecuted
@@ -214,3 +216,66 @@ expect: [{{at_end: {{members: [EM, GB, JP]}}}}]
 
     assert list_broken(result) == []
     assert 31_000_000 < find_enactments(result)["leave"] < 50_000_000
+
+
+# ---- the first block of a day -------------------------------------------------------------------
+
+AT_MIDNIGHT = """offices: [EM, GB, JP, US, KR]
+parties: [Acme]
+governance: {rule: majority, quota_of: cast, veto: [JP], voting_period: 1 month, notice_period: 1 month}
+steps:
+  - id: abolish
+    at: 2027-02-28
+    propose: {at_office: EM, decision: change-rules, becomes: {veto: none}, in_force_from: 2027-03-29}
+  - {at: 2027-03-01, vote: {proposal: abolish, ballots: {BALLOTS}}}
+  - {id: leave, at: 2027-03-01, withdraw: {office: US}}
+  - {id: after, at: 2027-03-29 00:00, propose: {at_office: GB, decision: suspend-office, office: KR}}
+  - vote: {proposal: after, ballots: {JP: no, EM: yes}}
+  - {id: ballot, at: 2027-04-02 00:00, vote: {proposal: after, ballots: {US: no}}}
+  - {id: filing, at: 2027-04-02 00:00, register: {at_office: US, kind: trademark, holder: Acme, right: ZED}}
+  - {at: 2027-04-03, vote: {proposal: after, ballots: {GB: yes, KR: yes}}}
+expect: [{decision: {proposal: after, is: adopted}}]
+"""
+EARLY_BALLOTS = "EM: yes, GB: yes, JP: yes"
+
+
+def run_at_midnight(ballots=EARLY_BALLOTS, protocol="raft", seed=1):
+    text = AT_MIDNIGHT.replace("BALLOTS", ballots) + f"consensus: {protocol}\nseed: {seed}"
+    return run(read(text), keep_messages=False)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("ballots", "protocol"), [(EARLY_BALLOTS, "raft"), ("EM: yes", "pbft")], ids=["waiting", "adopted-at-midnight"]
+)
+def test_what_enters_into_force_at_midnight_governs_the_first_entries_of_the_day(ballots, protocol):
+    result = run_at_midnight(ballots, protocol)
+
+    reasons = {event.verb: event.reason for _, event in result.trace.only(EntryExecuted) if event.signer == "US"}
+    assert list_broken(result) == []
+    assert (reasons["vote"], reasons["register"]) == ("not-a-member", "office-suspended")
+
+
+@pytest.mark.slow
+def test_a_motion_that_is_opened_under_the_outdated_rule_breaks_the_invariant(monkeypatch):
+    monkeypatch.setattr(Council, "has_decision_due", lambda _council, _at: False)
+
+    assert "only-named-changes" in list_broken(run_at_midnight())
+
+
+@pytest.mark.slow
+def test_an_office_that_has_left_does_not_wake_the_ledger_for_its_motion():
+    text = DATED.replace("at_office: EM, decision: change-rules", "at_office: US, decision: change-rules")
+    result = run(read(text.replace("2 months", "2 days").split("  - {id: before")[0]), keep_messages=False)
+
+    closings = (event for _, event in result.trace.only(EntryExecuted) if event.verb == "close")
+    assert {event.signer for event in closings if event.right == "abolish"} == {"EM"}
+
+
+@pytest.mark.slow
+def test_a_shortened_timeline_keeps_every_withdrawal_and_change_of_rules():
+    result = run(read(DATED + "calendar: 2027-01-01"), keep_messages=False)
+
+    timeline = condense_timeline(summarise(result, collect_run_inputs(result, b""), None).timeline, 1)
+
+    assert [row.subject for row in timeline.rows if row.kind == "membership"] == ["leave", "abolish", "leave"]

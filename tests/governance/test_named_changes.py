@@ -337,3 +337,34 @@ def test_of_the_last_two_members_that_give_notice_the_second_stays():
     events = new_ledger(Constitution((A, B))).block((A, Notice("a")), (B, Notice("b")))
 
     assert enacted(events) == [("a", ""), ("b", "amendment-impossible")]
+
+
+def test_a_notice_ends_with_the_membership_and_does_not_remove_an_office_that_has_returned():
+    ledger = new_ledger(notice_us=60 * SECOND)
+    ledger.block((D, Notice("leave")))
+
+    assert enacted(ledger.adopt(Motion("expel", ExpelOffice(D)))) == [("expel", ""), ("leave", "not-a-member")]
+    ledger.adopt(Motion("return", AdmitWithVotes(D, ())))
+    assert enacted(ledger.block(after=100)) == []
+    assert kinds(ledger.block((D, Notice("again")))) == ["Scheduled"]
+
+
+# ---- a block that comes late --------------------------------------------------------------------
+
+
+def test_an_office_that_left_before_a_vote_ended_does_not_count_however_late_the_next_block_is():
+    ledger = new_ledger(quota_of="cast", period_us=100 * SECOND, notice_us=50 * SECOND)
+    ledger.block((D, Notice("leave")), (A, Motion("m", Upgrade("2"))), *ballots("m", D))
+
+    ledger.block(after=200)
+
+    assert ledger.council.get_poll("m").status == "lapsed"
+
+
+@pytest.mark.parametrize(("day", "order"), [(1, ["by-time", "queued"]), (12, ["queued", "by-time"])])
+def test_a_late_block_applies_votes_that_ended_and_waiting_decisions_in_the_order_of_their_days(day, order):
+    ledger = new_ledger(calendar=CALENDAR, quota_of="cast", period_us=3 * DAY)
+    ledger.adopt(dated("queued", AmendRule("", period_us=9), 9))
+    ledger.adopt(dated("by-time", AmendRule("", period_us=5), day), A)
+
+    assert [motion for motion, _ in enacted(ledger.block(after=20 * DAY_S))] == order

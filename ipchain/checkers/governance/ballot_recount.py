@@ -164,20 +164,36 @@ class BallotRecount:
         return None
 
     def end_block(self, height: Height, at: Micros) -> None:
-        """End the block: close expired votes, enact what is due, and recount the motions that lose a voter."""
+        """End the block: settle each deadline that it has passed in the order of time, and then its own decisions."""
+        own_decisions = self._adopted
+        self._adopted = []
+        while self._has_named_changes and (deadlines := self._list_deadlines_until(at)):
+            self._settle(height, at, min(deadlines))
+        self._adopted = own_decisions
+        self._settle(height, at, at)
+        self._has_named_changes = NAMED_CHANGES.is_in_version(self._next_law)
+
+    def _list_deadlines_until(self, at: Micros) -> list[Micros]:
+        deadlines = [self._motions[name].closes_at_us for name in self._undecided]
+        deadlines += [due_at for due_at, _, _ in self._scheduled[:1]]
+        return [deadline for deadline in deadlines if deadline <= at]
+
+    def _settle(self, height: Height, at: Micros, until: Micros) -> None:
+        """Close the votes and enact the decisions that are due by `until`. Recount the motions that lose a voter."""
         for name in list(self._undecided):
-            self._close_if_expired(name, height, at)
+            self._close_if_expired(name, height, until)
         if self._scheduled:
-            due_count = bisect_right(self._scheduled, at, key=itemgetter(0))
+            due_count = bisect_right(self._scheduled, until, key=itemgetter(0))
             self._adopted[:0] = [(name, content) for _, name, content in self._scheduled[:due_count]]
             del self._scheduled[:due_count]
 
         has_recounted = self._remove_leavers(height, at)
-        while self._adopted or (has_recounted and self._decide_oldest_certain(height, at)):
+        self._void_notices(height)
+        while self._adopted or (has_recounted and self._decide_oldest_certain(height, at, until)):
             if self._adopted:
                 self._enact(*self._adopted.pop(0), height)
                 has_recounted |= self._remove_leavers(height, at)
-        self._has_named_changes = NAMED_CHANGES.is_in_version(self._next_law)
+                self._void_notices(height)
 
     # ---- entries ---------------------------------------------------------------------------------
 
@@ -279,21 +295,31 @@ class BallotRecount:
                 self._decide(name, "lapsed", height, at, "ballots")
         return has_leavers
 
-    def _decide_oldest_certain(self, height: Height, at: Micros) -> bool:
+    def _void_notices(self, height: Height) -> None:
+        """End the waiting notices of offices that are no longer members."""
+        for waiting in list(self._scheduled):
+            _, name, content = waiting
+            kind, office = _get_kind_and_subject(content)
+            if name not in self._motions and office not in self._constitution.members:
+                self._scheduled.remove(waiting)
+                self._expect_event(height, "DecisionEnacted", height + NEXT_BLOCK, name, kind, office, "not-a-member")
+
+    def _decide_oldest_certain(self, height: Height, at: Micros, until: Micros) -> bool:
         """Decide the oldest motion that no further ballot can change. Return whether there was one."""
         for name in self._undecided:
             motion = self._motions[name]
             if certain_result := find_certain_result(motion.electorate, motion.ballots):
-                self._decide(name, certain_result, height, at, "ballots")
+                self._decide(name, certain_result, height, at, "ballots", until)
                 return True
         return False
 
-    def _decide(self, name: str, outcome: str, height: Height, at: Micros, ended_by: str) -> None:
+    def _decide(self, name: str, outcome: str, height: Height, at: Micros, ended_by: str, until: Micros = 0) -> None:
+        """Decide a motion. `until` is the deadline that the block is settling, if that is earlier than `at`."""
         motion = self._motions[name]
         motion.result = outcome
         del self._undecided[name]
         decided_at = min(at, motion.closes_at_us)
-        must_wait = outcome == "adopted" and at < motion.in_force_at_us
+        must_wait = outcome == "adopted" and (until or at) < motion.in_force_at_us
         self._expect_event(
             height,
             "MotionDecided",

@@ -2,7 +2,8 @@
 
 - Each change is named by a decision, notice or refounding that takes effect with it.
 - Each named value is then in force, unless an obstacle is recorded.
-- A decision with a date, and a notice, take effect with the first block that reaches their time.
+- A decision with a date, and a notice, take effect with the first block that reaches their time. That block
+  accepts no motion, ballot or notice. A notice ends early only if its office has left otherwise.
 
 The traced constitutions are compared with the written steps, not with the entries, so a wrong entry is found too.
 Not checked here: whether a motion was rightly adopted (`ballot_recount`).
@@ -24,7 +25,7 @@ from ipchain.checkers.governance.named_values import (
 )
 from ipchain.checkers.verdict import CheckTally, Handlers, observation_sentence
 from ipchain.governance.constitution import Constitution, LeadOffice, RotatingChair
-from ipchain.governance.motions import VERB_OF, VERBS, Notice
+from ipchain.governance.motions import VERB_OF, VERBS, CloseVote, Notice
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.endorsements import REFOUND
@@ -35,7 +36,7 @@ from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.completing.guarantees import ONLY_NAMED_CHANGES
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.sections.steps import Propose, Refound
+from ipchain.scenario.sections.steps import Propose, Refound, Withdraw
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     BlockCommitted,
@@ -96,6 +97,8 @@ class NamedChangesGuarantee:
         self._dated_decisions: set[str] = set()
         self._due_times: dict[str, Micros] = {}
         """The ledger time of each adopted motion with a date, and of each notice, that is not in force yet."""
+        self._overdue_steps: list[str] = []
+        """Those of them that were due when the newest block began."""
 
         self.handlers: Handlers = {
             BlockCommitted: self._on_block,
@@ -132,6 +135,7 @@ class NamedChangesGuarantee:
             self.tally.untested_reason = observation_sentence("decisions.unseen", height=self._height + 1)
         self._height = block.height
         self._time.note_block(block)
+        self._overdue_steps = [step for step, due_at in self._due_times.items() if due_at <= self._time.now]
         self._is_enforced = NAMED_CHANGES.is_in_version(self._next_law)
 
     def _end_block(self, now: Micros) -> None:
@@ -150,6 +154,10 @@ class NamedChangesGuarantee:
         self._time.note_entry(entry)
         if entry.outcome not in EFFECTIVE_OUTCOMES:
             return
+
+        if self._overdue_steps and self._is_checking and entry.verb not in {VERB_OF[CloseVote], REFOUND}:
+            facts = {"step": self._overdue_steps[0], "height": self._height, "entry": entry.reference}
+            self.tally.record_violation(now, "named-changes.outdated", (entry.office,), ((now, entry),), **facts)
 
         act = self._acts.get(entry.reference)
         if entry.verb == VERB_OF[Notice]:
@@ -171,7 +179,10 @@ class NamedChangesGuarantee:
             return
         self._check_cause(self._values)
 
-        if self._time.now < self._due_times.pop(decision.motion, 0) and self._is_checking:
+        is_early = self._time.now < self._due_times.pop(decision.motion, 0)
+        has_left = Item("member", "", decision.concerns) not in self._values
+        is_void_notice = has_left and isinstance(self._acts.get(decision.motion), Withdraw)
+        if is_early and not is_void_notice and self._is_checking:
             facts = {"at": now, "office": decision.office, "step": decision.motion}
             self.tally.record_violation(now, "named-changes.early", (decision.office,), ((now, decision),), **facts)
         if decision.kind == "upgrade" and not decision.obstacle:
