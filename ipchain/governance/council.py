@@ -232,13 +232,17 @@ class Council:
         """Return the poll of the motion with this name; None if there is none."""
         return self._polls.get(name)
 
+    def has_scheduled_decision_due(self, at: Micros) -> bool:
+        """Return whether the time of a waiting motion or notice has come."""
+        queue = self._state.scheduled_decisions
+        return bool(queue) and queue[0].due_at <= at
+
     def has_decision_due(self, at: Micros) -> bool:
         """Return whether a decision applies from a time up to `at`, but has not been enacted.
 
         On a ledger with dates, that includes a motion that the end of its vote adopts.
         """
-        queue = self._state.scheduled_decisions
-        if queue and queue[0].due_at <= at:
+        if self.has_scheduled_decision_due(at):
             return True
 
         record = self._state.voting_record

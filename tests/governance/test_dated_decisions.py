@@ -279,3 +279,14 @@ def test_a_shortened_timeline_keeps_every_withdrawal_and_change_of_rules():
     timeline = condense_timeline(summarise(result, collect_run_inputs(result, b""), None).timeline, 1)
 
     assert [row.subject for row in timeline.rows if row.kind == "membership"] == ["leave", "abolish", "leave"]
+
+
+@pytest.mark.slow
+def test_a_notice_that_ended_during_an_outage_takes_effect_on_the_refounded_ledger():
+    text = f"""{FOUR}duration: 60 s
+governance: {{notice_period: 10 s, emergency: {{signers: [EM, GB], after: 20 s}}}}
+steps: [{{at: 1 s, withdraw: {{office: GB}}}}, {{at: 40 s, refound: {{at_office: EM, members: [EM, GB]}}}}]
+faults: [{{at: 5 s, crash: [JP, US]}}]
+expect: [{{at_end: {{members: [EM]}}}}]
+"""
+    assert list_broken(run(read(text), keep_messages=False)) == []

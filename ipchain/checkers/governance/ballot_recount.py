@@ -94,8 +94,8 @@ class BallotRecount:
     """Derives the consortium's decisions from the entries of a ledger, in their order."""
 
     __slots__ = (
-        "_adopted", "_calendar", "_constitution", "_has_named_changes", "_motions", "_next_law", "_scheduled",
-        "_undecided", "expected_events", "suspensions",
+        "_adopted", "_calendar", "_constitution", "_has_named_changes", "_motions", "_next_law",
+        "_refounding_height", "_scheduled", "_undecided", "expected_events", "suspensions",
     )  # fmt: skip
 
     def __init__(self, constitution: Constitution, law: str = "", calendar: LedgerCalendar = NO_DATES) -> None:
@@ -103,6 +103,7 @@ class BallotRecount:
         self._calendar = calendar
         self._has_named_changes = NAMED_CHANGES.is_in_version(law)
         self._next_law = law
+        self._refounding_height: Height | None = None
         self._scheduled: list[tuple[Micros, str, Content]] = []
         """The decisions and notices that wait, by the time at which they are due."""
         self._motions: dict[str, OpenMotion] = {}
@@ -134,6 +135,7 @@ class BallotRecount:
         if event.verb == REFOUND and event.outcome == "final":  # `refounded-by-clause` judges whether it was allowed
             refounding = decode(decode_transaction(event.body).payload, Refounding)
             self._refound(refounding.members, event.height + NEXT_BLOCK)
+            self._refounding_height = event.height
 
         act = _try_decode_act(event.body)
         was_accepted = event.outcome in EFFECTIVE_OUTCOMES
@@ -165,6 +167,8 @@ class BallotRecount:
 
     def end_block(self, height: Height, at: Micros) -> None:
         """End the block: settle each deadline that it has passed in the order of time, and then its own decisions."""
+        if height == self._refounding_height and self._scheduled and self._scheduled[0][0] <= at:
+            return  # the first block of the refounded ledger does that
         own_decisions = self._adopted
         self._adopted = []
         while self._has_named_changes and (deadlines := self._list_deadlines_until(at)):

@@ -140,6 +140,8 @@ class NamedChangesGuarantee:
 
     def _end_block(self, now: Micros) -> None:
         self._check_cause(self._values)
+        if (self._height + 1, _REFOUNDING) in self._values_after:
+            return  # what is due waits for the first block of the refounded ledger
         for step, due_at in self._due_times.items():
             if due_at <= self._time.now and self._is_checking:
                 self.tally.record_violation(now, "named-changes.late", (), (), step=step, height=self._height)
