@@ -145,6 +145,29 @@ def test_a_minimum_period_replaces_the_warning_about_a_shortened_one():
     assert list_codes(FOUR + steps + "governance: {min_voting_period: 31 s}") == ["W612"]
 
 
+@pytest.mark.parametrize(("day", "codes"), [("2027-04-01", []), ("2027-05-01", ["W655"])])
+def test_a_period_is_shortened_only_if_it_ends_earlier_on_the_calendar(day, codes):
+    motion = "{at_office: EM, decision: expel-office, office: US, voting_period: 30 days}"
+    steps = f"steps: [{{at: {day}, propose: {motion}}}]"
+
+    assert list_codes(FOUR + "governance: {voting_period: 1 month}\n" + steps) == codes
+
+
+def test_an_admission_gets_no_warning_if_a_later_motion_gives_the_votes():
+    weigh = "{id: weigh, propose: {at_office: EM, decision: change-weight, office: US, weight: 2}}"
+    admit_vote, weigh_vote = (f"{{vote: {{proposal: {name}, ballots: {{EM: yes}}}}}}" for name in ("admit", "weigh"))
+    steps = f"steps: [{ADMIT}, {admit_vote}, {weigh}, {weigh_vote}]"
+
+    assert list_codes(FOUR + THREE_FOUNDERS + "governance: {model: weighted, weights: {EM: 2, GB: 1}}\n" + steps) == []
+
+
+def test_the_warning_on_voting_power_finds_its_motion_among_others_on_one_line():
+    weigh = "{propose: {at_office: EM, decision: change-weight, office: US, weight: 2}}"
+    text = "consensus: {protocol: tendermint, voting_power: weights}\ngovernance: {model: weighted, weights: {EM: 1}}\n"
+
+    assert "W675" in list_codes(FOUR + text + f"steps: [{weigh}, {AMEND}]")
+
+
 # ---- running ------------------------------------------------------------------------------------
 
 

@@ -1,15 +1,18 @@
 """Warnings about decisions that do more or less than they seem to: short votes, members without a say, undone rules."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import cast
 
 from ipchain.governance.constitution import Constitution, DecisionKind, get_chamber_weights
 from ipchain.governance.council import Amended
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import AdmitOffice, AdmitWithVotes, ChangeRules
+from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.governance.voting_record import Poll
+from ipchain.names import OfficeId
 from ipchain.rights.clauses import EDITION_2027_05, NAMED_CHANGES
+from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.describing.vote_forecast import VoteForecast
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_voting_period, join_with_and
@@ -21,18 +24,21 @@ from ipchain.scenario.sections.steps.ids import assign_ids
 
 def advise_on_decisions(top: ParsedMapping, scenario: Scenario, forecast: VoteForecast, report: ProblemReport) -> None:
     """Warn about the motions that the file's ballots open or adopt. The file must be valid."""
-    motion_blocks = dict(_iter_motion_blocks(top, scenario))
+    motion_blocks = dict(iter_motion_blocks(top, scenario))
     contents = {step.id: step.decision for step in scenario.steps}
     if NAMED_CHANGES.is_in_version(scenario.law):
+        calendar = LedgerCalendar.of(scenario.clock, find_voting_days(scenario))
         for poll in forecast.polls:
-            _warn_of_shortened_period(poll, motion_blocks, report)
+            if _is_shortened(poll, calendar):
+                _warn_of_shortened_period(poll, motion_blocks, report)
 
-    for amendment in forecast.amendments:
+    for index, amendment in enumerate(forecast.amendments):
         content = contents.get(amendment.motion)
         if isinstance(content, ChangeRules):
             _warn_of_undone_values(amendment, content, motion_blocks[amendment.motion], report)
         elif isinstance(content, AdmitOffice) and not isinstance(content, AdmitWithVotes):
-            _warn_of_member_without_votes(amendment, content, motion_blocks[amendment.motion], scenario, report)
+            chambers = _list_chambers_without_votes(content.office, forecast.amendments[index:])
+            _warn_of_member_without_votes(content.office, chambers, motion_blocks[amendment.motion], scenario, report)
 
 
 def warn_of_vetoes_of_candidates(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
@@ -45,7 +51,7 @@ def warn_of_vetoes_of_candidates(top: ParsedMapping, scenario: Scenario, report:
             report.add("W656", leaf.position, message, "", "Give it the veto by a motion 'change-rules' afterwards.")
 
 
-def _iter_motion_blocks(top: ParsedMapping, scenario: Scenario) -> Iterator[tuple[str, ParsedMapping]]:
+def iter_motion_blocks(top: ParsedMapping, scenario: Scenario) -> Iterator[tuple[str, ParsedMapping]]:
     """Yield the id of each step that proposes a motion, with the keys under `propose`."""
     blocks_by_id = dict(assign_ids(top.blocks("steps"), "step"))
     for step in scenario.steps:
@@ -54,11 +60,16 @@ def _iter_motion_blocks(top: ParsedMapping, scenario: Scenario) -> Iterator[tupl
             yield step.id, step_block.get_mapping("propose") or step_block
 
 
-def _warn_of_shortened_period(poll: Poll, motion_blocks: Mapping[str, ParsedMapping], report: ProblemReport) -> None:
-    """Warn if a proposer sets a shorter period than the rule's, and no minimum says that it may."""
+def _is_shortened(poll: Poll, calendar: LedgerCalendar) -> bool:
+    """Return whether the proposer's period ends before the rule's, and no minimum says that it may."""
     rule = poll.electorate.rule
-    if rule.min_period_us or not 0 < poll.motion.open_for_us < rule.period_us:
-        return
+    if rule.min_period_us or not poll.motion.open_for_us:
+        return False
+    return poll.closes_at < calendar.find_period_end(poll.opened_at, rule.period_us)
+
+
+def _warn_of_shortened_period(poll: Poll, motion_blocks: Mapping[str, ParsedMapping], report: ProblemReport) -> None:
+    rule = poll.electorate.rule
     own_period = format_voting_period(poll.motion.open_for_us)
     message = f"{poll.proposer} shortens the voting period from {format_voting_period(rule.period_us)} to {own_period}"
     advice = (
@@ -67,13 +78,19 @@ def _warn_of_shortened_period(poll: Poll, motion_blocks: Mapping[str, ParsedMapp
     report.add("W655", motion_blocks[poll.motion.name].locate_key("open_for"), message, "", advice)
 
 
+def _list_chambers_without_votes(office: OfficeId, amendments: Sequence[Amended]) -> list[str]:
+    """List the chambers in which none of these amendments, beginning with its admission, gives the office votes."""
+    model = amendments[0].after.model
+    if isinstance(model, PluginRule):  # a plugin gives an unlisted member the weight 1
+        return []
+    versions = [get_chamber_weights(amendment.after.model) for amendment in amendments]
+    return [name for name in versions[0] if not any(office in dict(chambers.get(name, ())) for chambers in versions)]
+
+
 def _warn_of_member_without_votes(
-    amendment: Amended, admission: AdmitOffice, block: ParsedMapping, scenario: Scenario, report: ProblemReport
+    office: OfficeId, empty_chambers: Sequence[str], block: ParsedMapping, scenario: Scenario, report: ProblemReport
 ) -> None:
-    model = amendment.after.model
-    office = admission.office
-    empty_chambers = [name for name, weights in get_chamber_weights(model).items() if office not in dict(weights)]
-    if not empty_chambers or isinstance(model, PluginRule):  # a plugin gives an unlisted member the weight 1
+    if not empty_chambers:
         return
     message = f"{office} is admitted without votes in {join_with_and([repr(name) for name in empty_chambers])}"
     advice = "State its votes beside those of the members, or give it some by a motion 'change-weight'."
