@@ -346,20 +346,22 @@ def apply_block_end(standing: GovernanceState, height: Height, at: Micros) -> Pr
     events: list[CouncilEvent] = []
     if standing.voting_record.has_named_changes:
         own_decisions = standing.pending_decisions
-        while (deadline := _find_next_deadline(standing)) is not None and deadline <= at:
+        deadline = _find_next_deadline(standing, after=-1)
+        while deadline is not None and deadline <= at:
             standing, effects = _settle(replace(standing, pending_decisions=()), height, at, until=deadline)
             standing = replace(standing, pending_decisions=own_decisions)
             events += effects
+            deadline = _find_next_deadline(standing, after=deadline)
 
     standing, effects = _settle(standing, height, at, until=at)
     return standing, (*events, *effects)
 
 
-def _find_next_deadline(standing: GovernanceState) -> Micros | None:
-    """Find the earliest time at which an undecided vote ends or a waiting decision is due. None if there is none."""
+def _find_next_deadline(standing: GovernanceState, after: Micros) -> Micros | None:
+    """Find the next time at which an undecided vote ends or a waiting decision is due. None if there is none."""
     deadlines = [poll.closes_at for poll in standing.voting_record.polls if poll.status == "open"]
     deadlines += [decision.due_at for decision in standing.scheduled_decisions[:1]]
-    return min(deadlines, default=None)
+    return min((deadline for deadline in deadlines if deadline > after), default=None)
 
 
 def _settle(standing: GovernanceState, height: Height, at: Micros, until: Micros) -> Progress:

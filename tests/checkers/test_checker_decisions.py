@@ -174,7 +174,7 @@ def late_ballots_count(monkeypatch):
 
 
 def votes_never_end(monkeypatch):
-    monkeypatch.setattr(council, "close_due", lambda record, _at: (record, ()))
+    monkeypatch.setattr(council, "close_due", lambda record, _at, _until: (record, ()))
     monkeypatch.setattr(council, "close", lambda record, _name, _at: (record, council.GovernanceRuling()))
 
 
