@@ -117,7 +117,8 @@ The ledger, or one office (`at_office`), is down in these periods:
 - **No progress:** requests wait inside the quorum, and none is committed for `measure.deadline`.
   Under a fault that disturbs the quorum, such as loss, the ordinary latency of the settings is enough.
 
-The first election does not count, nor does a wait for a faulty endorser.
+The first election counts only from a fault that strikes during it, and only if its first term fails.
+A wait for a faulty endorser does not count.
 Days that the calendar skips count without a quorum, and in a wait beyond the deadline.
 Reports give the office with the most downtime beside the ledger.
 

@@ -173,7 +173,8 @@ class Service:
         first_tenure = self._tenures[0]
         is_expected_leader = self._scenario.consensus.settings.first_leader in {None, first_tenure.office}
         has_lacked_quorum = subtract_windows([(self._start, first_tenure.since)], self._served)
-        return self._elects_when_idle and is_expected_leader and not has_lacked_quorum
+        is_interrupted = first_tenure.round > 1 and 0 < self._first_fault_at < first_tenure.since
+        return self._elects_when_idle and is_expected_leader and not (has_lacked_quorum or is_interrupted)
 
     @cached_property
     def _failover_times(self) -> list[Micros]:

@@ -120,6 +120,19 @@ def test_a_crashed_follower_does_not_make_the_first_election_downtime():
     assert run(duration="5 s", faults=[{"at": "0 s", "crash": "QP"}]).metrics["downtime"].total == 0
 
 
+def test_a_first_election_that_fails_counts_from_a_fault_that_strikes_during_it():
+    result = run(
+        offices=["EM", "GB", "JP", "US"],
+        duration="12 s",
+        network={"loss": "10 %"},
+        load={"rate": "1/s", "until": "8 s"},
+        faults=[{"at": "3 s", "for": "4 s", "crash": "leader"}],
+    )
+    leaderless_us = min(at for at, _ in result.trace.only(LeaderChosen)) - 3 * SECOND
+
+    assert 3 * SECOND < leaderless_us <= result.metrics["downtime"].total < leaderless_us + SECOND
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("office", "is_ledger_down"), [("QM", True), ("QP", False)])
 def test_a_wait_at_a_slow_office_is_downtime_of_the_ledger_only_if_it_leads(office, is_ledger_down):

@@ -119,17 +119,6 @@ def test_a_share_at_one_office_is_not_called_the_lowest():
     assert name_asked_metric(question, words) == words.word("figure", "success_share")
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("crash_at", "is_marked"), [("1 s", True), ("9 s", False)])
-def test_the_downtime_is_marked_if_a_fault_may_precede_the_first_leader(crash_at, is_marked):
-    text = (
-        f"{HEAD}duration: 12 s\nload: {{rate: 2/s, until: 3 s}}\nfaults: [{{at: {crash_at}, for: 1 s, crash: GB}}]\n"
-        "sweep: {consensus: [raft, hub]}\nask: {metric: downtime}\n"
-    )
-    output = "\n".join(print_comparison(shown(text, (1,))))
-    assert (wording("comparison-view.opening-not-downtime", where="under Raft") in output) == is_marked
-
-
 def test_the_facts_of_a_comparison_keep_fractions_of_a_second_and_say_that_arrivals_are_random():
     text = f"{HEAD}duration: 20 s\nload: {{rate: 1/s}}\n{FILING}    at: 10 s 50 ms\n"
     load_fact, step_fact = collect_facts({"only": ipchain.load(text).value})

@@ -15,8 +15,6 @@ from ipchain.report.document.blocks import Block, Content
 from ipchain.scenario.sections.comparison import Compared
 
 _WARNING: Final = "!"
-_LONGEST_TO_MEAN_ELECTION: Final = 3
-"""A cell has only its mean wait for the first leader. A run with split votes waits several times as long."""
 
 
 class Caveats:
@@ -31,7 +29,7 @@ class Caveats:
         notes = NoteWriter(view.page_data, view.summary, columns, view.words).list_notes()
         self._timeout_note = next((note for note in notes if note.concerns(LEADER_TIMEOUT)), None)
         self._notes = [note for note in notes if note is not self._timeout_note]
-        self._notes += (*self._note_offered_load(), *self._note_opening_election())
+        self._notes += self._note_offered_load()
 
     def mark(self, series: Series) -> Content:
         """Add the footnotes on a metric, except that on timeouts, and return their marks."""
@@ -90,19 +88,6 @@ class Caveats:
         for text in (*general_notes, *describe_measuring_conditions(view.summary, self._metrics, view.words)):
             view.notes.add(text, _WARNING)
         yield from view.take_notes()
-
-    def _note_opening_election(self) -> Iterator[ColumnNote]:
-        """Mark the downtime if a fault may have begun before there was a leader, because it then seems harmless."""
-        view = self._view
-        cells = []
-        for name, curves in view.page_data.curves.items():
-            wait_us = _LONGEST_TO_MEAN_ELECTION * view.cells[name].opening_election_us
-            if wait_us and any(fault.since_us < view.summary.warm_up.greatest_us + wait_us for fault in curves.faults):
-                cells.append(name)
-        if cells:
-            where = VariantNamer(view.summary, view.words).describe_cells_briefly(cells)
-            text = view.words.say("comparison-view.opening-not-downtime", where=where)
-            yield ColumnNote(text, lambda metric: metric.metric == "downtime")
 
     def _note_offered_load(self) -> Iterator[ColumnNote]:
         """Mark every metric if the loads differ, but only a throughput if the load is what the comparison varies."""
