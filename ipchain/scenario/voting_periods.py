@@ -20,7 +20,7 @@ from ipchain.rights.legal_profile import Term
 from ipchain.scenario.checking.step_dates import estimate_step_dates, find_voting_days
 from ipchain.scenario.describing.vote_forecast import StepSchedule, forecast_schedule
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.parsed import ParsedMapping
+from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.steps import Jump, Propose, Step, Vote, Withdraw, generate_id
 
 
@@ -79,6 +79,33 @@ def resolve_voting_periods(top: ParsedMapping, scenario: Scenario) -> Scenario:
             break
         resolved = replace(scenario, steps=steps)
     return resolved
+
+
+def count_written_jumps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> Scenario:
+    """Let every jump use voting time if the steps have dates, and a notice or a decision falls due on a date.
+
+    Otherwise it would fall due on another day than the calendar says. Other scenarios keep their released meaning.
+    """
+    if not any(map(_falls_due_later, scenario.steps)) or not any(step.uses_voting_time for step in scenario.steps):
+        return scenario
+    for block in top.blocks("steps"):
+        if "jump" in block.fields and block.get("uses_voting_time", bool) is False:
+            message = "beside 'withdraw' or 'in_force_from', every jump uses voting time"
+            report.add("E209", block.locate_key("uses_voting_time"), message, "remove it")
+
+    dates = estimate_step_dates(scenario.steps, scenario.calendar)
+
+    def count_jump(step: Step) -> Step:
+        if not isinstance(step.act, Jump) or step.id not in dates:
+            return step
+        target = step.act.to or add_term(dates[step.id], step.act.by)
+        return structs.replace(step, act=Jump(step.act.by, target), uses_voting_time=True)
+
+    return replace(scenario, steps=tuple(map(count_jump, scenario.steps)))
+
+
+def _falls_due_later(step: Step) -> bool:
+    return isinstance(step.act, Withdraw) or (isinstance(step.act, Propose) and step.act.in_force_from is not None)
 
 
 def add_jump_to_last_deadline(scenario: Scenario) -> Scenario:

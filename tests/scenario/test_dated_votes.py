@@ -300,3 +300,19 @@ def test_the_workbench_shows_a_vote_of_thirty_days():
     text = write(MOTION, f"at: 2026-03-20, {ALL_YES}", governance="{open_for: 30 days}")
 
     assert "adopted on 20 March 2026" in str(Workbench().play("vote", text, {}).answer)
+
+
+@pytest.mark.parametrize(
+    ("becomes", "purpose"),
+    [
+        ("{notice_period: 1 year}", "change the notice period"),
+        ("{rule: majority, veto: none}", "change the required majority and the right of veto"),
+        ("{voting_period: 1 month, min_voting_period: 7 days}", "the voting period and the minimum voting period"),
+        ("{participation_quorum: 60 %}", "change the participation quorum"),
+        ("{rule: majority}", "change the voting rule for all decisions"),
+    ],
+)
+def test_the_caption_of_an_amendment_names_what_it_changes(becomes, purpose):
+    motion = f"id: motion, at: 2027-03-01, propose: {{at_office: EM, decision: change-rules, becomes: {becomes}}}"
+
+    assert load(write(motion)).steps[-1].say.endswith(purpose)

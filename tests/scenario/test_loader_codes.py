@@ -166,6 +166,15 @@ CASES = [
     ("W655", "steps: [{propose: {at_office: EM, decision: expel-office, office: RU, ⟦open_for⟧: 3 s}}]", "shortens"),
     ("W656", "consensus: {members: [EM, RU]}\ngovernance: {veto: [⟦AU⟧]}", "it has no veto"),
     (
+        "W658",
+        (
+            "governance: {voting_period: 30 days}\nsteps:\n"
+            "  - {at: 2027-03-01, propose: {at_office: EM, decision: suspend-office, office: AU}}\n"
+            "  - ⟦jump⟧: 2 months"
+        ),
+        "does not count the days",
+    ),
+    (
         "W657",
         (
             "law: 2027-04\nsteps:\n"

@@ -24,7 +24,7 @@ from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.consensus import Consensus
 from ipchain.scenario.sections.ledgers import MAX_LEDGERS
 from ipchain.scenario.sections.network import compute_delays
-from ipchain.scenario.sections.steps import Load, Propose
+from ipchain.scenario.sections.steps import Load, Propose, Withdraw
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node
 
 
@@ -146,8 +146,8 @@ def check_size_limits(top: ParsedMapping, scenario: Scenario, report: ProblemRep
 
     if scenario.duration_us > LONGEST_RUN_US and not has_resolved_dates(top):
         message = f"{-(-scenario.duration_us // DAY):,} days of simulated time are more than {LONGEST_RUN_US // DAY}"
-        if "duration" not in top.fields and any(isinstance(step.act, Propose) for step in scenario.steps):
-            remedy = "for a vote of weeks or months, give the steps dates, such as 'at: 2026-07-13 09:30'"
+        if "duration" not in top.fields and any(isinstance(step.act, Propose | Withdraw) for step in scenario.steps):
+            remedy = "for a vote or a notice of weeks or months, give the steps dates, such as 'at: 2027-06-01'"
             report.add("E604", top.locate_key("steps"), message, remedy)
         else:
             _report_too_large(top, "duration", message, report)

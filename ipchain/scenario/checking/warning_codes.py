@@ -39,6 +39,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W655": True,
     "W656": True,
     "W657": True,
+    "W658": True,
     "W660": True,
     "W661": True,
     "W662": True,
