@@ -327,3 +327,10 @@ def test_the_invariants_are_listed_under_their_current_and_their_released_word(w
     text = explain_word(word)
     assert "What an invariant can be" in text
     assert "nothing-lost" in text
+
+
+def test_the_entry_of_a_metric_says_how_to_compare_it():
+    notes = " ".join(note for entry in build_lexicon()["banzhaf"] for note in entry.notes)
+
+    assert "compare: {metrics: [banzhaf]}" in notes
+    assert "banzhaf at_office EM" in notes

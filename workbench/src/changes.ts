@@ -37,6 +37,7 @@ const INITIAL_RECORDAL_TIME = "14 days";
 const MODEL_KEYS = ["model", "decision"];
 /** In place of a group, these stand for its quota, not for its model. */
 const NAMED_RULES = ["majority", "two-thirds", "three-quarters", "unanimity"];
+const PERIOD_KEYS = ["open_for", "min_voting_period", "notice_period"];
 
 /** Write the value of one slot, or remove it if `value` is undefined. */
 export function writeSlot(story: Story, path: Path, value: Value | undefined, base = story.text): void {
@@ -59,8 +60,9 @@ export function writeSlot(story: Story, path: Path, value: Value | undefined, ba
   }
   text = withReferences(text, story, value);
 
-  const isLongVote = writtenKey === "open_for" && isCalendarLength(asText(value));
-  const rows = isLongVote ? findRowsForDates(story) : null;
+  const isLongPeriod = PERIOD_KEYS.includes(writtenKey) && isCalendarLength(asText(value));
+  const needsDates = isLongPeriod || (writtenKey === "in_force_from" && value !== undefined);
+  const rows = needsDates ? findRowsForDates(story) : null;
   if (rows) switchToDates(story, withDates(text, rows));
   else story.edit(text);
 }

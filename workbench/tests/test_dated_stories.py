@@ -118,6 +118,22 @@ def test_one_late_ballot_lets_an_admission_with_a_vote_of_thirty_days_lapse(user
     assert "Yes, on 15 February 2026" in user.answer()
 
 
+def test_a_notice_period_of_months_gives_the_story_dates_beside_a_named_rule(user):
+    start(user, "decision")
+    user.press("All settings")
+    user.press("+ Setting")
+    user.press("Voting: notice period")
+    user.answer()
+    user.type("Voting: notice period", "6 months")
+    user.answer()
+    user.press("+ Step")
+    user.press("Withdrawal")
+    assert "Yes, on 1 January 2026" in user.answer()
+
+    user.type("Voting: required majority", "unanimity")
+    assert user.answer().startswith("No")
+
+
 def test_an_upgrade_on_a_date_six_months_later_answers_with_its_days(user):
     user.go("late-upgrade")
     user.see(".question")
