@@ -260,11 +260,21 @@ def list_readme_blocks(language):
     return re.findall(rf"```{language}\n(.*?)```", read(ROOT / "README.md"), re.DOTALL)
 
 
-@pytest.mark.parametrize("text", list_readme_blocks("yaml"), ids=["sale", "suspension", "constitutions"])
+@pytest.mark.parametrize("text", list_readme_blocks("yaml")[:-1], ids=["sale", "suspension"])
 def test_the_scenarios_of_the_readme_hold_without_advice(text):
     scenario, problems = parse(text, "sale.ipchain.yaml")
 
     assert list(problems) == []
+    assert run(scenario, strict=True, measured=False).ok
+
+
+@pytest.mark.parametrize(("rule", "status"), [("majority", "adopted"), ("unanimity", "rejected")])
+def test_the_constitutions_of_the_readme_decide_differently(rule, status):
+    text = list_readme_blocks("yaml")[-1]
+    single_run = text[: text.index("sweep:")].replace("rule: majority", f"rule: {rule}")
+    scenario, problems = parse(f"{single_run}expect: [{{decision: {{proposal: end-veto, is: {status}}}}}]", "veto.yaml")
+
+    assert [*parse(text, "veto.yaml")[1], *problems] == []
     assert run(scenario, strict=True, measured=False).ok
 
 
