@@ -58,6 +58,9 @@ _NAME_ERROR_CODES: Final = frozenset({"E308", "E401", "E402", "E403", "E404"})
 _WRAPPED_CODES: Final = frozenset({"E320", "E321", "W630"})
 """The problems of register files, whose messages list columns and values."""
 _SHORT_QUOTATION: Final = re.compile(r"(?<!\w)'[^']{1,80}'(?!\w)")
+_AMOUNT: Final = re.compile(r"\d (?:%|/ \w+|(?:[um]?s|min|h|[kMG]i?B)\b)")
+_COMMAND: Final = re.compile(r" *(?:[\w ]+: +)?ipchain [a-z]+ .*")
+"""A line that is a command to copy, behind an optional label."""
 
 Severity = Literal["error", "advice"]
 
@@ -196,13 +199,16 @@ class Problem:
         label = "error" if self.severity == "error" else "warning"
         return f"{self.place}  {label} {self.code}  {self.message}"
 
-    def text(self) -> str:
-        """Format the problem for people: the heading, the marked source lines of an error, and the advice."""
-        lines = _wrap_line(self, self.heading)
+    def text(self, width: int | None = None) -> str:
+        """Format the problem for people: the heading, the marked source lines of an error, and the advice.
+
+        Sentences are wrapped at `width` columns. Source lines are not.
+        """
+        lines = _wrap_line(self, self.heading, width)
         if self.severity == "error":
-            lines += _format_excerpt(self)
+            lines += _format_excerpt(self, width)
         for sentence in self.advice:
-            lines += _wrap_line(self, f"  {sentence}")
+            lines += _wrap_line(self, f"  {sentence}", width)
         if self.severity == "error" and (self.advice or not self.note):
             lines.append(f"  More: ipchain explain {self.code}")
         return "\n".join(lines)
@@ -272,12 +278,26 @@ shortened: Final = truncate
 
 
 def wrap_message(line: str, width: int, indent: str, *, break_long_words: bool = True) -> list[str]:
-    """Wrap a line with a hanging indent. A short quotation stays on one line, so that a remedy can be copied."""
-    protected_line = _SHORT_QUOTATION.sub(lambda match: match[0].replace(" ", "\0"), line)
+    """Wrap a line with a hanging indent. An amount or a short quotation stays whole, so that a remedy can be copied."""
+
+    def bind_words(match: re.Match[str]) -> str:
+        return match[0].replace(" ", "\0")
+
+    protected_line = _AMOUNT.sub(bind_words, _SHORT_QUOTATION.sub(bind_words, line))
+    if not line.isascii():  # textwrap counts characters, so a wide one gets a filler
+        protected_line = "".join(character.ljust(_display_width(character), "\1") for character in protected_line)
     lines = textwrap.wrap(
         protected_line, width, subsequent_indent=indent, break_long_words=break_long_words, break_on_hyphens=False
     )
-    return [wrapped_line.replace("\0", " ") for wrapped_line in lines]
+    return [wrapped_line.replace("\0", " ").replace("\1", "") for wrapped_line in lines]
+
+
+def wrap_to_terminal(line: str, width: int | None) -> list[str]:
+    """Wrap a line between words, unless it is a command or `width` is None. A path stays whole."""
+    if width is None or _display_width(line) <= width or _COMMAND.fullmatch(line):
+        return [line]
+    indent = " " * (len(line) - len(line.lstrip(" ")) + 2)
+    return wrap_message(line, width, indent, break_long_words=False)
 
 
 def in_order(problems: Iterable[Problem]) -> tuple[Problem, ...]:
@@ -294,8 +314,11 @@ def has_errors(problems: Iterable[Problem]) -> bool:
     return any(problem.severity == "error" for problem in problems)
 
 
-def render(problems: Sequence[Problem]) -> str:
-    """Format at most `MAX_PROBLEMS_SHOWN` problems with their corrected lines, and then the count."""
+def render(problems: Sequence[Problem], width: int | None = None) -> str:
+    """Format at most `MAX_PROBLEMS_SHOWN` problems with their corrected lines, and then the count.
+
+    Sentences are wrapped at `width` columns.
+    """
     problems = _merge_repeated_names(problems)
     groups = _group_for_display(problems)
     # Advice must not crowd out errors.
@@ -312,7 +335,7 @@ def render(problems: Sequence[Problem]) -> str:
             _append_or_join(corrections_by_group[affected[-1]], edits)
 
     paragraphs = [
-        _format_group(group) + "".join(map(_format_correction, corrections))
+        _format_group(group, width) + "".join(map(_format_correction, corrections))
         for group, corrections in zip(visible_groups, corrections_by_group, strict=True)
     ]
 
@@ -380,14 +403,14 @@ def _fits_on_screen(spot: Position) -> bool:
     return spot.line <= len(spot.source.lines) and len(spot.source.lines[spot.line - 1]) <= _MAX_LINE_WIDTH
 
 
-def _format_group(group: Sequence[Problem]) -> str:
+def _format_group(group: Sequence[Problem], width: int | None) -> str:
     first = group[0]
     if len(group) == 1:
-        return first.text()
+        return first.text(width)
     if first.code == SPELLING_CODE:
-        return "\n".join(_format_spellings(group))
+        return "\n".join(_wrap_lines(_format_spellings(group), width))
 
-    lines = [f"{error.heading}; {error.note}" if error.note else error.heading for error in group]
+    lines = _wrap_lines((f"{error.heading}; {error.note}" if error.note else error.heading for error in group), width)
     margin = max(2, len(str(group[-1].line)))
     for line_number in dict.fromkeys(error.line for error in group):
         marked_columns: set[int] = set()
@@ -397,7 +420,7 @@ def _format_group(group: Sequence[Problem]) -> str:
         markers = "".join("^" if column in marked_columns else " " for column in range(max(marked_columns) + 1))
         lines.append(f"  {line_number:>{margin}} | {printable(first.spot.source.lines[line_number - 1])}")
         lines.append(f"  {'':>{margin}} | {markers}")
-    lines += dict.fromkeys(f"  {sentence}" for error in group for sentence in error.advice)
+    lines += _wrap_lines(dict.fromkeys(f"  {sentence}" for error in group for sentence in error.advice), width)
     return "\n".join(lines)
 
 
@@ -505,7 +528,7 @@ def count_line(problems: Sequence[Problem]) -> str:
     return f"{summary}. Nothing was run. (exit 2)" if error_count else f"{summary}."
 
 
-def _format_excerpt(problem: Problem) -> list[str]:
+def _format_excerpt(problem: Problem, width: int | None) -> list[str]:
     """Format the numbered source lines of a problem, with a marker and the suggestion under its position."""
     source_lines = problem.spot.source.lines
     if not 1 <= problem.line <= len(source_lines):
@@ -531,15 +554,28 @@ def _format_excerpt(problem: Problem) -> list[str]:
             text_before = clipped_line[:start].ljust(start)
             marked_text = line[problem.column - 1 :][: min(problem.length, _MAX_LINE_WIDTH)] or "?"
             marker = " " * _display_width(text_before) + "^" * _display_width(marked_text)
-            excerpt += _wrap_line(problem, f"  {'':>{margin}} | {marker} {problem.note}".rstrip())
+            excerpt += _format_marker(problem, f"  {'':>{margin}} | ", marker, width)
     return excerpt
 
 
-def _wrap_line(problem: Problem, line: str) -> list[str]:
-    """Wrap a line of a problem about register files. Other problems stay whole, and so do paths and names."""
+def _format_marker(problem: Problem, gutter: str, marker: str, width: int | None) -> list[str]:
+    """Format the marker with the suggestion beside it, or below it if the line would be too wide."""
+    line = f"{gutter}{marker} {problem.note}".rstrip()
+    if width is None or _display_width(line) <= width:
+        return _wrap_line(problem, line, None)
+    note_lines = wrap_message(problem.note, max(width - len(gutter), 1), "", break_long_words=False)
+    return [gutter + text for text in (marker, *note_lines)]
+
+
+def _wrap_lines(lines: Iterable[str], width: int | None) -> list[str]:
+    return [wrapped_line for line in lines for wrapped_line in wrap_to_terminal(line, width)]
+
+
+def _wrap_line(problem: Problem, line: str, width: int | None) -> list[str]:
+    """Wrap a line of a problem. One about register files is wrapped even without a width."""
     if problem.code not in _WRAPPED_CODES:
-        return [line]
-    return wrap_message(line, WRAP_WIDTH, "    ", break_long_words=False)
+        return wrap_to_terminal(line, width)
+    return wrap_message(line, min(width or WRAP_WIDTH, WRAP_WIDTH), "    ", break_long_words=False)
 
 
 def _clip_line(line: str, start: int) -> str:

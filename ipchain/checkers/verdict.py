@@ -155,7 +155,7 @@ def build_verdict(expectation: Expectation, result: CheckResult) -> Verdict:
         checks=result.evaluation_count,
         first_bad_at=result.first_bad_at,
         offices=result.offices,
-        line=expectation.line,
+        line=expectation.file_line,
         why=expectation.why,
         workstream=expectation.workstream,
         evidence=result.evidence,

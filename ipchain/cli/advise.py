@@ -25,7 +25,7 @@ from ipchain.report.comparison.folder import save_comparison
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.provenance import Stopwatch
 from ipchain.scenario.needs.reading import examine_needs
-from ipchain.sentences.catalogue import parse_language
+from ipchain.sentences.catalogue import language_or_english, parse_language
 from ipchain.sentences.visible_text import encode_json_file
 
 
@@ -54,7 +54,8 @@ def recommend_configuration(
     printer = RunPrinter(output, alone=False)
     stopwatch = Stopwatch()
     cache = RunCache(build_cache_path(needs.name, runs))
-    with treat_termination_as_interrupt(), open_progress_display(printer, "advising") as on_progress:
+    progress_display = open_progress_display(printer, "advising", language or language_or_english(needs.language))
+    with treat_termination_as_interrupt(), progress_display as on_progress:
         result = search.advise(
             needs if seed is None else replace(needs, seed=seed),
             where=WorkerPool(jobs, scheduler or None),

@@ -499,7 +499,7 @@ def _report_scenario_error(error: ScenarioError, arguments: tuple[str, ...]) -> 
     else:
         print_problems(error.problems, "text")
     if not has_errors(error.problems):
-        print("With --strict a warning counts as an error, so nothing was run.", file=sys.stderr)
+        _print_error("With --strict a warning counts as an error, so nothing was run.")
     if "--json" in arguments:
         print_problems(error.problems, "json")
     elif os.environ.get("GITHUB_ACTIONS") == "true":
@@ -508,13 +508,15 @@ def _report_scenario_error(error: ScenarioError, arguments: tuple[str, ...]) -> 
 
 
 def _report_bug() -> Exit:
-    _print_error(f"{traceback.format_exc()}\n{_BUG_MESSAGE} (exit {Exit.INTERNAL_ERROR.value})")
+    for line in f"{traceback.format_exc()}\n{_BUG_MESSAGE} (exit {Exit.INTERNAL_ERROR.value})".splitlines():
+        print(escape_controls(line), file=sys.stderr)
     return Exit.INTERNAL_ERROR
 
 
 def _print_error(text: str) -> None:
-    for line in text.splitlines():
-        print(escape_controls(line), file=sys.stderr)
+    from ipchain.cli.messages import print_message  # noqa: PLC0415 - --help does not need it
+
+    print_message(text)
 
 
 def _configure_output_streams(*, is_json: bool) -> None:

@@ -1,7 +1,6 @@
 """`ipchain ask`: answer a question about a stored run, or list the questions that it can answer."""
 
 import shlex
-import sys
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
@@ -22,6 +21,7 @@ from ipchain.answers.model import Asked, Rerun
 from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
+from ipchain.cli.messages import print_message
 from ipchain.cli.options import OutputOptions
 from ipchain.cli.printer import RunPrinter
 from ipchain.errors import UsageError
@@ -95,7 +95,7 @@ def ask_stored_run(
 
     terminal = RunPrinter(output, alone=True).terminal
     with gc_paused():
-        stored = StoredRunLoader(folder, lambda note: output.quiet or print(note, file=sys.stderr))
+        stored = StoredRunLoader(folder, lambda note: output.quiet or print_message(note))
         language = requested_language or language_or_english(stored.scenario.language)
     print_warnings(stored.warnings)
 

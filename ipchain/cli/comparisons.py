@@ -87,11 +87,11 @@ def run_comparison(
     draw = printer.terminal.print_blocks
     printer.announce_duration(settings, planned.scenario.duration_us * planned.run_count)
     rerun_command = planned.command or format_comparison_command(planned, settings)
-    with open_progress_display(printer, "comparing") as on_progress:
+    language = settings.language or language_or_english(planned.scenario.language)
+    with open_progress_display(printer, "comparing", language) as on_progress:
         comparison, saved, elapsed_us = _run_and_save(planned, settings, options, rerun_command, on_progress)
 
     summary = saved.summary
-    language = settings.language or language_or_english(planned.scenario.language)
     exit_code = find_comparison_exit_code(summary)
     junit = build_comparison_junit(summary, saved.advice, planned.name_or_path, rerun_command)
     junit = add_wall_time(junit, elapsed_us)
@@ -150,13 +150,16 @@ def _describe_alerts(summary: ComparisonSummary) -> Iterator[str]:
             yield f"{summary.made_from.scenario}, {cell}: {alert.message}"
 
 
-def open_progress_display(printer: RunPrinter, name: str) -> AbstractContextManager[progress.OnProgress]:
+def open_progress_display(
+    printer: RunPrinter, key: str, language: Language
+) -> AbstractContextManager[progress.OnProgress]:
     """Open a progress bar on a terminal, or else plain lines on standard error. Show nothing under `--quiet`."""
     if printer.output.quiet:
         return nullcontext(progress.ignore_progress)
+    name = Section("progress")(key).text(language)
     if printer.is_terminal:
-        return progress.show_progress_bar(printer.terminal.stream, name)
-    return progress.show_progress_lines(sys.stderr, name)
+        return progress.show_progress_bar(printer.terminal.stream, name, language)
+    return progress.show_progress_lines(sys.stderr, name, language)
 
 
 def print_advice(advice: Advice, folder: Path, language: Language | None, printer: RunPrinter) -> Exit:

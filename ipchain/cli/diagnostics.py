@@ -8,6 +8,7 @@ import msgspec
 
 from ipchain.cli.json_output import print_json
 from ipchain.problems import Problem, render
+from ipchain.report.document.terminal import find_terminal_width
 from ipchain.scenario.checking.warning_codes import is_shown_with_run
 from ipchain.sentences.visible_text import escape_controls
 
@@ -29,6 +30,6 @@ def print_problems(problems: Sequence[Problem], form: ProblemFormat) -> None:
             for problem in problems:
                 print(escape_controls(problem.github()))
         case "text":
-            text = render(problems) if problems else ""
+            text = render(problems, find_terminal_width(sys.stderr)) if problems else ""
             for line in text.splitlines():
                 print(escape_controls(line), file=sys.stderr)

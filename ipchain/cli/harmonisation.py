@@ -1,10 +1,10 @@
 """The harmonisation table in `ipchain findings`: as lines for the terminal, and as files."""
 
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
+from ipchain.cli.messages import print_message
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.findings.harmonisation.search import HarmonisationTable
@@ -37,7 +37,7 @@ def save_table(table: HarmonisationTable, language: Language, folder: Path, *, f
     for cell in _list_cells(localize_table(table, language)):
         output = Output(folder / f"{cell.name}.ipchain.yaml", _ALTERNATIVE, follows_link=False)
         if note := write_with_backup(output, make_portable(cell.scenario).encode()):
-            print(escape_controls(note), file=sys.stderr)
+            print_message(escape_controls(note))
 
 
 def describe_table(table: LocalizedTable, language: Language, *, with_cells: bool) -> Iterator[Paragraph]:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.messages import print_message
 from ipchain.cli.next_steps import format_next_steps, list_next_steps
 from ipchain.cli.options import OutputOptions
 from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, is_ci
@@ -23,7 +24,7 @@ from ipchain.report.github import is_github_actions, list_annotations
 from ipchain.report.terminal.run import format_single_run
 from ipchain.report.terminal.verdict import format_conclusion
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.sentences.catalogue import Language
+from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english
 from ipchain.sentences.visible_text import escape_controls
 
 _UNATTENDED_PROGRESS_DELAY_US: Final = 30 * SECOND
@@ -63,6 +64,7 @@ class RunPrinter:
         self._next_steps: Mapping[str, str] = {}
         self._is_live = False
         self._language: Language | None = None
+        self._languages_by_scenario: Mapping[str, Language] = {}
 
     def prepare(self, plan: Plan, settings: RunSettings) -> None:
         """Announce how long live runs will take, and prepare the next steps."""
@@ -70,6 +72,9 @@ class RunPrinter:
             return
         self._is_live = settings.transport != "simulated"
         self._language = settings.language
+        self._languages_by_scenario = {
+            run.scenario: settings.language or language_or_english(scenario.language) for run, scenario in plan
+        }
         self.announce_duration(settings, sum(scenario.duration_us for _, scenario in plan))
         if self._is_single_run and not self._is_live:
             run, scenario = plan[0]
@@ -78,21 +83,22 @@ class RunPrinter:
     def announce_duration(self, settings: RunSettings, duration_us: Micros) -> None:
         """Print on standard error how long live runs of this total duration will take."""
         if settings.transport != "simulated" and settings.speed != "max" and not self.output.quiet:
-            print(f"  {describe_transport(settings, duration_us)}", file=sys.stderr, flush=True)
+            print_message(f"  {describe_transport(settings, duration_us)}")
 
     @contextmanager
     def open_progress_display(self, planned: PlannedRun) -> Iterator[progress.RunDisplay]:
         """Open the run's progress display. In a pipe it goes to standard error, so that the answer comes first."""
-        name = (
-            "running" if self._is_single_run else f"{escape_controls(Path(planned.scenario).name)} seed {planned.seed}"
-        )
+        language = self._languages_by_scenario.get(planned.scenario, ENGLISH)
+        scenario = escape_controls(Path(planned.scenario).name)
+        key = "running" if self._is_single_run else "run"
+        name = progress.say(key, scenario=scenario, seed=str(planned.seed)).text(language)
         if self.output.quiet:
             yield progress.RunDisplay(progress.ignore_progress)
         elif self._is_live:
             with self._open_live_display(name) as display:
                 yield display
         else:
-            with self._open_simulated_display(name) as on_progress:
+            with self._open_simulated_display(name, language) as on_progress:
                 yield progress.RunDisplay(on_progress)
 
     def _open_live_display(self, name: str) -> AbstractContextManager[progress.RunDisplay]:
@@ -104,12 +110,12 @@ class RunPrinter:
 
         return show_as_lines(sys.stderr, name, self._language)
 
-    def _open_simulated_display(self, name: str) -> AbstractContextManager[progress.OnProgress]:
+    def _open_simulated_display(self, name: str, language: Language) -> AbstractContextManager[progress.OnProgress]:
         if self.is_terminal:
-            return progress.show_run_bar(self.terminal.stream, name)
+            return progress.show_run_bar(self.terminal.stream, name, language)
         is_watched = sys.stderr.isatty() or is_ci()
         return progress.show_run_lines(
-            sys.stderr, name, first_us=SECOND if is_watched else _UNATTENDED_PROGRESS_DELAY_US
+            sys.stderr, name, language, first_us=SECOND if is_watched else _UNATTENDED_PROGRESS_DELAY_US
         )
 
     def print_run(self, finished_run: FinishedRun) -> None:
@@ -154,4 +160,4 @@ def print_kept_edits(folder: Path, outcome: WriteOutcome) -> None:
     """Say where a repeated run has put the files that the user had changed, if there were any. Also under --quiet."""
     if outcome == "edited":
         note = f"note: {folder} was written again; the files that you had changed are kept in {folder / EDITED}"
-        print(escape_controls(note), file=sys.stderr)
+        print_message(escape_controls(note))

@@ -1,6 +1,5 @@
 """`ipchain report`: regenerate the HTML report of a run, in another language or for another audience."""
 
-import sys
 import webbrowser
 from pathlib import Path
 from typing import Annotated
@@ -9,6 +8,7 @@ from cyclopts import Parameter
 
 from ipchain.choices import Reader
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.messages import print_message
 from ipchain.cli.options import Force, RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
@@ -52,4 +52,4 @@ def try_open_in_browser(path: Path) -> None:
     try:
         open_in_browser(path)
     except UsageError as error:
-        print(escape_controls(str(error)), file=sys.stderr)
+        print_message(escape_controls(str(error)))

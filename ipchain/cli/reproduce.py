@@ -5,7 +5,6 @@ and none of its text is offered as a command.
 """
 
 import shlex
-import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -17,6 +16,7 @@ import msgspec
 from msgspec.structs import replace
 
 from ipchain.cli.exit_codes import Exit, pick_most_severe
+from ipchain.cli.messages import print_message
 from ipchain.cli.play import RunBatch, RunSettings
 from ipchain.cli.repeat import StoredRun
 from ipchain.errors import NothingToRun, UsageError
@@ -119,7 +119,7 @@ class ArchivedRun(StoredRun):
             if not self.other_build and register.parsed_by == VERSION:
                 raise DamagedRun(f"{self._folder} is damaged: its records of {office} are not those of its files")
             warning = f"this version parses the register files of {office} differently ('ipchain import' shows how)"
-            print(escape_controls(f"warning: {warning}; {self._name} keeps its stored records"), file=sys.stderr)
+            print_message(escape_controls(f"warning: {warning}; {self._name} keeps its stored records"))
 
     def _check_size(self) -> None:
         """Enforce the size limits on the original and the resolved scenario, since either may be run."""

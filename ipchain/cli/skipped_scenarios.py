@@ -1,8 +1,8 @@
 """Name the user's scenarios that the search of a folder leaves out, so that CI does not lose a test unnoticed."""
 
-import sys
 from collections.abc import Sequence
 
+from ipchain.cli.messages import print_message
 from ipchain.experiment.plan import find_skipped_scenarios
 from ipchain.scenario.files import SUFFIX
 from ipchain.sentences.visible_text import escape_controls
@@ -13,4 +13,4 @@ def print_skipped_scenarios(named: Sequence[str], suffixes: Sequence[str] = (SUF
     """Print a note on standard error if any are skipped. It is no warning, which would fail `--strict`."""
     if paths := find_skipped_scenarios(named, suffixes):
         note = f"note: skipped in an environment or cache: {format_short_list(paths, 3)}"
-        print(escape_controls(f"{note}; name the folder to include it"), file=sys.stderr)
+        print_message(escape_controls(f"{note}; name the folder to include it"))

@@ -41,7 +41,7 @@ def find_slow_requests(run: RunFacts, limit: Limit) -> tuple[list[Sample], int]:
     if limit.metric != "time_to_final" or limit.high is None or is_filtered or not is_upper_bound:
         return [], 0
     waits = collect_waits(find_commit_time, run.request_timings, run.end_us)
-    samples = [wait for wait in (*waits.finished, *waits.unfinished) if wait.since >= run.scenario.warm_up_us]
+    samples = [*waits.finished, *waits.unfinished]  # a limit includes the warm-up
     return [sample for sample in samples if sample.value > limit.high], len(samples)
 
 

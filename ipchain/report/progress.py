@@ -7,16 +7,20 @@ prints none. The idea of growing intervals comes from the Shadow simulator.
 import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
+from functools import partial
 from typing import Final, NamedTuple, TextIO, TypeVar
 
 from ipchain.experiment.runner import Progress, RunObserver
 from ipchain.names import MINUTE, SECOND, Micros
+from ipchain.report.document.blocks import HangingLine
+from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
 from ipchain.scenario.checking.estimate import format_rough_time
-from ipchain.sentences.amounts import format_count
+from ipchain.sentences.amounts import translate_units
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.moments import format_run_time, format_wall_time
-from ipchain.sentences.sentence import Section
+from ipchain.sentences.sentence import Count, Section
 
-say: Final = Section("terminal")
+say: Final = Section("progress")
 
 _MAX_PAUSE_US: Final = MINUTE
 
@@ -32,14 +36,14 @@ def build_line_printer(
     """
     started_ns = time.monotonic_ns()
     due_us = pause_us = first_us
+    terminal = TerminalRenderer(stream, colour=False, width=find_terminal_width(stream))
 
     def on_progress(update: ProgressUpdate) -> None:
         nonlocal due_us, pause_us
         elapsed_us = (time.monotonic_ns() - started_ns) // 1000
         if elapsed_us < due_us:
             return
-        stream.write(f"  {name}  {describe(update, elapsed_us)}\n")
-        stream.flush()
+        terminal.print_blocks([HangingLine(f"  {name}  ", describe(update, elapsed_us))])
         due_us = elapsed_us + pause_us
         pause_us = min(2 * pause_us, _MAX_PAUSE_US)
 
@@ -92,32 +96,33 @@ def ignore_progress(_progress: Progress) -> None:
     """Show nothing."""
 
 
-def show_run_bar(stream: TextIO, name: str) -> AbstractContextManager[OnProgress]:
+def show_run_bar(stream: TextIO, name: str, language: Language = ENGLISH) -> AbstractContextManager[OnProgress]:
     """Show a run's progress bar for the duration of a `with` block."""
-    return show_progress_bar(
-        stream, name, describe_progress, lambda progress: (progress.now_us, progress.duration_us), per_s=10
-    )
+    describe = partial(describe_progress, language=language)
+    return show_progress_bar(stream, name, describe, lambda progress: (progress.now_us, progress.duration_us), per_s=10)
 
 
 @contextmanager
-def show_run_lines(stream: TextIO, name: str, *, first_us: Micros = SECOND) -> Iterator[OnProgress]:
+def show_run_lines(
+    stream: TextIO, name: str, language: Language = ENGLISH, *, first_us: Micros = SECOND
+) -> Iterator[OnProgress]:
     """Print a run's progress as a line after `first_us`, and then at growing intervals."""
-    yield build_line_printer(stream, name, describe_progress, first_us=first_us)
+    yield build_line_printer(stream, name, partial(describe_progress, language=language), first_us=first_us)
 
 
-def describe_progress(progress: Progress, elapsed_us: Micros) -> str:
+def describe_progress(progress: Progress, elapsed_us: Micros, language: Language = ENGLISH) -> str:
     """Format the progress line of a run."""
+    elapsed = translate_units(format_wall_time(elapsed_us), language)
     if progress.is_over:
-        return f"writing the report · {format_wall_time(elapsed_us)}"
+        return f"{say('writing').text(language)} · {elapsed}"
 
-    now = format_run_time(progress.now_us)
-    duration = format_run_time(progress.duration_us)
-    run_mode = "live" if progress.is_live else "simulated"
-    fields = [f"{now} of {duration} {run_mode}", format_wall_time(elapsed_us)]
+    key = "live" if progress.is_live else "simulated"
+    extent = say(key, now=format_run_time(progress.now_us), duration=format_run_time(progress.duration_us))
+    fields = [extent.text(language), elapsed]
     if progress.left_us:
-        fields.append(say("progress-left", left=format_rough_time(progress.left_us)))
-    fields.append(f"{format_count(progress.entries_final, 'entry', 'entries')} committed")
-    fields.append(format_count(progress.faults_begun, "fault"))
+        fields.append(say("left", left=format_rough_time(progress.left_us)).text(language))
+    fields.append(say("entries", count=Count(progress.entries_final)).text(language))
+    fields.append(say("faults", count=Count(progress.faults_begun)).text(language))
     if progress.late_us:
-        fields.append(say("progress-late", late=format_wall_time(progress.late_us)))
+        fields.append(say("late", late=format_wall_time(progress.late_us)).text(language))
     return " · ".join(fields)

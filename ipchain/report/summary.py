@@ -36,6 +36,7 @@ from ipchain.report.check_values import collect_check_values, join_values
 from ipchain.report.costs import describe_costs
 from ipchain.report.effect_summary import TransactionEffects, summarise_effects
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
+from ipchain.report.measure_tiles import MeasureTile, build_measure_tiles
 from ipchain.report.measures import MeasureLine, describe_measures
 from ipchain.report.metric_summary import Measured as Measured  # noqa: PLC0414 - part of this contract
 from ipchain.report.node_summary import NodeResult, summarise_nodes
@@ -44,6 +45,7 @@ from ipchain.report.scenario_warnings import ScenarioWarning, collect_warnings
 from ipchain.report.setup_summary import RunSetup, summarise_setup
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.timeline.model import Timeline
+from ipchain.report.vote_summary import LedgerVotes, summarise_votes
 from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.completing.expected_values import name_limited_metric
 from ipchain.scenario.completing.guarantees import (
@@ -297,6 +299,8 @@ class Summary(Struct, frozen=True, kw_only=True):
     setup: Annotated[RunSetup | None, Meta(description="null before version 0.6.0")] = None
     nodes: Annotated[tuple[NodeResult, ...], Meta(description="each office on each ledger; since version 0.6.0")] = ()
     effects: Annotated[tuple[TransactionEffects, ...], Meta(description="by verb; since version 0.6.0")] = ()
+    tiles: Annotated[tuple[MeasureTile, ...], Meta(description="'measures' as values; since version 0.6.0")] = ()
+    votes: Annotated[tuple[LedgerVotes, ...], Meta(description="motions and withdrawals; since version 0.6.0")] = ()
 
     @property
     def clock(self) -> RunClock:
@@ -471,6 +475,8 @@ def summarise(
         setup=summarise_setup(run),
         nodes=summarise_nodes(run),
         effects=tuple(summarise_effects(run)),
+        tiles=build_measure_tiles(run),
+        votes=tuple(summarise_votes(run)),
     )
 
 

@@ -2,12 +2,15 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
+from functools import partial
 from typing import TextIO
 
 from ipchain.experiment.comparisons.comparison import Standing
 from ipchain.names import SECOND, Micros
-from ipchain.report.progress import build_line_printer
+from ipchain.report.progress import build_line_printer, say
 from ipchain.report.progress import show_progress_bar as redrawn_bar
+from ipchain.sentences.amounts import translate_units
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.moments import format_wall_time
 
 OnProgress = Callable[[Standing], None]
@@ -17,23 +20,27 @@ def ignore_progress(_standing: Standing) -> None:
     """Show nothing."""
 
 
-def show_progress_bar(stream: TextIO, name: str) -> AbstractContextManager[OnProgress]:
+def show_progress_bar(stream: TextIO, name: str, language: Language = ENGLISH) -> AbstractContextManager[OnProgress]:
     """Show a progress bar. It is redrawn rarely, because every processor is busy with runs and a run takes a second."""
-    return redrawn_bar(stream, name, _describe_progress, lambda standing: (standing.over, standing.total), per_s=2)
+    describe = partial(_describe_progress, language=language)
+    return redrawn_bar(stream, name, describe, lambda standing: (standing.over, standing.total), per_s=2)
 
 
 @contextmanager
-def show_progress_lines(stream: TextIO, name: str) -> Iterator[OnProgress]:
+def show_progress_lines(stream: TextIO, name: str, language: Language = ENGLISH) -> Iterator[OnProgress]:
     """Print a progress line after two seconds, and then at growing intervals."""
-    yield build_line_printer(stream, name, _describe_progress, first_us=2 * SECOND)
+    yield build_line_printer(stream, name, partial(_describe_progress, language=language), first_us=2 * SECOND)
 
 
-def _describe_progress(standing: Standing, elapsed_us: Micros) -> str:
-    cached_note = f" ({standing.from_shelf} from the cache)" if standing.from_shelf else ""
-    if standing.is_open:  # the total number of runs is not known yet
-        return f"{standing.over} runs so far{cached_note} · {format_wall_time(elapsed_us)}"
+def _describe_progress(standing: Standing, elapsed_us: Micros, language: Language) -> str:
+    # The total number of runs of an open comparison is not known yet.
+    runs = say("runs-so-far" if standing.is_open else "runs", count=standing.over, total=standing.total)
+    if standing.from_shelf:
+        runs = say("with-cached", runs=runs, count=standing.from_shelf)
+    fields = [runs.text(language), translate_units(format_wall_time(elapsed_us), language)]
 
     computed_runs = standing.over - standing.from_shelf
     remaining_us = elapsed_us * (standing.total - standing.over) // computed_runs if computed_runs else 0
-    remaining_note = f" · about {format_wall_time(remaining_us)} left" if remaining_us else ""
-    return f"{standing.over} of {standing.total} runs{cached_note} · {format_wall_time(elapsed_us)}{remaining_note}"
+    if remaining_us and not standing.is_open:
+        fields.append(say("left", left=format_wall_time(remaining_us)).text(language))
+    return " · ".join(fields)

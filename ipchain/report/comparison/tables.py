@@ -118,7 +118,7 @@ def _list_check_rows(comparison: Comparison) -> Iterator[tuple[Value, ...]]:
         for finding in run.findings:
             expectation = expectations.get(finding.id)
             severity = finding.severity if expectation is None else expectation.severity
-            line = 0 if expectation is None else expectation.line
+            line = 0 if expectation is None else expectation.file_line
             yield (
                 run.cell,
                 *variants,

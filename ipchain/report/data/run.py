@@ -152,5 +152,5 @@ def collect_run_data(
         transactions=gather_transactions(result),
         network=gather_network(run, summary.timeline),
         phases=gather_phases(run, summary.answer),
-        tiles=build_measure_tiles(run),
+        tiles=summary.tiles or build_measure_tiles(run),
     )

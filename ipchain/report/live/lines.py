@@ -27,7 +27,12 @@ def show_as_lines(
     """Print the first `max_rows` rows of the timeline as they happen, and say so if there are more."""
     view = LiveView(language)
     terminal = TerminalRenderer(stream, colour=False, width=find_terminal_width(stream))
-    print_progress = build_line_printer(stream, name, describe_progress, first_us=SECOND)
+    print_progress = build_line_printer(
+        stream,
+        name,
+        lambda progress, elapsed_us: describe_progress(progress, elapsed_us, view.language),
+        first_us=SECOND,
+    )
 
     def print_news(*, is_last: bool = False) -> None:
         if not view.has_begun:

@@ -44,7 +44,7 @@ def show_on_screen(terminal: TerminalRenderer, name: str, language: Language | N
             return
         view.apply_queued_events()
         elapsed_us = (time.monotonic_ns() - started_ns) // 1000
-        progress_line = HangingLine(f"  {name}  ", describe_progress(view.progress, elapsed_us))
+        progress_line = HangingLine(f"  {name}  ", describe_progress(view.progress, elapsed_us, view.language))
         # A frame as high as the terminal would scroll when it ends, and leave its first line behind.
         live.update(build_frame(view, progress_line, width=console.width, height=console.height - 1), refresh=True)
 

@@ -54,7 +54,8 @@ def format_run_checks(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     side_effects = [] if verbose else _find_side_effects(checks, strict=strict)
     for check in checks:
         if check not in side_effects:
-            yield from format_check(check, _find_source(check, run), run.language, verbose=verbose, strict=strict)
+            file = find_source(check.line, run.scenario_file, run.summary.made_from.overrides)
+            yield from format_check(check, file, run.language, verbose=verbose, strict=strict)
     if side_effects:
         names = LABELS("remarks", remarks=tuple(check.printed_name for check in side_effects)).text(run.language)
         location = _format_location(side_effects[0], "", run.language, strict=strict)
@@ -88,10 +89,9 @@ def format_values(values: Iterable[LabelledValue], tone: Tone = "") -> Iterator[
         yield HangingLine(styled_label, StyledText(text, tone if field == "observed" else ""))
 
 
-def _find_source(check: Judged, run: PrintableRun) -> str:
-    """Find what the check's line refers to. An expectation that an override wrote is on that override's only line."""
-    is_overridden = any(override.startswith(("expect", "steps")) for override in run.summary.made_from.overrides)
-    return OVERRIDE_SOURCE if is_overridden and check.line == 1 else run.scenario_file
+def find_source(line: int, file: str, overrides: Sequence[str]) -> str:
+    """Find where an expectation is written. One that an override wrote has no line."""
+    return OVERRIDE_SOURCE if overrides and not line else file
 
 
 def _find_side_effects(checks: Sequence[Judged], *, strict: bool) -> list[Judged]:

@@ -220,16 +220,16 @@ def _build_topic_table(topics: Mapping[str, Sequence[Content]], language: Langua
 
 def _format_interoperability(run: PrintableRun) -> Iterator[Content]:
     yield from (_format_effects(effects, run.language) for effects in run.summary.effects)
-    for tile in run.data.tiles if run.data else ():
+    for tile in run.summary.tiles:
         if tile.topic == "interoperability" and tile.key not in _EFFECT_TILES and tile.has_value:
             yield _format_tile(tile, run.language)
 
 
 def _format_governance(run: PrintableRun, *, verbose: int) -> Iterator[Content]:
     is_relevant = any(line.topic == "governance" and line.is_relevant for line in run.summary.measures)
-    if run.data is None or not (is_relevant or verbose):
+    if not (is_relevant or verbose):
         return
-    tiles = (tile for tile in run.data.tiles if tile.topic == "governance" and tile.has_value)
+    tiles = (tile for tile in run.summary.tiles if tile.topic == "governance" and tile.has_value)
     yield from (_format_tile(tile, run.language) for tile in tiles)
 
 

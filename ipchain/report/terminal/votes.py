@@ -6,7 +6,6 @@ from typing import Final, NamedTuple, get_args
 
 from ipchain.answers.vote_model import BallotState, ChamberVotes, VoteCount, Voter
 from ipchain.report.data.governance import NoticeData
-from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
     Block,
     Content,
@@ -59,8 +58,7 @@ def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
     Of many motions, only those that a question names get a table, unless `verbose`. Generated motions are counted,
     and withdrawals follow.
     """
-    ledgers = {"": run.data} if isinstance(run.data, RunData) else dict(run.ledger_data)
-    motions = _list_motions(run, ledgers)
+    motions = _list_motions(run)
     answer = run.summary.answer
     questions = answer.questions if answer and not answer.statements else ()
     asked_ids = {question.slots.get("proposal") for question in questions}
@@ -79,22 +77,20 @@ def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
             blocks.append(HangingLine(label, motion.changes.in_language(run.language)))
         blocks.append(BLANK)
 
-    for ledger, data in ledgers.items():
-        outcomes = Counter(motion.outcome or "open" for motion in data.governance.motions if motion.count is None)
-        if outcomes:
-            blocks += (*_format_generated_motions(outcomes, ledger, run.language), BLANK)
-        if data.governance.notices:
-            blocks += (*_format_withdrawals(run, data.governance.notices, ledger), BLANK)
+    for votes in run.summary.votes:
+        if votes.generated:
+            blocks += (*_format_generated_motions(Counter(votes.generated), votes.ledger, run.language), BLANK)
+        if votes.withdrawals:
+            blocks += (*_format_withdrawals(run, votes.withdrawals, votes.ledger), BLANK)
     return blocks
 
 
-def _list_motions(run: PrintableRun, ledgers: dict[str, RunData]) -> list[_Motion]:
+def _list_motions(run: PrintableRun) -> list[_Motion]:
     """List the motions that steps proposed, in the order of the steps."""
     votes = {
-        motion.name: (ledger, motion.count, motion.changes_said)
-        for ledger, data in ledgers.items()
-        for motion in data.governance.motions
-        if motion.count
+        motion.step: (ledger_votes.ledger, motion.vote, motion.changes)
+        for ledger_votes in run.summary.votes
+        for motion in ledger_votes.motions
     }
     purposes = Counter((ledger, vote.purpose) for ledger, vote, _ in votes.values())
     step_ids = [step.step for step in run.summary.answer.steps] if run.summary.answer else list(votes)

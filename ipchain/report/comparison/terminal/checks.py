@@ -11,7 +11,7 @@ from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.document.blocks import Block, Content, HangingLine, SpreadLine, StyledText
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
-from ipchain.report.terminal.checks import VERDICT_TONES, format_location, format_values
+from ipchain.report.terminal.checks import VERDICT_TONES, find_source, format_location, format_values
 from ipchain.report.terminal.common_lines import format_label
 from ipchain.scenario.sections.steps.ids import find_generated_number
 
@@ -114,7 +114,8 @@ def _describe_subject(check: CheckTold, values: CheckValues | None, view: Compar
 
 
 def _locate_check(check: CheckTold, path: str, view: ComparisonView) -> Content:
-    return format_location(path, check.line, view.words.language, is_built_in=check.built_in, is_required=check.needed)
+    file = find_source(check.line, path, view.summary.made_from.overrides)
+    return format_location(file, check.line, view.words.language, is_built_in=check.built_in, is_required=check.needed)
 
 
 def _describe_required_runs(check: CheckTold, view: ComparisonView) -> str:

@@ -1,0 +1,44 @@
+"""The motions and withdrawals of a run, as `summary.json` stores them and the terminal prints them."""
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import Annotated
+
+from msgspec import Meta, Struct
+
+from ipchain.answers.vote_model import VoteCount
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.data.governance import NoticeData, gather_governance
+from ipchain.sentences.localized import LocalizedText
+
+
+class ProposedMotion(Struct, frozen=True, kw_only=True):
+    """A motion that a step proposed."""
+
+    step: str
+    vote: VoteCount
+    changes: Annotated[LocalizedText | None, Meta(description="the old and new values of what it amended")]
+
+
+class LedgerVotes(Struct, frozen=True, kw_only=True):
+    """The motions and the notices of withdrawal on one ledger."""
+
+    ledger: Annotated[str, Meta(description="empty for one ledger")]
+    motions: tuple[ProposedMotion, ...]
+    generated: Annotated[dict[str, int], Meta(description="the number of generated motions, by outcome")]
+    withdrawals: tuple[NoticeData, ...]
+
+
+def summarise_votes(run: RunFacts) -> Iterator[LedgerVotes]:
+    """Yield the votes of each ledger that had a motion or a notice of withdrawal."""
+    for name, ledger in (run.ledgers or {"": run}).items():
+        governance = gather_governance(ledger)
+        if not (governance.motions or governance.notices):
+            continue
+        motions = tuple(
+            ProposedMotion(step=motion.name, vote=motion.count, changes=motion.changes_said)
+            for motion in governance.motions
+            if motion.count
+        )
+        generated = Counter(motion.outcome or "open" for motion in governance.motions if motion.count is None)
+        yield LedgerVotes(ledger=name, motions=motions, generated=dict(generated), withdrawals=governance.notices)
