@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import accumulate
 from typing import Final, Literal, TypedDict
-from unicodedata import east_asian_width
+from unicodedata import category, east_asian_width
 
 from msgspec import Struct
 
@@ -583,8 +583,9 @@ def _clip_line(line: str, start: int) -> str:
 
 
 def _display_width(text: str) -> int:
-    """Count the terminal columns that the text takes: Chinese and Japanese characters take two."""
-    return sum(2 if east_asian_width(character) in "WF" else 1 for character in text)
+    """Count the terminal columns that the text takes: Chinese and Japanese characters take two, combining marks none."""
+    spacing_characters = (character for character in text if category(character) not in ("Mn", "Me"))
+    return sum(2 if east_asian_width(character) in "WF" else 1 for character in spacing_characters)
 
 
 def _escape_github_message(text: str) -> str:

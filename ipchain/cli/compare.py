@@ -33,8 +33,8 @@ from ipchain.report.comparison.terminal.output import (
 )
 from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.data.stored import restore_facts
-from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
-from ipchain.report.document.terminal import BLANK, TerminalRenderer, find_terminal_width
+from ipchain.report.document.blocks import HangingLine, Paragraph, StyledText
+from ipchain.report.document.terminal import BLANK, TerminalRenderer, find_terminal_width, wrap_at_indentation
 from ipchain.report.page.words import Localizer
 from ipchain.report.result_folder import DamagedRun, is_comparison
 from ipchain.report.run_folder import read_run, read_summary
@@ -84,7 +84,7 @@ def compare_stored(
         is_baseline_first = table.baseline == table.cells[0].name
         changes, lines = _find_changes(runs if is_baseline_first else runs[::-1], language, output)
         table = replace(table, what_changed=changes)
-        terminal.print_blocks(() if output.quiet else (*map(_wrap_line, lines), BLANK))
+        terminal.print_blocks(() if output.quiet else (*map(wrap_at_indentation, lines), BLANK))
 
     if not output.quiet:
         printed_table = with_printed_names(table, summaries)
@@ -100,12 +100,6 @@ def compare_stored(
 def _open_terminal(output: OutputOptions) -> TerminalRenderer:
     stream = sys.stderr if output.json else sys.stdout
     return TerminalRenderer(stream, colour=False, width=find_terminal_width(stream))
-
-
-def _wrap_line(line: str) -> Block:
-    """Let a line wrap at its own indentation."""
-    text = line.lstrip(" ")
-    return HangingLine(line.removesuffix(text), text)
 
 
 def _find_changes(

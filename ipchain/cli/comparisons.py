@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings
+from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings, locate_scenario_file
 from ipchain.cli.printer import RunPrinter, print_kept_edits
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare
@@ -44,7 +44,7 @@ from ipchain.report.comparison.terminal.output import (
     format_verdict,
 )
 from ipchain.report.comparison.terminal.view import ComparisonView
-from ipchain.report.document.blocks import Block, HangingLine, StyledText
+from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
 from ipchain.report.junit import add_wall_time
@@ -101,13 +101,14 @@ def run_comparison(
         return FinishedComparison(saved.folder, exit_code, summary, junit, markdown)
 
     assert saved.page_data is not None
+    scenario_file = locate_scenario_file(planned.name_or_path, planned.scenario)
     view = ComparisonView(saved.page_data, language, printer.terminal.width)
     verbose = printer.output.verbose
     draw(HangingLine("  damaged: ", str(damaged)) for damaged in comparison.damaged_records)
     if quiet:
-        draw(format_unmet_checks(view, planned.name_or_path, is_quiet=True))
+        draw(format_unmet_checks(view, scenario_file, is_quiet=True))
     else:
-        draw(format_comparison(view, planned.name_or_path, verbose=verbose))
+        draw(format_comparison(view, scenario_file, verbose=verbose))
         if verbose:
             draw((*format_all_results(view), *format_statistics(view)))
         draw(_format_storage_notes(comparison, saved, elapsed_us, verbose=verbose))
@@ -170,7 +171,7 @@ def print_advice(advice: Advice, folder: Path, language: Language | None, printe
         printer.terminal.print_blocks([HangingLine("", StyledText(recommendation, "strong" if advice.fits else "bad"))])
     if not printer.output.quiet:
         printer.terminal.print_blocks(render_advice_lines(advice, language))
-        printer.print_lines([f"  {folder / PAGE}"])
+        printer.terminal.print_blocks([Paragraph(f"  {folder / PAGE}")])
     return Exit.SUCCESS if advice.fits else Exit.FAILURE
 
 

@@ -182,10 +182,17 @@ def run_and_save(
         saved.diagram,
         saved.data,
         saved.ledger_data,
-        scenario.path,
+        locate_scenario_file(planned.scenario, scenario),
     )
     exit_code = Exit.INTERRUPTED if is_interrupted else find_run_exit_code(saved.summary)
     return FinishedRun(planned, display_data, exit_code)
+
+
+def locate_scenario_file(name_or_path: str, scenario: Scenario) -> str:
+    """Return the file to which the lines of checks refer. That of a stored run or comparison is in its folder."""
+    folder = Path(name_or_path)
+    stored_file = folder / Path(scenario.path).name
+    return str(stored_file) if folder.is_dir() and stored_file.is_file() else scenario.path
 
 
 def find_run_exit_code(summary: Summary) -> Exit:

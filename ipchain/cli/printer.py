@@ -18,7 +18,7 @@ from ipchain.experiment.transports import PROCESS_TRANSPORTS
 from ipchain.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
+from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width, wrap_at_indentation
 from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
 from ipchain.report.terminal.run import format_single_run
@@ -152,8 +152,8 @@ class RunPrinter:
             self.terminal.print_blocks(format_next_steps(self._next_steps, finished[0].printable.language))
 
     def print_lines(self, lines: Iterable[str]) -> None:
-        """Print lines without colour. Control characters are made visible."""
-        self.terminal.print_blocks(map(Paragraph, lines))
+        """Print lines without colour. One that quotes an event in JSON is not wrapped, so that it can be copied."""
+        self.terminal.print_blocks(Paragraph(line) if '{"' in line else wrap_at_indentation(line) for line in lines)
 
 
 def print_kept_edits(folder: Path, outcome: WriteOutcome) -> None:

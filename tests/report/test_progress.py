@@ -49,7 +49,7 @@ def test_a_line_says_how_much_time_is_left():
     stream = io.StringIO()
     with progress.show_run_lines(stream, "running", first_us=0) as look:
         look(Progress(MINUTE, 5 * MINUTE, 0, 0, left_us=200 * SECOND))
-    assert wording("terminal.progress-left", left="3 min") in stream.getvalue()
+    assert wording("progress.left", left="3 min") in stream.getvalue()
 
 
 def test_a_line_says_that_the_computer_is_too_late(monkeypatch):
@@ -59,7 +59,7 @@ def test_a_line_says_that_the_computer_is_too_late(monkeypatch):
     with progress.show_run_lines(stream, "running") as look:
         gone[0] = 1_500_000_000
         look(Progress(MINUTE, 5 * MINUTE, 0, 0, is_live=True, late_us=21 * SECOND))
-    assert stream.getvalue().endswith("0 faults · " + wording("terminal.progress-late", late="21 s") + "\n")
+    assert stream.getvalue().endswith("0 faults · " + wording("progress.late", late="21 s") + "\n")
 
 
 def test_a_line_says_that_the_report_is_being_written(monkeypatch):

@@ -66,7 +66,7 @@ def test_an_untested_check_says_what_it_needs_and_keeps_the_id_of_its_author():
 
 def test_an_expectation_from_an_override_does_not_point_into_the_file():
     origin = replace(summary().made_from, overrides=("expect=[agreement]",))
-    assert render_checks(check("check-1", "does-not-hold", line=1), made_from=origin)[0].endswith(" --set:1")
+    assert render_checks(check("check-1", "does-not-hold", line=0), made_from=origin)[0].endswith(" --set")
 
 
 def test_passing_and_idle_checks_appear_only_if_verbose():

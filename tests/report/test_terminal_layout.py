@@ -2,6 +2,7 @@
 
 import io
 import random
+import re
 
 import pytest
 
@@ -100,3 +101,20 @@ def test_markup_and_escape_codes_in_a_cell_stay_text(colour):
     (line,) = render(TerminalTable([TerminalColumn()], [["[bold]A[/] :smile: \x1b[2J"]]), 80, colour=colour)
 
     assert line == "  [bold]A[/] :smile: \\x1b[2J"
+
+
+def test_a_narrow_terminal_breaks_an_overlong_name_and_keeps_its_width():
+    table = TerminalTable([TerminalColumn("NODE"), TerminalColumn("OWNER")], [["W" * 70, "V" * 70]])
+    assert max(map(len, render(table, 40))) <= 40
+
+
+@pytest.mark.parametrize("colour", [False, True])
+def test_symbols_that_the_stream_cannot_encode_become_ascii(colour):
+    stream = io.TextIOWrapper(io.BytesIO(), "ascii", "backslashreplace")
+    line = HangingLine("≥1.2 s · ", StyledText("■■", "good"))
+    TerminalRenderer(stream, colour=colour, width=80).print_blocks([line])
+    assert re.sub(rb"\x1b\[\d+m", b"", stream.buffer.getvalue()).rstrip() == b">=1.2 s - ##"
+
+
+def test_a_combining_mark_takes_no_column():
+    assert count_columns("e\N{COMBINING ACUTE ACCENT}商") == 3

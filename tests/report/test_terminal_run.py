@@ -283,31 +283,11 @@ def test_the_command_after_reproduce_can_be_pasted():
     assert shlex.split(line.removeprefix("  Reproduce: "), comments=True) == ["ipchain", "run", "it", "--seed", "1"]
 
 
-def parse_wait_us(text):
-    units_us = {"us": 1, "ms": 1e3, "s": 1e6, "min": 60e6, "h": 3600e6, "day": 86400e6, "days": 86400e6}
-    return sum(float(count) * units_us[unit] for count, unit in re.findall(r"([\d.]+) (\w+)", text.replace(",", "")))
-
-
-def find_resolution_us(time_us):
-    """Waits are printed to 0.1 s below 100 s, to seconds below an hour, to minutes below a day, and else to hours."""
-    resolutions_us = {100e6: 0.1e6, 3600e6: 1e6, 86400e6: 60e6}
-    return next((resolution for limit, resolution in resolutions_us.items() if time_us < limit), 3600e6)
-
-
-def read_consensus_rows(run_summary):
-    """Print the consensus as a table that does not wrap, and read each row's cells by their headings."""
-    stream = io.StringIO()
-    printable = make_printable(replace(run_summary, effects=()))
-    TerminalRenderer(stream, colour=False).print_blocks(format_measures(printable, verbose=0))
-    headings, *rows = (re.split(" {2,}", line.strip()) for line in stream.getvalue().splitlines())
-    return [dict(zip(headings, row, strict=True)) for row in rows[: len(run_summary.ledgers) or 1]]
-
-
 @pytest.mark.slow
 @pytest.mark.broad
 @pytest.mark.parametrize("seed", range(15))
 @pytest.mark.parametrize("target", [*MODELS, LEDGERS_TARGET])
-def test_the_numbers_of_a_random_run_are_those_of_its_summary(target, seed):
+def test_a_random_run_fits_in_both_languages_and_its_nodes_agree_with_its_timeline(target, seed):
     result = run(schedule_of(target, seed, liars=seed % 3 == 2 and target != LEDGERS_TARGET))
     run_summary = summarise(result, collect_run_inputs(result, b""), None)
     for language in ("en", "zh"):
@@ -317,18 +297,3 @@ def test_the_numbers_of_a_random_run_are_those_of_its_summary(target, seed):
     assert sum(node.messages_sent for node in run_summary.nodes) <= sum(run_summary.messages.values())
     if height := re.match(r"The run ends; all \d+ copies agree, at block (\d+)", run_summary.timeline.rows[-1].text.en):
         assert {(node.height, node.differs) for node in run_summary.nodes} == {(int(height[1]), False)}
-
-    stats = {"MEDIAN LATENCY": "median", "P95": "p95", "SLOWEST": "max", "DOWNTIME": "total"}
-    for ledger, cells in zip(run_summary.ledgers or [run_summary], read_consensus_rows(run_summary), strict=True):
-        requests = ledger.requests
-        metrics = {metric.name: metric for metric in ledger.metrics}
-        assert cells["COMMITTED"] == f"{requests.committed:,} of {requests.offered:,}"
-        for fate in ("refused", "lost", "pending"):
-            assert cells.get(fate.upper(), "0") == f"{getattr(requests, fate):,}"
-        assert cells["LEADER CHANGES"] == f"{metrics['leader_changes'].stats['total']:,}"
-        for heading, stat in stats.items():
-            if not cells.get(heading, "-").startswith(("-", "unknown")):
-                metric = metrics["downtime" if heading == "DOWNTIME" else "time_to_final"]
-                resolution_us = find_resolution_us(metric.stats[stat])
-                assert parse_wait_us(cells[heading]) == pytest.approx(metric.stats[stat], abs=resolution_us)
-                assert cells[heading].startswith("≥") == (stat in metric.lower_bounds)

@@ -41,6 +41,7 @@ def record_session(commands, folder):
         mock.patch("shutil.get_terminal_size", return_value=os.terminal_size((80, 24))),
         # The stopwatch stands still. A mask for wall times would depend on the wording around them.
         mock.patch("ipchain.report.provenance.monotonic_ns", return_value=0),
+        mock.patch("ipchain.report.progress.time", mock.Mock(monotonic_ns=lambda: 0)),
     ):
         transcript = "\n".join(f"$ {command}\n{_run_command(command)}" for command in commands)
     return mask(transcript.replace(str(folder.resolve()), "<folder>"))

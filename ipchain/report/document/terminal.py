@@ -7,7 +7,7 @@ import os
 from collections.abc import Iterable
 from typing import Final, Literal, TextIO
 
-from ipchain.report.document.blocks import Block, Content, Paragraph, StyledText
+from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
 
 Tone = Literal["", "good", "bad", "doubt", "faint", "strong", "accent"]
 """The styles that a terminal has. `accent` is for leaders, paths and plots."""
@@ -66,6 +66,12 @@ def pad_right(text: str, width: int) -> str:
 def pad_left(text: str, width: int) -> str:
     """Right-align a text in this many columns."""
     return " " * (width - count_columns(text)) + text
+
+
+def wrap_at_indentation(line: str) -> HangingLine:
+    """Let a line wrap at its own indentation."""
+    text = line.lstrip(" ")
+    return HangingLine(line.removesuffix(text), text)
 
 
 def build_labelled_line(label: str, tone: Tone, text: Content, remark: str = "") -> Paragraph:

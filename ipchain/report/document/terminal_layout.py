@@ -5,7 +5,7 @@ and the column widths are chosen here, and rich aligns and colours the cells. No
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from io import StringIO
 from itertools import groupby
@@ -63,16 +63,43 @@ _WORD: Final = re.compile(rf"(?<![^ ]){_PATH}|{_CHINESE_CHARACTER}|{_OTHER_WORD}
 _NEVER_BROKEN: Final = re.compile(rf"{_PATH}|\W*\d[\d.,:]*\W*(?:{_UNIT})?")
 
 
+_ASCII_BY_SYMBOL: Final = {
+    "\N{MIDDLE DOT}": "-",
+    "\N{HORIZONTAL ELLIPSIS}": "~",
+    "\N{GREATER-THAN OR EQUAL TO}": ">=",
+    "\N{MINUS SIGN}": "-",
+    "\N{MULTIPLICATION SIGN}": "x",
+    "\N{DIVISION SIGN}": "/",
+    "\N{NO-BREAK SPACE}": " ",
+    "\N{BLACK SQUARE}": "#",
+    "\N{BLACK CIRCLE}": "o",
+    "\N{BOX DRAWINGS LIGHT HORIZONTAL}": "-",
+    "\N{BOX DRAWINGS LIGHT VERTICAL}": "|",
+}
+"""What stands for a symbol of the tables if the stream cannot encode it. An escape would tear a table apart."""
+
+
 def write_lines(lines: Iterable[Text], stream: TextIO, *, colour: bool) -> None:
     """Write the lines without trailing spaces."""
     console = Console(file=stream, force_terminal=True, soft_wrap=True) if colour else None
-    for line in lines:
+    encoding = getattr(stream, "encoding", None) or "utf-8"
+    substitutes = {symbol: text for symbol, text in _ASCII_BY_SYMBOL.items() if not symbol.encode(encoding, "ignore")}
+    for line in (_substitute_symbols(line, substitutes) for line in lines) if substitutes else lines:
         line.rstrip()
         if console is None:
             stream.write(line.plain + "\n")
         else:
             console.print(line)
     stream.flush()
+
+
+def _substitute_symbols(line: Text, substitutes: Mapping[str, str]) -> Text:
+    offsets = [offset for offset, character in enumerate(line.plain) if character in substitutes]
+    first_piece, *pieces = line.divide(offsets)
+    for piece in pieces:
+        style = piece.get_style_at_offset(_create_layout_console(), 0)
+        first_piece += Text.assemble((substitutes[piece.plain[0]], style), piece[1:])
+    return first_piece
 
 
 def lay_out_block(block: Block, width: int | None) -> list[Text]:
@@ -166,8 +193,9 @@ def _spread(block: SpreadLine, width: int) -> list[Text]:
 def _lay_out_table(table: TerminalTable, width: int) -> Iterator[Text]:
     if not table.rows:
         return
-    ranges = [_measure_column(table, index) for index in range(len(table.columns))]
     available = width - table.indent
+    max_word_width = min(_MAX_WORD_WIDTH, (available - table.gap) // 2)  # two columns must fit a narrow terminal
+    ranges = [_measure_column(table, index, max_word_width) for index in range(len(table.columns))]
     for part_number, indices in enumerate(_split_columns(table, ranges, available)):
         if part_number:
             yield Text()
@@ -187,7 +215,7 @@ def _lay_out_table(table: TerminalTable, width: int) -> Iterator[Text]:
             yield from _render_rows(table, row_columns, row_widths, list(equal_rows))
 
 
-def _measure_column(table: TerminalTable, index: int) -> tuple[int, int]:
+def _measure_column(table: TerminalTable, index: int, max_word_width: int) -> tuple[int, int]:
     """Return the least and the greatest width that a column can use. Cells that span columns do not count."""
     column = table.columns[index]
     cells = [row[index] for row in table.rows if len(row) == len(table.columns) or index < len(row) - 1]
@@ -198,14 +226,13 @@ def _measure_column(table: TerminalTable, index: int) -> tuple[int, int]:
     if not column.wraps:
         return full_width, full_width
 
-    word_width = max(
-        (_measure_word(word) for line in (heading, *lines) for word in _WORD.findall(line.plain)), default=1
-    )
-    return max(word_width, min(cell_width, _MIN_WRAPPED_COLUMN_WIDTH)), full_width
+    words = (word for line in (heading, *lines) for word in _WORD.findall(line.plain))
+    word_width = max((_measure_word(word, max_word_width) for word in words), default=1)
+    return max(1, word_width, min(cell_width, _MIN_WRAPPED_COLUMN_WIDTH)), full_width
 
 
-def _measure_word(word: str) -> int:
-    return cell_len(word) if _NEVER_BROKEN.fullmatch(word) else min(cell_len(word), _MAX_WORD_WIDTH)
+def _measure_word(word: str, max_width: int) -> int:
+    return cell_len(word) if _NEVER_BROKEN.fullmatch(word) else min(cell_len(word), max_width)
 
 
 def _split_columns(table: TerminalTable, ranges: Sequence[tuple[int, int]], available: int) -> list[list[int]]:
