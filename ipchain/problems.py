@@ -583,7 +583,7 @@ def _clip_line(line: str, start: int) -> str:
 
 
 def _display_width(text: str) -> int:
-    """Count the terminal columns that the text takes: Chinese and Japanese characters take two, combining marks none."""
+    """Count the terminal columns of the text: Chinese and Japanese characters take two, combining marks none."""
     spacing_characters = (character for character in text if category(character) not in ("Mn", "Me"))
     return sum(2 if east_asian_width(character) in "WF" else 1 for character in spacing_characters)
 

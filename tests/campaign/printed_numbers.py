@@ -273,6 +273,7 @@ class Reader:
     # ---- measures -------------------------------------------------------------------------------
 
     def read_consensus(self, lines):
+        self.expect(lines[0])
         headings = split_cells(lines[0])
         for line, (name, ledger) in zip(lines[1:], self.ledgers.items(), strict=False):
             for heading, cell in zip(headings, split_cells(line), strict=True):
@@ -464,7 +465,8 @@ class Reader:
     def read_withdrawals(self, lines):
         notices = next(votes["withdrawals"] for votes in self.summary["votes"] if lines[0].endswith(votes["ledger"]))
         for line, notice in zip(lines[2:], notices, strict=True):
-            self.expect(line, *([] if notice["last_day"] else [Measured(notice["due_at"])]), texts=list_texts(notice))
+            due_us = notice["due_at"] // 1000 * 1000  # a moment is cut off at the millisecond
+            self.expect(line, *([] if notice["last_day"] else [due_us]), texts=list_texts(notice))
 
 
 def list_heights(node):
@@ -502,7 +504,7 @@ def read_measure(ledger, heading, cell):
         return [measure(metrics["downtime"], "total")]
     if heading == "LEADER CHANGES":
         return [metrics["leader_changes"]["stats"]["total"]]
-    return [requests[heading.lower()]]
+    return [requests.get(heading.lower())]
 
 
 def list_effect_numbers(effect, cell):

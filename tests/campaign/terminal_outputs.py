@@ -32,7 +32,7 @@ from printed_numbers import find_wrong_numbers
 import ipchain
 from ipchain.cli.app import main as run_command
 from ipchain.report.document.terminal import TerminalRenderer
-from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.describing.writer import dump_resolved_yaml, list_files_to_store
 from ipchain.search.fuzz.campaign import schedule_of
 
 SCENARIOS = Path(__file__).parents[2] / "scenarios"
@@ -134,11 +134,11 @@ def draw_load(number, rng):
     scenario["expect"] = [{"limit": limit} for limit in rng.sample(LIMITS, rng.randint(0, 3))]
     if rng.random() < 0.5:
         scenario["ask"] = [{"metric": rng.choice(("commit_latency.p95", "commit_latency.median", "downtime.total"))}]
-    return json.dumps(scenario)
+    return scenario
 
 
 def draw_legal_story(number, _rng):
-    return dump_resolved_yaml(effective_share.draw_scenario(number))
+    return effective_share.draw_scenario(number)
 
 
 def draw_votes(number, rng):
@@ -146,25 +146,35 @@ def draw_votes(number, rng):
     motions = [step["id"] for step in scenario["steps"] if "propose" in step]
     if motions and rng.random() < 0.7:
         scenario["ask"] = [{kind: {"proposal": rng.choice(motions)}} for kind in ("decision", "power")]
-    return json.dumps(scenario)
+    return scenario
 
 
 def draw_schedule(number, rng):
-    return dump_resolved_yaml(schedule_of(rng.choice(request_accounts.PROTOCOLS), number, liars=rng.random() < 0.3))
+    return schedule_of(rng.choice(request_accounts.PROTOCOLS), number, liars=rng.random() < 0.3)
 
 
 def draw_ledgers(number, _rng):
-    return dump_resolved_yaml(schedule_of("ledgers", number))
+    return schedule_of("ledgers", number)
 
 
 GENERATORS = (draw_load, draw_legal_story, draw_votes, draw_schedule, draw_ledgers)
+
+
+def write_scenario(scenario, path):
+    """Write a mapping, or a loaded scenario with the files that it names."""
+    if isinstance(scenario, dict):
+        path.write_text(json.dumps(scenario), encoding="utf-8")
+        return
+    path.write_text(dump_resolved_yaml(scenario), encoding="utf-8")
+    for name, content in list_files_to_store(scenario):
+        path.with_name(name).write_bytes(content)
 
 
 def run_random(seed, folder):
     """Return the output of a random run, and its `summary.json`; None if the command refused or failed."""
     rng = random.Random(seed)
     number, turn = divmod(seed, len(GENERATORS))
-    (Path(folder) / "random.ipchain.yaml").write_text(GENERATORS[turn](number, rng), encoding="utf-8")
+    write_scenario(GENERATORS[turn](number, rng), Path(folder) / "random.ipchain.yaml")
     signatures = ("--signatures", "ed25519") if rng.random() < 0.2 else ()
     output = run_in_pipe(("run", "random.ipchain.yaml", *signatures), folder)
     summaries = [json.loads(path.read_bytes()) for path in Path(folder).glob("runs/*/summary.json")]

@@ -24,7 +24,7 @@ def test_a_shipped_scenario_fits_a_pipe(name, tmp_path):
     assert check_shipped(name, tmp_path) == []
 
 
-@pytest.mark.parametrize("seed", mark_broad(range(30), {7, 20}))
+@pytest.mark.parametrize("seed", mark_broad(range(30), {7}))
 def test_the_numbers_of_a_random_run_are_those_of_its_summary(seed, tmp_path):
     assert check_random(seed, tmp_path) == []
 
@@ -37,7 +37,7 @@ def test_every_changed_or_added_number_would_be_found(tmp_path):
     for digit in re.finditer(r"\d(?!\d)", text):
         changed_text = f"{text[: digit.start()]}{(int(digit[0]) + 1) % 10}{text[digit.end() :]}"
         assert find_wrong_numbers(changed_text, summary, output.exit_code), changed_text
-    for line in re.finditer(r"(?m)^(?!  COMMITTED).+$", text):
+    for line in re.finditer(r"(?m)^.+$", text):
         assert find_wrong_numbers(f"{text[: line.end()]} 77{text[line.end() :]}", summary, output.exit_code), line[0]
 
 

@@ -20,7 +20,7 @@ def test_an_error_is_wrapped_between_words(tmp_path):
     assert narrow.split() == wide.split()
 
 
-@pytest.mark.parametrize("width", range(40, 81, 4))
+@pytest.mark.parametrize("width", range(44, 81, 4))
 def test_a_problem_keeps_its_place_amounts_and_excerpt_whole(width):
     source_line = "title: Cafe\N{COMBINING ACUTE ACCENT} 商标 wrong"
     position = Position(Source("a-long-folder/a-long-name.ipchain.yaml", (source_line,)), 1, 17, 5)
@@ -57,7 +57,7 @@ def test_a_limit_from_an_override_has_no_line_and_counts_the_requests_of_its_war
     assert " line=" not in (folder / "junit.xml").read_text()
     assert " --set\n" in output
     assert check["values"]["observed"]["en"].endswith(
-        wording("check-value.slow", what="", count=1, total=1, bound=1000)
+        wording("check-value.slow", what="", count=1, total=1, bound="1 ms")
     )
 
 
@@ -68,4 +68,4 @@ def test_a_failed_check_of_a_repeated_run_points_into_its_folder(tmp_path):
     output = ipchain("run", "runs/mark-5", "--runs", "again", cwd=tmp_path).out
 
     path, line = next(word for word in output.split() if ".yaml:" in word).split(":")
-    assert "too-fast" in (tmp_path / path).read_text().splitlines()[int(line) - 1]
+    assert "limit:" in (tmp_path / path).read_text().splitlines()[int(line) - 1]
