@@ -9,7 +9,7 @@ import re
 from collections import Counter
 from datetime import date, datetime, timedelta
 from fractions import Fraction
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 UNITS = {
@@ -227,12 +227,13 @@ class Reader:
         omitted = Counter(timeline["omitted"])
         day = ""
         row = {}
-        for line in lines[heading_count:]:
+        for line, next_line in pairwise([*lines[heading_count:], ""]):
             if match := re.fullmatch(r"  (\d+ \w+ \d+) \(UTC\)", line):
                 day = match[1]
             elif match := re.fullmatch(r" +(\d[\d:]+)  (.*)", line):
                 moment = f"{day} {match[1]}".strip()
                 rows = [row for row in remaining if self.format_moment(row) == moment and name_event(row) in line]
+                rows.sort(key=lambda row: list_texts(row.get("detail")) != [next_line.strip()])
                 fitting = (row for row in rows if self.is_row_printed(row, match[2], counted_signs))
                 if row := next(fitting, {}):
                     remaining.remove(row)
