@@ -95,7 +95,7 @@ def ask_stored_run(
 
     terminal = RunPrinter(output, alone=True).terminal
     with gc_paused():
-        stored = StoredRunLoader(folder, lambda note: output.quiet or print_message(note))
+        stored = StoredRunLoader(folder, lambda note: None if output.quiet else print_message(note))
         language = requested_language or language_or_english(stored.scenario.language)
     print_warnings(stored.warnings)
 

@@ -30,6 +30,8 @@ TIME_PART = rf"{DIGITS} (?:[um]?s|min|h|days?)\b"
 NUMBER = re.compile(rf"[≥<]?(?:{TIME_PART}(?: {TIME_PART})*|{DIGITS}(?: %|/(?:s|min|h|day)\b)?)")
 NUMBER_PART = re.compile(rf"({DIGITS}) ?(us|ms|s|min|h|day|%|/\w+)?")
 FOOTNOTE_MARK = re.compile(r"\[\d+\]")
+STACKED_MAJORITY = re.compile(r"(?<=needed)\n +(?=(?:more than )?\d+/\d+ of |all votes)")
+"""With several chambers, the majority stands below the votes needed. It is read as a part of their line."""
 NAMES_WITH_DIGITS = ("ED25519", "P95")
 LATENCY_COLUMNS = {"MEDIAN LATENCY": "median", "P95": "p95", "SLOWEST": "max"}
 CHECK_LABELS = {"expected": "expected", "observed": "observed", "needs": "needs", "try": "hint"}
@@ -104,6 +106,7 @@ def measure(metric, stat):
 def find_wrong_numbers(text, summary, exit_code):
     """List the lines with a number that differs from the summary, or that nothing in it accounts for."""
     reader = Reader(summary, exit_code)
+    text = STACKED_MAJORITY.sub(" ", text)
     header, *sections, footer = (section.splitlines() for section in text.strip("\n").split("\n\n"))
     reader.read_header(header)
     for lines in sections:
@@ -530,7 +533,7 @@ def list_majority_numbers(chamber):
     base = chamber["total"] if chamber["quota_of"] == "all" else chamber["yes"] + chamber["no"]
     numerator, denominator = chamber["quota"]
     rule = [] if numerator == denominator else [numerator, denominator, base]
-    return [chamber["yes"], chamber["needed"], *rule] if base else [chamber["yes"]]
+    return [chamber["yes"], chamber["needed"], *rule] if base else [chamber["yes"], *rule[:2]]
 
 
 def list_blocking_numbers(group, vote):

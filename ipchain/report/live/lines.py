@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Final, TextIO
 
-from ipchain.names import SECOND
+from ipchain.experiment.runner import Progress
+from ipchain.names import SECOND, Micros
 from ipchain.report.document.blocks import HangingLine
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
 from ipchain.report.live.ticker import update_periodically
@@ -27,12 +28,11 @@ def show_as_lines(
     """Print the first `max_rows` rows of the timeline as they happen, and say so if there are more."""
     view = LiveView(language)
     terminal = TerminalRenderer(stream, colour=False, width=find_terminal_width(stream))
-    print_progress = build_line_printer(
-        stream,
-        name,
-        lambda progress, elapsed_us: describe_progress(progress, elapsed_us, view.language),
-        first_us=SECOND,
-    )
+
+    def describe(progress: Progress, elapsed_us: Micros) -> str:
+        return describe_progress(progress, elapsed_us, view.language)  # known only once the run has begun
+
+    print_progress = build_line_printer(stream, name, describe, first_us=SECOND)
 
     def print_news(*, is_last: bool = False) -> None:
         if not view.has_begun:
