@@ -37,6 +37,7 @@ from ipchain.search.fuzz.campaign import schedule_of
 
 SCENARIOS = Path(__file__).parents[2] / "scenarios"
 PIPE_WIDTH = 80
+INTERRUPTED = 130
 TERMINAL_VARIABLES = {"CI", "COLUMNS", "LINES", "GITHUB_ACTIONS"}
 
 UNIT = r"(?:%|[um]?s|min|h|[kMG]i?B)(?![\w.]\w|\w|\. \d)|毫秒|秒|分钟|小时"
@@ -82,7 +83,9 @@ def run_in_pipe(arguments, folder):
         redirect_stderr(stderr),
     ):
         exit_code = run_command(list(arguments))
-    return Output(exit_code, stdout.getvalue(), stderr.getvalue(), unwrapped.getvalue())
+    if exit_code == INTERRUPTED:  # the command has caught the signal that should end the campaign
+        raise KeyboardInterrupt
+    return Output(int(exit_code), stdout.getvalue(), stderr.getvalue(), unwrapped.getvalue())
 
 
 # ---- the layout ---------------------------------------------------------------------------------
