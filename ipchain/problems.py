@@ -8,7 +8,7 @@ import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import accumulate
-from typing import Final, Literal, TypedDict
+from typing import Any, Final, Literal, TypedDict
 from unicodedata import category, east_asian_width
 
 from msgspec import Struct
@@ -284,12 +284,20 @@ def wrap_message(line: str, width: int, indent: str, *, break_long_words: bool =
         return match[0].replace(" ", "\0")
 
     protected_line = _AMOUNT.sub(bind_words, _SHORT_QUOTATION.sub(bind_words, line))
-    if not line.isascii():  # textwrap counts characters, so a wide one gets a filler
-        protected_line = "".join(character.ljust(_display_width(character), "\1") for character in protected_line)
-    lines = textwrap.wrap(
+    lines = wrap_by_columns(
         protected_line, width, subsequent_indent=indent, break_long_words=break_long_words, break_on_hyphens=False
     )
-    return [wrapped_line.replace("\0", " ").replace("\1", "") for wrapped_line in lines]
+    return [wrapped_line.replace("\0", " ") for wrapped_line in lines]
+
+
+def wrap_by_columns(text: str, width: int, **options: Any) -> list[str]:
+    """Wrap as `textwrap.wrap` does, but count two columns for a wide character."""
+    if text.isascii() or _display_width(text) <= len(text):
+        return textwrap.wrap(text, width, **options)
+    filled_text = "".join(character.ljust(_display_width(character), "\1") for character in text)
+    # A break may part a character from its filler, so one column is kept free.
+    lines = (line.replace("\1", "") for line in textwrap.wrap(filled_text, max(1, width - 1), **options))
+    return [line for line in lines if line.strip()]
 
 
 def wrap_to_terminal(line: str, width: int | None) -> list[str]:

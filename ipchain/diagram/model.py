@@ -6,12 +6,12 @@ o------>*------>x       AA RequestVote term=1 last_index=0 last_term=0
 """
 
 from collections.abc import Iterator
-from textwrap import wrap
 from typing import Final, Literal
 
 from msgspec import Struct
 
 from ipchain.names import SECOND, Micros
+from ipchain.problems import wrap_by_columns
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
@@ -114,7 +114,7 @@ class Diagram(Struct, frozen=True, kw_only=True):
         if self.rows:
             yield "   ".join(f"{mark} {meaning.in_language(language)}" for mark, meaning in self.legend), ""
         for note in self.notes:
-            yield from ((line, "") for line in wrap(note.in_language(language), columns))
+            yield from ((line, "") for line in wrap_by_columns(note.in_language(language), columns))
 
     def format_table(self, language: Language = ENGLISH, columns: int = _COLUMNS) -> Iterator[tuple[str, Tone]]:
         """Yield the names of the lanes, then the rows. A long text wraps in its own column.
@@ -158,10 +158,10 @@ class Diagram(Struct, frozen=True, kw_only=True):
 
 
 def _wrap_row(row: Row, language: Language, width: int) -> list[str]:
-    lines = wrap(row.text.in_language(language), width, subsequent_indent="   ", break_on_hyphens=False)
+    lines = wrap_by_columns(row.text.in_language(language), width, subsequent_indent="   ", break_on_hyphens=False)
     for remark in row.remarks:
         text = remark.in_language(language)
-        lines += wrap(text, width, initial_indent="   ^ ", subsequent_indent="     ", break_on_hyphens=False)
+        lines += wrap_by_columns(text, width, initial_indent="   ^ ", subsequent_indent="     ", break_on_hyphens=False)
     return lines
 
 

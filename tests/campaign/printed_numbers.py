@@ -335,15 +335,15 @@ class Reader:
         remaining = list(case["facts"])
         rows = [re.fullmatch(r"  ( ?\d+ \w{3} \d{4}  | {12,13}|  )(.*)", line) for line in lines[1:]]
         day = ""
-        fact = {}
+        details = []
         for row in rows:
             day = row[1].strip() or day
             facts = (fact for fact in remaining if fact["caption"]["en"] == row[2])
-            if stated_fact := next((fact for fact in facts if not fact["day"] or day in spell_day(fact["day"])), None):
-                fact = stated_fact
-                remaining.remove(fact)
+            if alike_facts := [fact for fact in facts if not fact["day"] or day in spell_day(fact["day"])]:
+                details = list_texts([(fact.get("results"), fact.get("legal_notes")) for fact in alike_facts])
+                remaining.remove(alike_facts[0])
             else:
-                self.expect(row[0], texts=list_texts([fact.get("results"), fact.get("legal_notes")]))
+                self.expect(row[0], texts=details)
         self.expect(lines[0], *filter(None, [len(remaining)]), texts=list_texts(case["subject"]))
 
     def read_answer(self, lines):

@@ -9,7 +9,7 @@ from wording import wording
 
 from ipchain.experiment.runner import Progress
 from ipchain.names import MINUTE, SECOND
-from ipchain.problems import Position, Problem, Source, render
+from ipchain.problems import Position, Problem, Source, render, wrap_by_columns
 from ipchain.report import progress
 from ipchain.report.document.terminal import count_columns
 
@@ -33,6 +33,14 @@ def test_a_problem_keeps_its_place_amounts_and_excerpt_whole(width):
     assert max(map(count_columns, text.splitlines())) <= width
     assert [text.count(phrase) for phrase in ("200 ms", "1,500 ms", "'timeout: 2 s'")] == [9, 9, 9]
     assert f"\n   1 | {source_line}\n     | {' ' * 17}^^^^^\n" in text
+
+
+@pytest.mark.parametrize("width", [20, 21])
+def test_wide_characters_count_twice(width):
+    text = "a" + "商标转让" * 12
+    lines = wrap_by_columns(text, width)
+    assert max(map(count_columns, lines)) <= width
+    assert "".join(lines) == text
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
