@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings
+from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings, locate_scenario_file
 from ipchain.cli.printer import RunPrinter, print_kept_edits
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare
@@ -44,7 +44,7 @@ from ipchain.report.comparison.terminal.output import (
     format_verdict,
 )
 from ipchain.report.comparison.terminal.view import ComparisonView
-from ipchain.report.document.blocks import Block, HangingLine, StyledText
+from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
 from ipchain.report.junit import add_wall_time
@@ -87,11 +87,11 @@ def run_comparison(
     draw = printer.terminal.print_blocks
     printer.announce_duration(settings, planned.scenario.duration_us * planned.run_count)
     rerun_command = planned.command or format_comparison_command(planned, settings)
-    with open_progress_display(printer, "comparing") as on_progress:
+    language = settings.language or language_or_english(planned.scenario.language)
+    with open_progress_display(printer, "comparing", language) as on_progress:
         comparison, saved, elapsed_us = _run_and_save(planned, settings, options, rerun_command, on_progress)
 
     summary = saved.summary
-    language = settings.language or language_or_english(planned.scenario.language)
     exit_code = find_comparison_exit_code(summary)
     junit = build_comparison_junit(summary, saved.advice, planned.name_or_path, rerun_command)
     junit = add_wall_time(junit, elapsed_us)
@@ -101,13 +101,14 @@ def run_comparison(
         return FinishedComparison(saved.folder, exit_code, summary, junit, markdown)
 
     assert saved.page_data is not None
+    scenario_file = locate_scenario_file(planned.name_or_path, planned.scenario)
     view = ComparisonView(saved.page_data, language, printer.terminal.width)
     verbose = printer.output.verbose
     draw(HangingLine("  damaged: ", str(damaged)) for damaged in comparison.damaged_records)
     if quiet:
-        draw(format_unmet_checks(view, planned.name_or_path, is_quiet=True))
+        draw(format_unmet_checks(view, scenario_file, is_quiet=True))
     else:
-        draw(format_comparison(view, planned.name_or_path, verbose=verbose))
+        draw(format_comparison(view, scenario_file, verbose=verbose))
         if verbose:
             draw((*format_all_results(view), *format_statistics(view)))
         draw(_format_storage_notes(comparison, saved, elapsed_us, verbose=verbose))
@@ -150,13 +151,16 @@ def _describe_alerts(summary: ComparisonSummary) -> Iterator[str]:
             yield f"{summary.made_from.scenario}, {cell}: {alert.message}"
 
 
-def open_progress_display(printer: RunPrinter, name: str) -> AbstractContextManager[progress.OnProgress]:
+def open_progress_display(
+    printer: RunPrinter, key: str, language: Language
+) -> AbstractContextManager[progress.OnProgress]:
     """Open a progress bar on a terminal, or else plain lines on standard error. Show nothing under `--quiet`."""
     if printer.output.quiet:
         return nullcontext(progress.ignore_progress)
+    name = Section("progress")(key).text(language)
     if printer.is_terminal:
-        return progress.show_progress_bar(printer.terminal.stream, name)
-    return progress.show_progress_lines(sys.stderr, name)
+        return progress.show_progress_bar(printer.terminal.stream, name, language)
+    return progress.show_progress_lines(sys.stderr, name, language)
 
 
 def print_advice(advice: Advice, folder: Path, language: Language | None, printer: RunPrinter) -> Exit:
@@ -167,7 +171,7 @@ def print_advice(advice: Advice, folder: Path, language: Language | None, printe
         printer.terminal.print_blocks([HangingLine("", StyledText(recommendation, "strong" if advice.fits else "bad"))])
     if not printer.output.quiet:
         printer.terminal.print_blocks(render_advice_lines(advice, language))
-        printer.print_lines([f"  {folder / PAGE}"])
+        printer.terminal.print_blocks([Paragraph(f"  {folder / PAGE}")])
     return Exit.SUCCESS if advice.fits else Exit.FAILURE
 
 
