@@ -24,13 +24,17 @@ NEVER_ACCEPTED = {
 }
 """Words that the schemas of releases listed as reserved. Every release refused a file that used one."""
 
+NEVER_STORED = {"timers and random streams": {"signs:question"}}
+"""The stream of a significance test that only chose the wording of an answer. No trace or file has its name."""
+
 
 def released(part):
     """Each name of this part with a value that it had in a release."""
     rows = [(name, value) for release in LAWS for kind, name, value in public_names.released(release) if kind == part]
-    if part != "vocabulary":
+    exemptions = {"vocabulary": NEVER_ACCEPTED, "words": NEVER_STORED}.get(part)
+    if exemptions is None:
         return rows
-    rows = [(name, sorted(set(words) - NEVER_ACCEPTED.get(name, set()))) for name, words in rows]
+    rows = [(name, sorted(set(words) - exemptions.get(name, set()))) for name, words in rows]
     return [(name, words) for name, words in rows if words]
 
 
