@@ -109,7 +109,7 @@ def draw_terminal(browser, output):
     theme = TerminalTheme((16, 22, 30), (222, 228, 235), [*colours, (110, 190, 245), (222, 228, 235)])
     text = Text.from_ansi(output)
     console = Console(file=io.StringIO(), record=True, soft_wrap=True)
-    console.print(Text("$ make demo\n", "dim") + text, end="")
+    console.print(Text.assemble(("$ make demo\n", "dim"), text), end="")
 
     page = browser.new_page(device_scale_factor=1.5)
     page.set_content(console.export_html(theme=theme, code_format=TERMINAL_HTML, inline_styles=True))
