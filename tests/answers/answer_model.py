@@ -517,7 +517,11 @@ def game(model, proposal):
         content = model.steps[one.motion].act.content
         if not one.obstacle and one.height <= opened.height:
             need(one.kind != "change-weight", "votes that have changed")
-            if one.kind == "change-rules" and content.decision == opened.kind:
+            if isinstance(content, AmendRule):
+                need(content.decision and set(content.named_keys) <= {"quota", "more_than"}, "other amendments")
+                if content.decision == opened.kind and content.quota:
+                    quota, more_than = Fraction(*content.quota), bool(content.more_than)
+            elif one.kind == "change-rules" and content.decision == opened.kind:
                 quota, more_than = Fraction(content.quota_numerator, content.quota_denominator), content.more_than
     votes = {office: weights.get(office, 1) for office, _ in opened.entitled}
     total = sum(votes.values())

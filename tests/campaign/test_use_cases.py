@@ -90,6 +90,10 @@ MALTA_AT_ONCE = {
 ONE_DECIDES = {
     "consensus": {"model": "raft", "members": ["QM", "QN", "QP", "QX"]},
     "governance": {"model": "lead-office", "lead": "QM", "open_for": "30 s"},
+    "steps": [  # only the first try: a lead office has no quota to amend
+        {"id": "first-try", "at": "10 s", "propose": {"at_office": "QM", "decision": "admit-office", "office": "QR"}},
+        {"vote": {"proposal": "first-try", "ballots": {"QM": "yes", "QN": "yes", "QP": "yes", "QX": "no"}}},
+    ],
 }
 DESCRIBED = {
     "use-cases/office-joins": (MALTA_AT_ONCE, pattern("answer.import-done", entered=19, total=20)),
