@@ -97,7 +97,7 @@ def check_command(command, folder):
     assert program == "ipchain"
     starts_processes = "mqtt" in arguments
     run = process if starts_processes else ipchain
-    result = run(*arguments, cwd=folder, COLUMNS="100", IPCHAIN_JOBS="1")
+    result = run(*arguments, cwd=folder, COLUMNS="80", IPCHAIN_JOBS="1")
 
     if starts_processes and result.code == NOT_TESTED:
         # The chapter says that a busy computer causes this. No other cause is accepted.
@@ -145,7 +145,7 @@ def test_no_chapter_is_left_out():
 @pytest.mark.parametrize(
     ("original", "planted", "complaint"),
     [
-        ("Bob owns NOVA", "Ann owns NOVA", "does not print 'Ann owns NOVA"),
+        ("Japan         Bob", "Japan         Ann", "does not print '  Japan         Ann"),
         ("owner: Bob}", "owner: Cleo}", "exits with 1"),
     ],
 )
