@@ -75,7 +75,7 @@ def _state_reason(run: RunFacts, row: EffectShown) -> Sentence:
     is_ranked = row.reason in _REASONS_OF_RANK and row.effect in _RULES_OF_RANK
     if is_ranked and row.effect == Effect.DECLARATORY.value:
         return case_clause("ground-earlier-contract")
-    if is_ranked or row.reason in _REASONS_OF_THE_RULE_ALONE:
+    if is_ranked or (row.effect and row.reason in _REASONS_OF_THE_RULE_ALONE):
         return _ROW_TEXTS(row.effect.replace("_", "-"))
 
     facts = {name: effects.format_traced_fact(run, name, text) for name, text in row.facts}

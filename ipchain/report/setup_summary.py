@@ -25,6 +25,7 @@ class LedgerSetup(Struct, frozen=True, kw_only=True):
     validators: int
     quorum: Annotated[int, Meta(description="validators, or votes if they are weighted, that commit a block")]
     total_votes: Annotated[int | None, Meta(description="null unless the validators are weighted")]
+    validator_codes: tuple[str, ...] = ()
 
 
 class RunSetup(Struct, frozen=True, kw_only=True):
@@ -65,4 +66,5 @@ def _summarise_ledger_setup(scenario: Scenario) -> LedgerSetup:
         validators=len(tolerance.powers),
         quorum=tolerance.quorum if tolerance.is_weighted else tolerance.min_to_commit,
         total_votes=tolerance.total_power if tolerance.is_weighted else None,
+        validator_codes=tuple(sorted(tolerance.powers)),
     )

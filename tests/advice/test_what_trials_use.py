@@ -1,6 +1,7 @@
 """The words of scenarios that trials rest on: `trial`, `more_seeds`, three bounds of `power`, a cut between ledgers."""
 
 import pytest
+from wording import wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -48,7 +49,7 @@ def test_the_heading_counts_further_seeds_and_a_file_that_is_no_needs_file_loses
     (tmp_path / "other.yaml").write_text("ipchain: 1\ntitle: A scenario\noffices: 3\n")
 
     assert main(["run", str(tmp_path / "x.yaml"), "--jobs", "1", "--runs", str(tmp_path / "runs")]) == 0
-    assert "1 seed · 4 runs" in capsys.readouterr().out
+    assert wording("comparison-view.further-seeds", count=4) in capsys.readouterr().out
 
 
 @pytest.mark.slow

@@ -517,7 +517,7 @@ def game(model, proposal):
         content = model.steps[one.motion].act.content
         if not one.obstacle and one.height <= opened.height:
             need(one.kind != "change-weight", "votes that have changed")
-            if isinstance(content, AmendRule):
+            if type(content).__name__ == "AmendRule":
                 need(content.decision and set(content.named_keys) <= {"quota", "more_than"}, "other amendments")
                 if content.decision == opened.kind and content.quota:
                     quota, more_than = Fraction(*content.quota), bool(content.more_than)

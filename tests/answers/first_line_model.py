@@ -364,8 +364,8 @@ def counted(run, outcome):
         first = run.scenario.governance.constitution.rule_for(opened.kind)
         quota, more_than = first.quota, first.more_than
         for one, content in enacted(run, opened.height):
-            if one.kind == "change-rules" and content.decision == opened.kind:
-                quota, more_than = Fraction(content.quota_numerator, content.quota_denominator), content.more_than
+            if one.kind == "change-rules" and content.decision == opened.kind and content.quota:
+                quota, more_than = Fraction(*content.quota), bool(content.more_than)
         total = len(opened.entitled)
         needed = floor(quota * total) + 1 if more_than else ceil(quota * total)
         yes = Counter(one.choice for one in run.firsts("BallotTaken", "voter", motion=opened.motion))["yes"]

@@ -97,7 +97,7 @@ ONE_DECIDES = {
 }
 DESCRIBED = {
     "use-cases/office-joins": (MALTA_AT_ONCE, pattern("answer.import-done", entered=19, total=20)),
-    "governance/who-may-join": (ONE_DECIDES, pattern("answer.member-joined", office="Rivana")),
+    "governance/who-may-join": (ONE_DECIDES, re.compile("admit Rivana was adopted")),
     "several-ledgers/one-identity": ({}, re.compile("refused: key-revoked")),
     "several-ledgers/title-in-transit": ({}, pattern("ask.full-owner-alike", owners="Aurora Foods")),
     "several-ledgers/two-exclusive-licences": ({}, pattern("law.line-conflicts")),

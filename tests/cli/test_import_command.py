@@ -142,7 +142,7 @@ def test_named_stands_beside_files_and_stays_in_the_resolved_scenario():
 @pytest.mark.slow
 def test_an_imported_right_is_asked_about_also_without_the_register_file():
     Path("s.yaml").write_text(ASK.format(NAMED))
-    assert "Not known" in run("run s.yaml")
+    assert "not known" in run("run s.yaml").lower()
     run("export runs/s-1 --out before")
 
     Path("1-past-expiry.csv").unlink()

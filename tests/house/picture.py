@@ -119,8 +119,9 @@ def draw_terminal(browser, output):
 def renew():
     """Write today's output, if it differs from that in the manual, and today's pictures. This needs Chromium."""
     with tempfile.TemporaryDirectory() as folder, open_browser() as browser:
-        TERMINAL_PICTURE.write_bytes(draw_terminal(browser, run_demo_in_terminal(folder)))
-        real = excerpt(run_demo(folder))
+        output = run_demo_in_terminal(folder)
+        real = excerpt(re.sub(r"\x1b\[[\d;]*m", "", output))
+        TERMINAL_PICTURE.write_bytes(draw_terminal(browser, output))
         PICTURE.write_bytes(draw_report(browser, folder))
     if real != in_document():
         text = INSTALL_PAGE.read_text(encoding="utf-8")

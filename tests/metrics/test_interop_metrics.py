@@ -296,7 +296,7 @@ def test_a_live_run_has_them_too():
 def test_python_and_a_saved_run_have_them(tmp_path):
     result = ipchain.run(ipchain.load_text(HEAD + TROUBLED))
     assert result.metrics["sourced_status_agreement"].min == -2 / 7
-    assert "cut off" in result.ask("metric", "divergence").because[0].en
+    assert result.ask("metric", "divergence").because == ()  # only a rerun could blame the partition
     (basis,) = result.ask("metric", "round_trip_loss").because
     assert "converted no record" in basis.en
     result.save(tmp_path)

@@ -44,7 +44,8 @@ def test_the_commands_find_the_fault_mend_it_compare_fuzz_and_play_over_mqtt(tmp
 def test_the_check_of_the_guide_catches_the_naive_protocol_before_the_split(tmp_path):
     sets = "--set plugins.first.check=my_study.py:PrimaryFirst --set duration=16s"
     code, said = command(f"run full-disk.ipchain.yaml --allow-code {sets}", example_in(tmp_path))
-    assert (code, bool(re.search(r"FAILED +first +At 3\.\d+ s: \w\w commits block", said))) == (1, True), said
+    assert code == 1
+    assert re.search(r"FAILED +first .*\n +expected .*\n +observed +At 3\.\d+ s: \w\w commits block", said), said
 
 
 HANDED = """\

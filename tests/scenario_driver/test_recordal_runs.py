@@ -236,7 +236,7 @@ def test_a_vote_that_follows_a_processed_request_closes_at_its_deadline():
     facts = run_text(write(SALE, motion, ballots, offices=OFFICES.replace("60", "6"), more="recordal: forwarded"))
 
     assert facts.get_step_outcome("ballots") == "lapsed"
-    assert facts.end_date.isoformat() == "2026-10-03"
+    assert facts.end_date.isoformat() == "2026-10-04"  # the midnight that ends its last day
 
 
 @pytest.mark.parametrize(

@@ -41,6 +41,8 @@ def pattern(key, language="en", /, **facts):
     source = re.escape(first)
     for name, spec, after in zip(rest[::3], rest[1::3], rest[2::3], strict=True):
         source += _match_fact(facts.get(name, _ANY_TEXT), spec) + re.escape(after)
+    if language == "zh":  # the space beside a fact is dropped between Chinese characters
+        source = re.sub(r"\\ (?!\?)", r"\\ ?", source)
     return re.compile(re.sub(r"^[a-z]", lambda letter: f"[{letter[0]}{letter[0].upper()}]", source))
 
 

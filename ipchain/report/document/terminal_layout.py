@@ -56,7 +56,8 @@ _UNIT: Final = (
 )
 _PREFIX: Final = r"§+ |(?:Arts?|ss?|rr?)\. |Rule (?=\d)|\d\d? (?=(?:Jan|Feb|Mar|Apr|May|Ju[nl]|Aug|Sep|Oct|Nov|Dec))"
 """The marker of a provision, or the day of a date."""
-_OTHER_WORD: Final = rf"(?:{_PREFIX})?[^ \u3400-\u9fff]+(?:(?<=\d)(?:{_UNIT}))?"
+_LEGEND_SIGN: Final = r"(?<=  )\S "
+_OTHER_WORD: Final = rf"(?:{_PREFIX}|{_LEGEND_SIGN})?[^ \u3400-\u9fff]+(?:(?<=\d)(?:{_UNIT}))?"
 _PATH: Final = r"[^ ]*[A-Za-z.][/\\][^ ]*"
 _WORD: Final = re.compile(rf"(?<![^ ]){_PATH}|{_CHINESE_CHARACTER}|{_OTHER_WORD}")
 """What wrapping keeps together: a path, a word, a number with its unit, or a character with its punctuation."""

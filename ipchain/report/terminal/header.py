@@ -18,6 +18,7 @@ from ipchain.sentences.sentence import Count, Section, Sentence, translate
 _say: Final = Section("run-view")
 
 _USUAL_GOVERNANCE: Final = "one-office-one-vote"
+_MAX_NAMED_VALIDATORS: Final = 10
 
 
 def format_header(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
@@ -80,8 +81,12 @@ def _describe_quorum(ledger: LedgerSetup, *, is_brief: bool) -> Sentence:
     protocol = ledger.protocol if is_brief else _say("consensus", protocol=ledger.protocol)
     if ledger.total_votes is not None:
         return _say("weighted-quorum", protocol=protocol, quorum=Count(ledger.quorum), total=Count(ledger.total_votes))
-    key = "quorum" if ledger.validators == ledger.nodes else "validator-quorum"
-    return _say(key, protocol=protocol, quorum=ledger.quorum, total=ledger.validators)
+    if ledger.validators == ledger.nodes:
+        return _say("quorum", protocol=protocol, quorum=ledger.quorum, total=ledger.validators)
+    quorum = _say("validator-quorum", protocol=protocol, quorum=ledger.quorum, total=ledger.validators)
+    if ledger.validators > _MAX_NAMED_VALIDATORS:
+        return quorum
+    return _say("named-validators", quorum=quorum, offices=ledger.validator_codes)
 
 
 def _list_further_settings(summary: Summary) -> Iterator[str]:

@@ -84,7 +84,10 @@ def _list_chambers_without_votes(office: OfficeId, amendments: Sequence[Amended]
     if isinstance(model, PluginRule):  # a plugin gives an unlisted member the weight 1
         return []
     versions = [get_chamber_weights(amendment.after.model) for amendment in amendments]
-    return [name for name in versions[0] if not any(office in dict(chambers.get(name, ())) for chambers in versions)]
+    voting_chambers: set[str] = set()
+    for chambers in versions:
+        voting_chambers.update(name for name, weights in chambers.items() if office in dict(weights))
+    return [name for name in versions[0] if name not in voting_chambers]
 
 
 def _warn_of_member_without_votes(

@@ -45,7 +45,8 @@ def describe_change(
         return _say("central", office=names.office(change.value))
     if change.kind == "setting" and (assumption := _describe_assumption(change, names)):
         return assumption
-    if change.kind == "setting" and change.value and (time_key := _RECORDAL_TIME.fullmatch(change.key)):
+    time_key = _RECORDAL_TIME.fullmatch(change.key)
+    if change.kind == "setting" and change.value and time_key:
         return _say("processing-time", office=names.office(time_key[1]), term=change.value)
     if change.kind == "setting":
         return _describe_setting_change(change)

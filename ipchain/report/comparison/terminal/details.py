@@ -85,7 +85,8 @@ def _build_number_table(headings: Sequence[str], rows: Sequence[Sequence[str]]) 
     """Build a table whose names and amounts stay on one line, unless they are long."""
     columns = []
     for index, heading in enumerate(headings):
-        is_long = max(len(text) for text in (heading, *(row[index] for row in rows))) > _MAX_UNWRAPPED_WIDTH
+        texts = [heading, *(row[index] for row in rows)]
+        is_long = max(map(len, texts)) > _MAX_UNWRAPPED_WIDTH
         columns.append(TerminalColumn(heading, "right" if index else "left", wraps=is_long))
     return TerminalTable(columns, rows, indent=4)
 

@@ -64,6 +64,8 @@ def _format_header(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
         if origin.transport == "simulated"
         else say("comparison-view.live", transport=origin.transport),
     ]
+    if summary.runs > len(summary.cells) * len(origin.seeds):
+        fields.append(say("comparison-view.further-seeds", count=summary.runs))
     if summary.warm_up.greatest_us:
         fields.append(say("comparison-view.warm-up", length=summary.warm_up.greatest_us))
     fields += map(respell_override, origin.overrides)
