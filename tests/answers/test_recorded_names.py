@@ -147,7 +147,7 @@ def test_an_imported_mark_has_one_name(tmp_path, other_words, name):
     assert f"Ann assigns {name} to Bob" in page
     assert f"Zenith (formerly Bob) owns {name}," in page
     assert f"the assignment of {name} to Bob" in page
-    assert wording("check-subject.right-at-end", fields=("owner",), right="JP-40101") in page  # as the file has it
+    assert wording("check-subject.right-at-end", fields="owner", right="JP-40101") in page  # as the file has it
     assert "<dd>Zenith (formerly Bob)</dd>" in re.sub(r"</?(span|bdi)[^>]*>", "", page)
 
 
