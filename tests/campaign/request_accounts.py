@@ -27,6 +27,7 @@ FATES = ("offered", "committed", "refused", "pending", "lost")
 ACCOUNT = re.compile(
     r"(\d+) of (\d+)(?: requests?)? committed(?:, (\d+) refused)?(?:, (\d+) lost[a-z ]*)?(?:, (\d+) pending)?"
 )
+MEASURES_TABLE = re.compile(r"^  (COMMITTED.*)\n  (.*)", re.MULTILINE)
 
 
 def draw_fault(rng):
@@ -101,6 +102,16 @@ def parse_account(text):
     return dict(zip(FATES, (offered, committed, refused, pending, lost), strict=True))
 
 
+def parse_measures_table(terminal):
+    """Read the account from the terminal's table, which has no column for a fate that no request met."""
+    headings, values = (re.split(r" {2,}", line) for line in MEASURES_TABLE.search(terminal).groups())
+    cells = dict(zip(headings, values, strict=True))
+
+    committed, offered = map(int, cells["COMMITTED"].split(" of "))
+    other_fates = {fate: int(cells.get(fate.upper(), 0)) for fate in ("refused", "pending", "lost")}
+    return {"offered": offered, "committed": committed, **other_fates}
+
+
 def read_row(row):
     return {fate: int(row[f"requests_{fate}"]) for fate in FATES}
 
@@ -108,7 +119,7 @@ def read_row(row):
 def print_command(*words):
     with redirect_stdout(StringIO()) as output:
         run_command([str(word) for word in words])
-    return " ".join(output.getvalue().split())
+    return output.getvalue()
 
 
 def read_outputs(scenario, result, runs):
@@ -123,7 +134,7 @@ def read_outputs(scenario, result, runs):
     comparison = ipchain.compare(swept, jobs=1)
 
     return {
-        "terminal": parse_account(terminal),
+        "terminal": parse_measures_table(terminal),
         "Markdown": parse_account((folder / "summary.md").read_text("utf-8")),
         "HTML": parse_account(result.report("en", reader="researcher").html),
         "JSON": json.loads((folder / "summary.json").read_text("utf-8"))["requests"],

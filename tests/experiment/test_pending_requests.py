@@ -61,8 +61,12 @@ def test_every_output_has_the_account_and_marks_the_latency_of_a_stalled_variant
     terminal, folder = run_command(file, capsys, monkeypatch)
     pending = count_undecided()
 
-    for output in (terminal, *((folder / name).read_text("utf-8") for name in ("report.html", "summary.md"))):
-        text = " ".join(output.split())
+    assert pattern("comparison.note-unserved", total=15, refused=0, lost=0, pending=pending).search(terminal)
+    assert f"{wording('comparison-view.committed')} 15 of 15 {15 - pending} of 15" in terminal
+    assert re.search(r"healthy [.\d]+ s .* stalls ≥ [.\d]+ s", terminal)
+
+    for name in ("report.html", "summary.md"):
+        text = " ".join((folder / name).read_text("utf-8").split())
         assert f"committed, {pending} pending" in text
         assert pattern("compared.lower-bounds").search(text)
         assert "and at least " in text
@@ -136,7 +140,13 @@ compare: {axes: {consensus: [raft, pbft]}, seeds: 1, metrics: [throughput]}
         encoding="utf-8",
     )
     terminal, folder = run_command(file, capsys, monkeypatch)
-    for output in (terminal, *((folder / name).read_text("utf-8") for name in ("report.html", "summary.md"))):
+    assert f"{wording('comparison-view.committed')} 45 of 60 45 of 60" in terminal
+    assert pattern("comparison.note-unserved", total=120, refused=30, lost=0, pending=0).search(terminal)
+    for option in ("Raft", "PBFT"):
+        assert re.search(rf"{option} [789][.\d]* {wording('comparison-view.offered', rate=12)}", terminal)
+
+    for name in ("report.html", "summary.md"):
+        output = (folder / name).read_text("utf-8")
         assert "45 of 60 committed, 15 refused" in output
         assert re.search(r"\(requests: [789][.\d]* of 12 offered\)", output)
 
@@ -173,7 +183,7 @@ def test_all_runs_share_one_warm_up_which_the_terminal_states(file, capsys, monk
     file.write_text(LONG_LOAD, encoding="utf-8")
     terminal, folder = run_command(file, capsys, monkeypatch)
     assert set(ipchain.load_runs(folder)["warm_up_us"]) == {14 * SECOND}
-    assert wording("comparison.warm-up-chosen", length="14 s") in terminal
+    assert wording("comparison-view.warm-up", length="14 s") in terminal
 
 
 def test_congestion_gives_no_higher_throughput_than_the_offered_load():
@@ -212,7 +222,7 @@ def test_a_difference_from_a_lower_bound_is_a_bound_without_an_interval(file, ca
 def test_stored_runs_are_compared_with_their_account(file, capsys, monkeypatch):
     file.write_text(f"{COMMON_KEYS}faults: {OUTAGE}".replace("warm_up: 0 s", "warm_up: 1 s"), encoding="utf-8")
     terminal, _ = run_command(file, capsys, monkeypatch, "--seed", "1")
-    assert pattern("measures.after-warm-up", length="1 s").search(terminal)
+    assert wording("run-measures.warm-up", time="1 s") in terminal
     run_command(file, capsys, monkeypatch, "--seed", "2")
 
     folders = sorted((file.parent / "runs").glob("stall-*"))
