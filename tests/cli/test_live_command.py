@@ -61,7 +61,7 @@ def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
     assert wording("run-view.run-interrupted") in rest
     assert ("about 1 h" in first, "--speed max" in first) == (True, True)
     assert "exit 130" in rest
-    assert rest.startswith(summary["title"])
+    assert rest.startswith(f"NOT TESTED: {summary['title']}")
     assert summary["ended"] == "interrupted"
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
 

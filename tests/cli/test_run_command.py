@@ -162,7 +162,7 @@ def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     assert "Traceback" not in err
     assert wording("run-view.run-interrupted") in out
     summary = json.loads((here / "runs/long-5/summary.json").read_text())
-    assert out.startswith(summary["title"]), "progress stays off standard output"
+    assert out.startswith(f"NOT TESTED: {summary['title']}"), "progress stays off standard output"
     assert summary["ended"] == "interrupted"
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
     assert (here / "runs/long-5/data/events.jsonl").stat().st_size > 1000

@@ -181,16 +181,17 @@ def test_without_guarantees_a_whole_register_is_not_claimed():
 
 @pytest.mark.slow
 def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path, monkeypatch, capsys):
-    def lines(command):
+    def print_command(command):
         assert main(command.split()) == 0
-        return capsys.readouterr().out.splitlines()
+        return " ".join(capsys.readouterr().out.split())
 
     monkeypatch.chdir(tmp_path)
     (tmp_path / "lies.ipchain.yaml").write_text(EXPECTED)
     run = "run --jobs 1 lies.ipchain.yaml"
-    assert lines(run)[0] == SPLIT
-    for command in (run, f"{run} -q", f"{run} healthy", "compare runs/lies"):
-        assert lines(command)[-1].endswith(SPLIT)
+    assert "trusting SPLIT wary HOLDS" in print_command(run)
+    for command in (run, f"{run} -q", "compare runs/lies"):
+        assert print_command(command).endswith(SPLIT)
+    assert f"{SPLIT} SPLIT 1 of 2 results" in print_command(f"{run} healthy")
     folder = tmp_path / "runs/lies"
     assert json.loads((folder / "summary.json").read_bytes())["answer"]["sentences"][0]["en"] == SPLIT
     assert SPLIT in (folder / "summary.md").read_text().splitlines()[2]

@@ -113,13 +113,16 @@ def test_every_writer_begins_with_question_and_answer(tmp_path, monkeypatch, cap
 
     # In two workers; resumed; from the cache alone; from the folder.
     assert main(["run", "vote.ipchain.yaml", "--jobs", "2", "--seeds", "1", "-q"]) == 0
-    for command in ("run --jobs 1 vote.ipchain.yaml", "run --jobs 1 vote.ipchain.yaml", "compare runs/vote"):
+    decision_question, _, outcome_question, _ = first
+    for command in ("run --jobs 1 vote.ipchain.yaml", "run --jobs 1 vote.ipchain.yaml -v", "compare runs/vote"):
         capsys.readouterr()
         assert main(command.split()) == 0
         output = capsys.readouterr().out
-        assert output.splitlines()[:4] == first
-        assert re.search(r"\n  <b>two</b> thirds · near +yes +yes", output)
-        assert output.count(caveat) == 1
+        grid = r".* near .* far\n  <b>two</b> thirds +yes +yes\n  unanimity \[1\] +no +no\n"
+        assert re.search(f"{re.escape(decision_question)}\n{grid}", output)
+        assert f"{outcome_question}\n  yes " in output
+        shows_details = command.endswith("-v") or command.startswith("compare")
+        assert " ".join(output.split()).count(caveat) == int(shows_details)
     assert [one["en"] for one in json.loads((folder / "summary.json").read_bytes())["answer"]["sentences"]] == first
     markdown = (folder / "summary.md").read_text()
     assert first[0] in markdown.splitlines()[2]

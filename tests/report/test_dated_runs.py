@@ -168,11 +168,11 @@ def test_a_stored_run_answers_and_its_resolved_file_repeats_it(tmp_path, monkeyp
     answer = capsys.readouterr().out
     folder = tmp_path / "runs" / "dated-1"
 
-    assert re.search(r"2026-07-16 00:00 .*after 2 days 12 h", terminal)
+    _, last_day = terminal.split("16 Jul 2026 (UTC)\n")
+    assert re.search(r"00:00 .* committed +2 days 12 h", last_day)
     assert RUN_TIME.findall(terminal + (folder / "summary.md").read_text()) == []
-    rank = pattern("ask.would-from-day", subject="the trade mark", day="13 July 2026")
     for change in (wording("but-for.stayed-connected", offices="JPO"), wording("but-for.set-dated_by-receipt")):
-        assert pattern("but-for.would", change=change, answer=rank).search(answer)
+        assert re.search(f"{change} +from 13 July 2026", answer)
     resolved = ipchain.load_text((folder / "scenario.resolved.yaml").read_text(), "dated")
     assert ipchain.run(resolved).trace_hash == play().trace_hash
 
