@@ -194,7 +194,8 @@ def recover_consortium(consortium: ConsortiumFile, signed: Sequence[SignedKeyCha
     ]
     if offices_with_old_key:
         raise UsageError(
-            f"every office needs a new consensus key from 'ipchain node rotate OFFICE consensus --recovery FOLDER', "
+            "every office needs a new consensus key from "
+            "'ipchain node rotate OFFICE consensus --recovery FOLDER --consortium FILE', "
             f"or a revocation of its old one; missing: {', '.join(offices_with_old_key)}"
         )
     return recovered
