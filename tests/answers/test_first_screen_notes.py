@@ -69,7 +69,7 @@ def test_a_right_without_words_is_named_with_its_kind():
         ),
         (
             "licence-before-the-sale",
-            pattern("answer.submitted-elsewhere", office="UKIPO", other="EUIPO"),
+            pattern("law-grounds.recorded-elsewhere", other="UKIPO", office="EUIPO"),
             pattern("answer.in-place-of-wipo"),
         ),
         (

@@ -62,7 +62,7 @@ def interrupted_in_terminal(folder, *words, stdout=None, **variables):
     with subprocess.Popen(
         [sys.executable, "-m", "ipchain", "run", "crash.ipchain.yaml", *words],
         cwd=folder,
-        env=environment(**{"TERM": "xterm"} | variables),
+        env=environment(**{"TERM": "xterm", "COLUMNS": "80"} | variables),
         stdin=theirs,
         stdout=stdout or theirs,
         stderr=theirs,
@@ -86,7 +86,7 @@ def interrupted_in_terminal(folder, *words, stdout=None, **variables):
 def test_a_terminal_shows_the_crash_while_the_run_goes_on(tmp_path, transport):
     with interrupted_in_terminal(tmp_path, "--transport", transport, "--signatures", "ed25519") as screen:
         key = fingerprint(derive_public_key(load(tmp_path / "crash.ipchain.yaml"), "EM", KeyRole.EVENT))
-        screen.wait_for(r"office +key +role +term +height +head +waiting")
+        screen.wait_for(r"NODE +KEY +ROLE +TERM +HEIGHT +HEAD +WAITING")
         screen.wait_for(rf"EM +{key} +down +\d+ +[1-9]\d* +[0-9a-f]{{8}} +0")
         screen.wait_for(r"(RU|AU) .* leads ")
         screen.wait_for(r"EUIPO.* crashes")

@@ -54,6 +54,9 @@ NOT_OF_THE_PAGE += ("law-questions.", "law-statements.", "law-values.", "law-rep
 NOT_OF_THE_PAGE += ("law-grounds.", "law-effects.", "law-refusals.")
 NOT_OF_THE_PAGE += ("workbench", "rows.", "short.", "settings.", "timeline", "measures.", "run-summary.")
 NOT_OF_THE_PAGE += ("verification.", "ask.", "but-for.", "what-changed.", "asking.", "rerun.", "summaries.")
+NOT_OF_THE_PAGE += ("check-subject.", "check-expected.", "check-observed.", "check-needs.", "check-hint.")
+NOT_OF_THE_PAGE += ("check-value.", "check-labels.", "case-note.", "value-answers.", "votes.", "majority.")
+NOT_OF_THE_PAGE += ("run-view.", "run-nodes.", "run-timeline.", "run-measures.", "run-differences.", "progress.")
 NOT_OF_THE_PAGE += ("tile-value.", "tile-label.")  # see test_measure_tiles.py
 PAGE_KEYS = {key for key in load_catalogue("en") if not key.startswith(NOT_OF_THE_PAGE)}
 SECTIONS_OF_WORDS = {key.partition(".")[0] for key in PAGE_KEYS}
@@ -86,6 +89,7 @@ LEAVES = (
 NAMED_RULES = [name for name in (*COMMON_RULES, "unanimity", LEAD_OFFICE_RULE, OWN_RULE) if not parse_rule_name(name)]
 
 CLOSED_LISTS = {
+    "comparison-view.{}-at": ["assignment-effect", "ground"],
     "legal.{}": [
         *EFFECT_REASONS,
         *values([*Effect, *Confidence, *OppositionMode, *OptOut]),
