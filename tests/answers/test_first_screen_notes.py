@@ -5,7 +5,7 @@ import re
 import pytest
 from test_case_notes import render
 from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
-from wording import pattern
+from wording import pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -77,7 +77,11 @@ def test_a_right_without_words_is_named_with_its_kind():
             pattern("answer.waited-for-refounding", offices="EUIPO and UKIPO"),
             re.compile("central database"),
         ),
-        ("court-order", pattern("but-for.elsewhere-same"), pattern("law.in-law", owners="Lumen Works")),
+        (
+            "court-order",
+            re.compile(f"of NOVA EU: {wording('case-note.only-with-notice')} with"),
+            pattern("law.in-law", owners="Lumen Works"),
+        ),
     ],
 )
 def test_the_deciding_event_is_shown_and_the_rest_is_collapsed(name, shown, collapsed):
