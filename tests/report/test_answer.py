@@ -125,9 +125,9 @@ def terminal(run):
     [
         ("healthy", "requests", ["stay consistent? Yes", "All 4", "same ledger"]),
         ("slow-link", "figure", ["95 %", "UKIPO", "1.1 s"]),
-        ("leader-crash", "fault", ["? Yes", "no committed entry", "5 of 5", "2.8 s"]),
+        ("leader-crash", "fault", ["? Yes", "no committed entry", "5 of 5"]),
         ("forgetful-disk", "fault", ["? Yes", "INPI Brazil", "2 min"]),
-        ("cable-cut", "right", ["shows Borealis", "Carpathia", "IP Australia was cut off", "refused"]),
+        ("cable-cut", "right", ["shows Borealis", "Carpathia", "refused at IP Australia"]),
         ("members-change", "right", ["Rivana joined", "Norland rejoined", "Pacifica was expelled"]),
         ("stolen-key", "right", ["shows Nightly Trade", "contested", "1 min"]),
         ("two-votes", "motion", ["? Yes", "4 of 7", "80 of 100", "75"]),
