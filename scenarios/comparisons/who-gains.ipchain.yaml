@@ -24,6 +24,13 @@ variants:
 
 compare:
   labels:
+    governance:
+      majority: majority
+      two-thirds: two thirds
+      unanimity: unanimity
+      weighted: weighted votes
+      two-chamber: two chambers
+      lead: the largest decides
     voters: {80: 80 % support, 50: 50 % support}
   seeds: 1-20
   metrics:

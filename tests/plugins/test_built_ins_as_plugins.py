@@ -3,6 +3,7 @@
 import shutil
 
 import pytest
+from msgspec.structs import replace
 from own_code import command, example_in, small_in
 from wording import wording
 
@@ -12,6 +13,7 @@ from ipchain.consensus.raft.core import RaftCore
 from ipchain.node.wire.kinds import KINDS, list_message_kinds
 from ipchain.plugins.plugin import BUILT_IN_PLUGINS, Plugin
 from ipchain.problems import ScenarioError
+from ipchain.trace import ConstitutionChanged
 from ipchain.version import PACKAGE
 
 BUSY = """\
@@ -186,6 +188,14 @@ steps:
 """
 
 
+def list_events_without_weights(result):
+    """A plugin's constitution stores each office's weight, whether or not its rule uses it."""
+    return [
+        (at, replace(event, votes=()) if isinstance(event, ConstitutionChanged) else event)
+        for at, event in result.trace
+    ]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "named"),
@@ -200,7 +210,8 @@ steps:
 def test_a_governance_model_named_as_a_plugin_gives_its_own_trace_and_its_folder_opens(model, named, tmp_path):
     what = "decision: change-weight, office: US, weight: 7" if model == "weighted" else "decision: upgrade, version: b"
     plain, own = (ipchain.run(VOTES.replace("WHAT", what) + f"governance: {{model: {one}}}") for one in (model, named))
-    assert (own.trace_hash, list(own.governance.power())) == (plain.trace_hash, list(plain.governance.power()))
+    assert list_events_without_weights(own) == list_events_without_weights(plain)
+    assert list(own.governance.power()) == list(plain.governance.power())
     assert len(own.decisions) == 2
     code, said = command(["report", str(own.save(tmp_path))], tmp_path)
     assert code == 0, said

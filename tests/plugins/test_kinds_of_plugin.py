@@ -279,7 +279,11 @@ def test_each_of_several_ledgers_can_have_its_own(tmp_path):
         text + "load: [{register: {kind: trade-mark}, rate: 1 / s, until: 2 s, ledger: a}]\n"
     )
     code, said = command("run two.yaml --allow-code", tmp_path)
-    assert (code, "a: PrimaryBackup" in said, command("report runs/latest --lang zh", tmp_path)[0]) == (0, True, 0)
+    assert (
+        code,
+        bool(re.search(r"\ba: \S*PrimaryBackup", said)),
+        command("report runs/latest --lang zh", tmp_path)[0],
+    ) == (0, True, 0)
 
 
 @pytest.mark.slow

@@ -406,7 +406,7 @@ def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
 @pytest.mark.slow
 def test_a_long_story_keeps_its_refusals():
     text = "\n".join(terminal(shown(shipped("two-votes"))))
-    assert re.findall(r"  refused: (\w+ \w+)", text) == ["the office", "the vote"]
+    assert re.findall(r" refused: (\w+ \w+)", text) == ["the office", "the vote"]
 
 
 def test_names_of_a_user_stay_text_in_the_answer():

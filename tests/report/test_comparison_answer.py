@@ -227,6 +227,7 @@ duration: 20 s
 offices: {EM: {}, JP: {}, QX: {name: Examplia, near: SG}}
 variants: {governance: {lax: {quota: 2/3}, strict: {quota: 100 %, quota_of: all}}}
 compare: {axes: {governance: [lax, strict]}, seeds: 1-1, metrics: [decision_time]}
+load: {rate: 1/s, until: 1 s}
 steps:
   - {id: motion, at: 3 s, say: Suspend QX,
      propose: {at_office: EM, decision: suspend-office, office: QX, open_for: 9 s}}

@@ -308,7 +308,7 @@ def test_the_report_gives_the_days_of_a_vote_between_jumps(print_run, tmp_path):
 @pytest.mark.slow
 def test_a_percentile_of_days_is_not_rounded_up_by_an_hour(tmp_path):
     more = f"{THIRTY_DAYS}ask: {{metric: decision_time}}\n"
-    assert "was 30 days." in str(run(story(MOTION, vote("", "EM"), more=more), tmp_path).answer)
+    assert "was 30 days 12 h." in str(run(story(MOTION, vote("", "EM"), more=more), tmp_path).answer)
 
 
 def test_thousands_of_days_have_a_separator():
