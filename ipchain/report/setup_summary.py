@@ -7,6 +7,7 @@ from msgspec import Meta, Struct
 from ipchain.answers.expected import list_expectation_remarks
 from ipchain.answers.faults import describe_missed_faults
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.costs import describe_costs
 from ipchain.report.timeline.wording import get_protocol_name
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
@@ -40,6 +41,7 @@ class RunSetup(Struct, frozen=True, kw_only=True):
         tuple[LocalizedText, ...], Meta(description="which expectations are suspended, or hold under an older law")
     ]
     missed_faults: Annotated[tuple[LocalizedText, ...], Meta(description="remarks on faults that hit nothing")] = ()
+    assumed_costs: Annotated[tuple[LocalizedText, ...], Meta(description="the assumed CPU times and clients")] = ()
 
 
 def summarise_setup(run: RunFacts) -> RunSetup:
@@ -53,6 +55,7 @@ def summarise_setup(run: RunFacts) -> RunSetup:
         warm_up_us=scenario.warm_up_us,
         expectation_remarks=tuple(map(as_sentence, list_expectation_remarks(run))),
         missed_faults=tuple(map(as_sentence, describe_missed_faults(run))),
+        assumed_costs=tuple(sentence.localize() for sentence in describe_costs(run.result)),
     )
 
 
@@ -61,7 +64,7 @@ def _summarise_ledger_setup(scenario: Scenario) -> LedgerSetup:
     return LedgerSetup(
         name=scenario.ledger,
         protocol=get_protocol_name(scenario),
-        hub=tolerance.hub or "",
+        hub=(tolerance.hub or "") if scenario.consensus.name == "hub" else "",  # a plugin keeps its own name
         nodes=len(scenario.offices),
         validators=len(tolerance.powers),
         quorum=tolerance.quorum if tolerance.is_weighted else tolerance.min_to_commit,

@@ -41,7 +41,7 @@ compare:
     - banzhaf at_office QN
     - banzhaf at_office QO
   plots:
-    - {x: voters.support, y: success_share.mean at_office QO}
+    - {x: voters, y: success_share.mean at_office QO}
 
 expect:
   - {id: one-ledger, always: agreement, workstream: governance}

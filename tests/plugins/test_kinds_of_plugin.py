@@ -1,6 +1,7 @@
 """Each kind of plugin has its effect, whichever way it is named."""
 
 import copy
+import re
 import sys
 from fractions import Fraction
 from functools import partial

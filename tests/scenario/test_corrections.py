@@ -77,7 +77,7 @@ def without_remarks(scenario):
         ("duration: %s", "10\u5206\u949f", "10 min"),
         ("steps:\n  - jump: %s", "twenty-four (24) calendar months", "24 months"),
         ("steps:\n  - jump: %s", "one year and six months", "1 year 6 months"),
-        ("governance: {quota: %s}", "two-thirds", "2/3"),
+        ("governance: {quota: %s}", "two thirds", "2/3"),
         ("governance: {quota: %s}", "\u00be", "3/4"),
         ("governance: {quota: %s}", "seventy five per cent", "75 %"),
         ("calendar: %s", "Monday, the 2nd of March 2026", "2026-03-02"),

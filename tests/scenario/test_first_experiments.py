@@ -1,5 +1,6 @@
 """Experiments written from the README alone run after one round of corrections, and their verdicts say what to do."""
 
+import json
 import re
 from html import unescape
 
@@ -222,26 +223,28 @@ def test_an_experiment_loads_after_one_round(name):
 @pytest.mark.parametrize(
     ("name", "verdict", "holding", "explanation"),
     [
-        ("admission", HOLDS, "2 of 2", pattern("timeline.admit-office", office="KIPO")),
+        ("admission", HOLDS, "2 of 2", r"admit KIPO.* [Aa]dopted"),
         # Three offices commit the same proposal, so the equivocation forces no view change.
         ("byzantine-primary", FAILED, "1 of 2", "detects equivocation"),
         ("crash-restart", HOLDS, "2 of 2", pattern("timeline.restart", offices="UKIPO", count=1)),
         ("double-sale", HOLDS, "2 of 2", "refused"),
-        ("election-timeout", NOT_TESTED, "1 of 2", pattern("observed.limit.no-fault-end")),
-        ("equivocating-leader", HOLDS, "2 of 2", pattern("measures.requests-committed", count=1, offered=1)),
+        ("election-timeout", NOT_TESTED, "1 of 2", pattern("check-hint.limit.no-fault-end")),
+        ("equivocating-leader", HOLDS, "2 of 2", r"COMMITTED .* 1 of 1 "),
         ("exclusive-licence", FAILED, "0 of 2", pattern("law.line-outranked")),
-        ("licence", NOT_TESTED, "1 of 2", pattern("observed.limit.too-few-for-p99")),
+        ("licence", NOT_TESTED, "1 of 2", pattern("check-hint.limit.too-few-for-p99")),
         ("packet-loss", HOLDS, "1 of 1", pattern("settings.network-loss", value="10 %")),
         ("patent-sale", FAILED, "0 of 1", pattern("law-refusals.no-part-here")),
-        ("quorum-loss", HOLDS, "3 of 3", pattern("measures.requests-committed", count=0, offered=1)),
+        ("quorum-loss", HOLDS, "3 of 3", r"COMMITTED .* 0 of 1 "),
         ("renewal", HOLDS, "2 of 2", pattern("ask.full-in-force", where="", day="1 January 2046")),
-        ("vote-fails", HOLDS, "1 of 1", pattern("answer.votes-by-head", needed=4)),
+        ("vote-fails", HOLDS, "1 of 1", r"4 needed"),
     ],
 )
 def test_a_corrected_experiment_has_its_result_and_explains_it(name, verdict, holding, explanation, tmp_path, capsys):
-    exit_code, output = run_command(correct(name), tmp_path, capsys)
+    exit_code, output = run_command(correct(name), tmp_path, capsys, *(["-v"] if name == "renewal" else []))
     assert exit_code == verdict, output
-    assert f"{holding} expectations hold" in output
+    summary = json.loads(next(tmp_path.glob("runs/*-1/summary.json")).read_bytes())
+    verdicts = [check["verdict"] for check in summary["checks"] if not check["built_in"]]
+    assert f"{verdicts.count('holds')} of {len(verdicts)}" == holding
     assert re.search(explanation, output)
 
 
@@ -261,7 +264,7 @@ def test_the_advice_of_an_untested_check_gets_it_tested(name, written, advised, 
 @pytest.mark.slow
 def test_the_advice_is_translated(tmp_path, capsys):
     run_command(correct("election-timeout"), tmp_path, capsys, "--lang", "zh")
-    advice = pattern("observed.limit.no-fault-end", "zh")
+    advice = pattern("check-hint.limit.no-fault-end", "zh")
     assert advice.search(unescape((tmp_path / "runs" / "experiment-1" / "report.html").read_text(encoding="utf-8")))
 
 

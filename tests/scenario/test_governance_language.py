@@ -205,7 +205,7 @@ CASES = [
     ("E203", "governance: {model: ⟦weighted⟧}", "needs the key 'weights'"),
     ("E203", "governance: ⟦lead-office⟧", "needs the key 'lead'"),
     ("E205", "governance: {decisions: {⟦dismiss-office⟧: {quota: 3/4}}}", "is not a decision"),
-    ("E205", "governance: ⟦majority⟧", "is not a governance model"),
+    ("E205", "governance: ⟦plurality⟧", "is not a governance model"),
     ("E206", "governance: {model: two-chamber, ⟦chambers⟧: {a: {}}}", "has two chambers, and 1 stand"),
     ("E208", "governance: {model: two-chamber, weights: {EM: 1}, ⟦chambers⟧: {a: {}, b: {}}}", "exclude each other"),
     ("E209", "governance: {⟦weights⟧: {EM: 1}}", "'weights' has no meaning under 'one-office-one-vote'"),

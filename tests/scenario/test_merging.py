@@ -379,7 +379,7 @@ def test_a_comparison_that_was_merged_by_the_old_rule_opens_with_the_cells_that_
     text = complete("consensus: {first_leader: JP}\nsweep: {consensus: [hub]}\ncompare: {seeds: 1}\n")
     (tmp_path / "old.ipchain.yaml").write_text(text)
     with monkeypatch.context() as old_rule:
-        old_rule.setattr(merging, "to_long_form", lambda node, _: node)
+        old_rule.setattr(merging, "to_long_form", lambda node, *_: node)
         assert main(["run", "old.ipchain.yaml", "--jobs", "1", "-q"]) == 0
     clear_caches()
     (cell,) = read_comparison(tmp_path / "runs" / "old").cells.values()

@@ -194,8 +194,8 @@ def check_sample(folder):
         check_seed(seed, folder)
 
 
-def keep_protocol_short(node, shape):
-    return node if get_group_shape(shape) is CONSENSUS else to_long_form(node, shape)
+def keep_protocol_short(node, shape, top=None):
+    return node if get_group_shape(shape) is CONSENSUS else to_long_form(node, shape, top)
 
 
 PLANTED_BUGS = {

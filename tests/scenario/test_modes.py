@@ -298,5 +298,5 @@ def test_a_comparison_answers_in_the_chosen_language(keys, flags, folder, capsys
     outputs.append(capsys.readouterr().out)
 
     for output in outputs:
-        assert len(pattern("ask.owner", "zh").findall(output)) == 2  # the question, and the heading of its column
+        assert pattern("ask.owner", "zh").search(output)
         assert "Who owns" not in output

@@ -150,7 +150,7 @@ def test_a_plugin_of_the_same_name_wins(tmp_path, name, overrides):
         ("governance: unanimous", "'unanimity'"),
         ("governance: {rule: unanimous}", "'unanimity'"),
         ("governance: {rule: majorty}", "'majority'"),
-        ("governance: {rule: two thirds}", "'two-thirds'"),
+        ("governance: {rule: two thirds}", "'2/3'"),
         ("governance: {quota: supermajority}", "'two-thirds' or 'three-quarters'"),
         ("governance: {decisions: {upgrade: consensus}}", "'unanimity'"),
         ("governance: {model: majority}", "'rule: majority'"),

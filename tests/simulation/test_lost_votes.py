@@ -100,8 +100,7 @@ def test_terminal_page_and_summary_name_the_offices_without_a_vote(tmp_path, mon
     for text in (terminal, sheet, html.unescape(page)):
         assert all(notice in text for notice in found["notices"])
         assert "no fault was active" not in text
-    (head_line,) = (line for line in terminal.splitlines() if "FAILED" in line and "report.html" in line)
-    assert "liveness" in head_line
+    assert any(line.split()[:2] == ["FAILED", "liveness"] for line in terminal.splitlines())
 
 
 @pytest.mark.slow

@@ -52,6 +52,8 @@ def _list_limits(run: PrintableRun) -> Iterator[str]:
     if summary.ended != "completed":
         yield _say(f"run-{summary.ended}").text(language)
     yield from list_caveats(run)
+    if summary.setup is not None:
+        yield from (costs.in_language(language) for costs in summary.setup.assumed_costs)
 
     if BEYOND_FAULT_BOUND in summary.cautions:
         yield _say("beyond-fault-bound").text(language)

@@ -29,7 +29,8 @@ def format_footer(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     space = get_template(language, "language", "space")
     if verbose:
         extent = describe_run_length(summary.ended_at_us, summary.duration_us, summary.clock)
-        cautions = map(run.translate_remark, summary.cautions)
+        costs = {text.en for text in summary.setup.assumed_costs} if summary.setup else set()  # among the notices
+        cautions = (run.translate_remark(caution) for caution in summary.cautions if caution not in costs)
         duration = _say("ran", extent=extent, took=format_wall_time(run.took_us))
         yield HangingLine("  ", StyledText(space.join((duration.text(language), *cautions)), "faint"))
 

@@ -66,7 +66,7 @@ def parse_quota(text: str) -> Fraction | InvalidValue:
     if rule := NAMED_RULES.get(text.strip()):
         return rule.quota
     share = parse_share(text)
-    if not isinstance(share, InvalidValue) or not text.strip()[:1].isalpha():
+    if not isinstance(share, InvalidValue) or share.correction or not text.strip()[:1].isalpha():
         return share
 
     word = re.sub(r"[\s_]+", "-", text.strip().lower())
