@@ -22,6 +22,10 @@ def test_a_story_ends_as_in_the_model(seed):
     assert list_differences(seed) == []
 
 
+def test_a_vote_closes_on_time_after_its_proposer_has_withdrawn():
+    assert list_differences(70027) == []
+
+
 def test_a_leaver_that_stays_in_open_votes_is_found(monkeypatch):
     monkeypatch.setattr(council, "_remove_leavers", lambda state, *_: (state, ()))
 
