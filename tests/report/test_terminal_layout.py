@@ -82,6 +82,10 @@ def test_a_path_is_never_broken_but_an_overlong_name_is():
     assert render(HangingLine("  ", "n" * 50), 40) == ["  " + "n" * 38, "  " + "n" * 12]
 
 
+def test_a_duration_of_several_parts_stays_whole():
+    assert render(HangingLine("", "delayed by 3 s 244 ms 32 us now"), 24) == ["delayed by", "3 s 244 ms 32 us now"]
+
+
 def test_punctuation_stays_with_a_coloured_word():
     assert render(HangingLine("", ("owned by ", StyledText("Bob", "bad"), ", at all")), 12) == [
         "owned by",

@@ -39,7 +39,7 @@ def test_every_finding_has_its_figure_and_opens_its_story_and_the_limits_stand_b
 
     assert claims.pop(1 + len(content.streams[0].findings))[1] == "#/harmonisation"
     assert claims == [[one.claim, f"#{one.opens}"] for one in findings]
-    assert page.locator(".finding svg").count() == len(findings) - 1
+    assert page.locator(".finding svg").count() == sum(finding.table is None for finding in findings)
     assert page.locator(".first-finding tbody tr").count() == len(content.first_finding.table.rows)
     assert user.read(".limits p").splitlines() == list(localize_findings("en").not_shown)
     assert accessibility_findings(page) == []

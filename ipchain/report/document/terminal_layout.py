@@ -51,9 +51,8 @@ _MAX_SPREAD_WIDTH: Final = 120
 
 _CLOSING_PUNCTUATION: Final = r"[\u3001\u3002\u201d\u300b\uff09\uff0c\uff1a\uff1b\uff1f]*"
 _CHINESE_CHARACTER: Final = rf"[\u201c\u300a\uff08]?[\u3400-\u9fff]{_CLOSING_PUNCTUATION}"
-_UNIT: Final = (
-    rf" (?:%|m?s|min|h|[kMG]i?B)(?!\w|\. \d)[^ \u3400-\u9fff]*| ?(?:毫秒|秒|分钟|小时|天){_CLOSING_PUNCTUATION}"
-)
+_SYMBOL: Final = r" (?:%|[um]?s|min|h|[kMG]i?B)(?!\w|\. \d)"
+_UNIT: Final = rf"{_SYMBOL}(?: \d+{_SYMBOL})*[^ \u3400-\u9fff]*| ?(?:毫秒|秒|分钟|小时|天){_CLOSING_PUNCTUATION}"
 _PREFIX: Final = r"§+ |(?:Arts?|ss?|rr?)\. |Rule (?=\d)|\d\d? (?=(?:Jan|Feb|Mar|Apr|May|Ju[nl]|Aug|Sep|Oct|Nov|Dec))"
 """The marker of a provision, or the day of a date."""
 _LEGEND_SIGN: Final = r"(?<=  )\S "
