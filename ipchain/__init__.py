@@ -12,14 +12,14 @@ from ipchain import old_names
 from ipchain.version import VERSION
 
 if TYPE_CHECKING:
-    from ipchain.api.advice import Advice, advise, tolerance
+    from ipchain.analysis.checkers.verdict import Verdict
     from ipchain.api.certificates import certify, verify
     from ipchain.api.comparison import Comparison, compare
     from ipchain.api.play import arun, run
     from ipchain.api.result import Result, explain, what_changed
     from ipchain.api.scenario import Scenario, load, load_text
     from ipchain.api.stored_runs import load_runs
-    from ipchain.checkers.verdict import Verdict
+    from ipchain.tools.advice.api import Advice, advise, tolerance
 
 __version__ = VERSION
 __all__ = [
@@ -44,12 +44,12 @@ __all__ = [
 ]
 
 _MODULE_BY_NAME: Final = {
-    "Advice": "ipchain.api.advice",
+    "Advice": "ipchain.tools.advice.api",
     "Comparison": "ipchain.api.comparison",
     "Result": "ipchain.api.result",
     "Scenario": "ipchain.api.scenario",
-    "Verdict": "ipchain.checkers.verdict",
-    "advise": "ipchain.api.advice",
+    "Verdict": "ipchain.analysis.checkers.verdict",
+    "advise": "ipchain.tools.advice.api",
     "arun": "ipchain.api.play",
     "certify": "ipchain.api.certificates",
     "compare": "ipchain.api.comparison",
@@ -58,7 +58,7 @@ _MODULE_BY_NAME: Final = {
     "load_runs": "ipchain.api.stored_runs",
     "load_text": "ipchain.api.scenario",
     "run": "ipchain.api.play",
-    "tolerance": "ipchain.api.advice",
+    "tolerance": "ipchain.tools.advice.api",
     "verify": "ipchain.api.certificates",
     "what_changed": "ipchain.api.result",
 }

@@ -5,7 +5,6 @@ ST.3 code, such as `"EM"`. The module `events` has the events that checks and me
 requests that a load can submit.
 """
 
-from ipchain.adversary.plugin_liar import LiarContext
 from ipchain.consensus.bridge import Bridge, ReadingBridge
 from ipchain.consensus.core import (
     Broadcast,
@@ -20,18 +19,19 @@ from ipchain.consensus.core import (
 )
 from ipchain.consensus.plugin_core import DurableState, Value
 from ipchain.consensus.plugin_model import PURPOSE, PluginSettings
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import MILLISECOND, MINUTE, SECOND
+from ipchain.foundation.plugins.mistakes import PluginError
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import events
 from ipchain.governance.electorate import Chamber, votes
 from ipchain.governance.voting_rules import lead_office, one_office_one_vote, rotating_chair, two_chamber, weighted
 from ipchain.ledger.block import Batch
-from ipchain.names import MILLISECOND, MINUTE, SECOND
-from ipchain.plugins.mistakes import PluginError
-from ipchain.random_streams import RandomStream
+from ipchain.office.adversary.plugin_liar import LiarContext
 from ipchain.rights import actions
-from ipchain.scenario_driver.load import Arrival, LoadContext, poisson
-from ipchain.scenario_driver.network import Transmission, exponential_delay, normal_delay, uniform_delay
-from ipchain.scenario_driver.voters import Vote, VoterContext, drawn_vote
-from ipchain.trace import events
+from ipchain.scenario.driver.load import Arrival, LoadContext, poisson
+from ipchain.scenario.driver.network import Transmission, exponential_delay, normal_delay, uniform_delay
+from ipchain.scenario.driver.voters import Vote, VoterContext, drawn_vote
 
 __all__ = [
     "MILLISECOND",

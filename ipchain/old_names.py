@@ -30,21 +30,21 @@ _REGROUPED: Final = {
     ("scenario", "scenario.completing"): "captions display_names guarantees lone_server replayed_loads requirements",
     ("scenario", "scenario.describing"): "explain fit_forecast json_schema lexicon reference vote_forecast writer",
     ("scenario_driver", "scenario"): "partitions",
-    ("experiment", "answers"): "figures replays standard_questions suspects",
+    ("experiment", "report.answers"): "figures replays standard_questions suspects",
     ("report", "sentences"): "moments visible_text",
-    ("experiment", "experiment.facts"): "imported joined_law overload run_facts run_law run_registers stalls",
-    ("experiment", "experiment.comparisons"): "comparison comparison_run estimates finished_runs swept tally workers",
-    ("checkers", "checkers.consensus"): (
+    ("experiment", "simulator.facts"): "imported joined_law overload run_facts run_law run_registers stalls",
+    ("experiment", "simulator.comparisons"): "comparison comparison_run estimates finished_runs swept tally workers",
+    ("checkers", "analysis.checkers.consensus"): (
         "accusations audits counted_votes hotstuff_rules lost_votes pbft_rules raft_rules safety steady_leader "
         "tendermint_rules voters"
     ),
     (
         "checkers",
-        "checkers.ledger",
+        "analysis.checkers.ledger",
     ): "ended_keys ledgers linearizability liveness one_order signatures true_dates witness",
-    ("checkers", "checkers.governance"): "ballot_recount each_ledger held_blocks refounding settings",
-    ("checkers", "checkers.cross_ledger"): "following identities links one_title same_record several_ledgers",
-    ("checkers", "checkers.expectations"): "at_end decision eventually law_expectations limit outcome power",
+    ("checkers", "analysis.checkers.governance"): "ballot_recount each_ledger held_blocks refounding settings",
+    ("checkers", "analysis.checkers.cross_ledger"): "following identities links one_title same_record several_ledgers",
+    ("checkers", "analysis.checkers.expectations"): "at_end decision eventually law_expectations limit outcome power",
 }
 """The modules that moved under their own name, by their old and their new package."""
 
@@ -62,19 +62,77 @@ MOVED: Final = MappingProxyType(
             for name in names.split()
         },
         **{
-            f"ipchain.checkers.{name}": (f"ipchain.checkers.second_reading.{name.split('.')[-1]}", {})
+            f"ipchain.checkers.{name}": (f"ipchain.analysis.checkers.second_reading.{name.split('.')[-1]}", {})
             for name in _OF_LAW
         },
-        "ipchain.experiment.split": ("ipchain.metrics.forks", {}),
-        "ipchain.experiment.facts.split": ("ipchain.metrics.forks", {}),
-        "ipchain.report.answer": ("ipchain.answers", {}),
-        "ipchain.experiment.fuzz": ("ipchain.search.fuzz", {}),
-        "ipchain.experiment.shrinking": ("ipchain.search.shrinking", {}),
-        "ipchain.exploration": ("ipchain.search.exploration", {}),
-        "ipchain.checkers.register_rules.guarantee": ("ipchain.checkers.second_reading.register_rules", {}),
+        "ipchain.names": ("ipchain.foundation.names", {}),
+        "ipchain.encoding": ("ipchain.foundation.encoding", {}),
+        "ipchain.random_streams": ("ipchain.foundation.random_streams", {}),
+        "ipchain.run_clock": ("ipchain.foundation.run_clock", {}),
+        "ipchain.voting_days": ("ipchain.foundation.voting_days", {}),
+        "ipchain.portable_math": ("ipchain.foundation.portable_math", {}),
+        "ipchain.suggestions": ("ipchain.foundation.suggestions", {}),
+        "ipchain.structs": ("ipchain.foundation.structs", {}),
+        "ipchain.text_files": ("ipchain.foundation.text_files", {}),
+        "ipchain.spelling": ("ipchain.foundation.spelling", {}),
+        "ipchain.vocabulary": ("ipchain.foundation.vocabulary", {}),
+        "ipchain.trace": ("ipchain.foundation.trace", {}),
+        "ipchain.plugins": ("ipchain.foundation.plugins", {}),
+        "ipchain.audit": ("ipchain.consensus.audit", {}),
+        "ipchain.register_files": ("ipchain.rights.register_files", {}),
+        "ipchain.adversary": ("ipchain.office.adversary", {}),
+        "ipchain.recovery": ("ipchain.office.recovery", {}),
+        "ipchain.scenario_driver": ("ipchain.scenario.driver", {}),
+        "ipchain.checkers": ("ipchain.analysis.checkers", {}),
+        "ipchain.metrics": ("ipchain.analysis.metrics", {}),
+        "ipchain.diagram": ("ipchain.analysis.diagram", {}),
+        "ipchain.experiment": ("ipchain.simulator", {}),
+        "ipchain.simulation": ("ipchain.simulator.virtual", {}),
+        "ipchain.live": ("ipchain.simulator.live", {}),
+        "ipchain.ecosystem": ("ipchain.simulator.linked_ledgers", {}),
+        "ipchain.answers": ("ipchain.report.answers", {}),
+        "ipchain.experiment.advice": ("ipchain.tools.advice", {}),
+        "ipchain.scenario.needs": ("ipchain.tools.advice.needs", {}),
+        "ipchain.report.advice": ("ipchain.tools.advice.report", {}),
+        "ipchain.report.comparison.advised": ("ipchain.tools.advice.advised", {}),
+        "ipchain.api.advice": ("ipchain.tools.advice.api", {}),
+        "ipchain.cli.advise": ("ipchain.tools.advice.command", {}),
+        "ipchain.report.findings": ("ipchain.tools.findings", {}),
+        "ipchain.cli.findings": ("ipchain.tools.findings.command", {}),
+        "ipchain.cli.harmonisation": ("ipchain.tools.findings.harmonisation.command", {}),
+        "ipchain.experiment.validation": ("ipchain.tools.validation", {}),
+        "ipchain.report.validation": ("ipchain.tools.validation.report", {}),
+        "ipchain.cli.validate": ("ipchain.tools.validation.command", {}),
+        "ipchain.report.archive": ("ipchain.tools.archive", {}),
+        "ipchain.cli.archive": ("ipchain.tools.archive.command", {}),
+        "ipchain.cli.reproduce": ("ipchain.tools.archive.reproduce", {}),
+        "ipchain.search": ("ipchain.tools.search", {}),
+        "ipchain.cli.fuzz": ("ipchain.tools.search.fuzz.command", {}),
+        "ipchain.cli.shrink": ("ipchain.tools.search.shrinking.command", {}),
+        "ipchain.cli.explore": ("ipchain.tools.search.exploration.command", {}),
+        "ipchain.gateway": ("ipchain.tools.gateway", {}),
+        "ipchain.cli.gateway": ("ipchain.tools.gateway.command", {}),
+        "ipchain.workbench": ("ipchain.tools.workbench", {}),
+        "ipchain.child_processes": ("ipchain.foundation.child_processes", {}),
+        "ipchain.choices": ("ipchain.foundation.choices", {}),
+        "ipchain.folder_search": ("ipchain.foundation.folder_search", {}),
+        "ipchain.user_files": ("ipchain.foundation.user_files", {}),
+        "ipchain.cli.advise_command": ("ipchain.tools.advice.arguments", {}),
+        "ipchain.cli.findings_command": ("ipchain.tools.findings.arguments", {}),
+        "ipchain.cli.fuzz_command": ("ipchain.tools.search.fuzz.arguments", {}),
+        "ipchain.cli.fuzz_options": ("ipchain.tools.search.fuzz.options", {}),
+        "ipchain.cli.shrink_command": ("ipchain.tools.search.shrinking.arguments", {}),
+        "ipchain.cli.tokens": ("ipchain.tools.gateway.tokens_command", {}),
+        "ipchain.experiment.split": ("ipchain.analysis.metrics.forks", {}),
+        "ipchain.experiment.facts.split": ("ipchain.analysis.metrics.forks", {}),
+        "ipchain.report.answer": ("ipchain.report.answers", {}),
+        "ipchain.experiment.fuzz": ("ipchain.tools.search.fuzz", {}),
+        "ipchain.experiment.shrinking": ("ipchain.tools.search.shrinking", {}),
+        "ipchain.exploration": ("ipchain.tools.search.exploration", {}),
+        "ipchain.checkers.register_rules.guarantee": ("ipchain.analysis.checkers.second_reading.register_rules", {}),
         "ipchain.scenario.holdings.section": ("ipchain.scenario.sections.holdings", {}),
-        "ipchain.scenario.holdings.reading": ("ipchain.register_files.reading", {}),
-        "ipchain.scenario.holdings.records": ("ipchain.register_files.records", {}),
+        "ipchain.scenario.holdings.reading": ("ipchain.rights.register_files.reading", {}),
+        "ipchain.scenario.holdings.records": ("ipchain.rights.register_files.records", {}),
         "ipchain.scenario.yaml.problems": ("ipchain.problems", {}),
         "ipchain.checkers.sentences": ("ipchain.sentences.first_release", {"Sentence": "observed"}),
         "ipchain.report.dossier.entry": ("ipchain.report.data.entry", {}),
@@ -82,17 +140,17 @@ MOVED: Final = MappingProxyType(
         "ipchain.report.dossier.rights": ("ipchain.report.data.rights", {}),
         "ipchain.report.dossier.said": ("ipchain.sentences.first_release", {"Said": "said"}),
         "ipchain.rights.profile": ("ipchain.rights.legal_profile", {}),
-        "ipchain.experiment.fuzz.hunting": ("ipchain.search.fuzz.campaign", {"hunt": "find_violations"}),
-        "ipchain.experiment.shrinking.shrunk": ("ipchain.search.shrinking.shrink", {}),
+        "ipchain.experiment.fuzz.hunting": ("ipchain.tools.search.fuzz.campaign", {"hunt": "find_violations"}),
+        "ipchain.experiment.shrinking.shrunk": ("ipchain.tools.search.shrinking.shrink", {}),
         "ipchain.office.confided": (
             "ipchain.office.confidential_request",
             {"Confided": "ConfidentialRequest", "confided": "confidential_request"},
         ),
-        "ipchain.experiment.finished": ("ipchain.experiment.comparisons.finished_runs", {}),
+        "ipchain.experiment.finished": ("ipchain.simulator.comparisons.finished_runs", {}),
         "ipchain.identity.contents": ("ipchain.identity.confidential", {}),
         "ipchain.interop.proof": ("ipchain.interop.certificate", {}),
         "ipchain.office.disclosed": ("ipchain.office.disclosure", {"Disclosed": "Disclosure"}),
-        "ipchain.measure.metric": ("ipchain.metrics.metric", {}),
+        "ipchain.measure.metric": ("ipchain.analysis.metrics.metric", {}),
         "ipchain.runtime.broker.address": ("ipchain.node.broker.address", {}),
         "ipchain.runtime.broker.credentials": ("ipchain.node.broker.address", {}),
         "ipchain.runtime.broker.plan": ("ipchain.node.broker.plan", {}),
@@ -157,10 +215,10 @@ MOVED: Final = MappingProxyType(
 
 SPLIT_OFF: Final = MappingProxyType(
     {
-        "ipchain.checkers.title": ("ipchain.checkers.entries", {}),
-        "ipchain.checkers.due_dates": ("ipchain.checkers.second_reading.dates", {}),
+        "ipchain.checkers.title": ("ipchain.analysis.checkers.entries", {}),
+        "ipchain.checkers.due_dates": ("ipchain.analysis.checkers.second_reading.dates", {}),
         "ipchain.staging.stage": (
-            "ipchain.scenario_driver.host",
+            "ipchain.scenario.driver.host",
             {"Answered": "OnAnswer", "Stage": "DriverHost", "Taken": "OnAccepted"},
         ),
     }
@@ -239,8 +297,9 @@ def _find_new_path(old_path: str) -> str | None:
     if old_path in MOVED:
         return MOVED[old_path][0]
     package, _, name = old_path.rpartition(".")
-    if package in MOVED and find_spec(f"{MOVED[package][0]}.{name}"):
-        return f"{MOVED[package][0]}.{name}"
+    new_package = _find_new_path(package) if package else None
+    if new_package and hasattr(import_module(new_package), "__path__") and find_spec(f"{new_package}.{name}"):
+        return f"{new_package}.{name}"
     return None
 
 
@@ -251,7 +310,7 @@ def offer_old_modules(package: str) -> None:
 
 def old_module(package: str, name: str) -> ModuleType:
     """Import the module that a release had under this name in the package. Raises AttributeError."""
-    former_paths = (old for old, (new, _) in MOVED.items() if new == package)
+    former_paths = (old for old in sorted(_PATHS) if _find_new_path(old) == package)
     for parent in (package, *former_paths):
         if f"{parent}.{name}" in _PATHS:
             return import_module(f"{parent}.{name}")

@@ -14,8 +14,8 @@ from unicodedata import category, east_asian_width
 from msgspec import Struct
 
 from ipchain.errors import IpchainError
-from ipchain.structs import replaceable
-from ipchain.suggestions import format_short_list
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.suggestions import format_short_list
 
 MAX_PROBLEMS_SHOWN: Final = 20
 """The maximum number of problems shown at once. More would push the first off the screen."""

@@ -1,4 +1,4 @@
-# What the shipped scenarios show. ipchain/report/findings/file.py defines the keys.
+# What the shipped scenarios show. ipchain/tools/findings/file.py defines the keys.
 # A text holds no number of its own: it names a value in braces, and 'runs' says where each value comes from.
 # 'ipchain findings --check' verifies the values; '--vary N' verifies that they survive the choices under 'vary'.
 # 'compares' says which words of a claim name the settings in which the rows of its figure differ.

@@ -4,7 +4,7 @@ import math
 
 import pytest
 
-from ipchain.portable_math import artanh, exp, ln, normal_probability, normal_quantile
+from ipchain.foundation.portable_math import artanh, exp, ln, normal_probability, normal_quantile
 
 # scipy.special.ndtri(p), scipy 1.17.1
 NORMAL_QUANTILES = {

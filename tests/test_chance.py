@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.random_streams import BufferedRandomStream, RandomStream
+from ipchain.foundation.random_streams import BufferedRandomStream, RandomStream
 
 GOLDEN = {
     (1, "network"): [28141, 62771, 36240, 21672, 7050, 15995, 20251, 1136],

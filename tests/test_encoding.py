@@ -8,8 +8,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from msgspec import Struct
 
-from ipchain.encoding import decode, digest, digest_of, encode, size_bytes
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import decode, digest, digest_of, encode, size_bytes
 from ipchain.ledger.block import Header
 from ipchain.ledger.transaction import SignedTransaction, Transaction
 

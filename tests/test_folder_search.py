@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from ipchain.cli.app import main
-from ipchain.experiment.plan import find_scenario_files
-from ipchain.folder_search import list_files, list_resources
+from ipchain.foundation.folder_search import list_files, list_resources
 from ipchain.scenario.files import list_data_files
+from ipchain.simulator.plan import find_scenario_files
 
 SCENARIO = "ipchain: 1\ntitle: Idle\noffices: [EM]\nduration: 3 s\n"
 

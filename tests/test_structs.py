@@ -8,14 +8,14 @@ import pprint
 import pytest
 from msgspec import Struct
 
-from ipchain.metrics.metric import Sample, SampleFilter
+from ipchain.analysis.metrics.metric import Sample, SampleFilter
+from ipchain.foundation.structs import replaceable
 from ipchain.office import queries
 from ipchain.problems import Problem
 from ipchain.rights.view import LicenceView, RightView
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.search.fuzz.campaign import Breach, Played
-from ipchain.structs import replaceable
+from ipchain.tools.search.fuzz.campaign import Breach, Played
 
 
 @replaceable

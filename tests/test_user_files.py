@@ -8,7 +8,7 @@ from unittest.mock import Mock
 import pytest
 
 from ipchain.errors import ComputerError, UsageError
-from ipchain.user_files import (
+from ipchain.foundation.user_files import (
     Output,
     check_outputs,
     note_input,

@@ -28,8 +28,8 @@ import search_index
 from jinja2 import Template
 
 from ipchain.report.page.alone import render_picture_frame
+from ipchain.tools.workbench.description import describe_format
 from ipchain.version import RECORDED_DIGEST, code_sha256
-from ipchain.workbench.description import describe_format
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent
@@ -48,15 +48,15 @@ BUNDLED = ("libsodium", "libsodium-wrappers", "preact", "yaml")
 PYTHON = ("ipchain", "libraries", "stdlib")
 """The parts that the browser runs."""
 UNUSED = re.compile(
-    r"/tests/|-linux-|/RECORD$"
-    r"|^ipchain/(cli/|gateway/|search/|testing/|experiment/validation/|report/validation\.|report/page/\w+/network\.)"
-    r"|^ipchain/report/findings/|\.dist-info/sboms/"
+    r"/tests/|-linux-|/RECORD$|\.pyi$|\.dist-info/sboms/"
+    r"|^ipchain/(cli/|testing/|report/page/\w+/network\.)"
+    r"|^ipchain/tools/((findings|gateway|search|validation)/|\w+/(arguments|command|reproduce)\.)"
     r"|^(_pyrepl|unittest|xmlrpc|wsgiref|pydoc|pdb|doctest|mailbox|imaplib)[/.]"
     r"|^(bdb|pstats|c?[pP]rofile|trace|pickletools|modulefinder|optparse|plistlib|smtplib|poplib|ftplib|wave)\.py"
     r"|^(http/(server|cookie)|logging/(config|handlers)|xml/(dom|sax)/)"
 )
-"""Files that the browser has no use for: tests, Linux code, lists of files, the parts of ipchain that only commands
-use, and the standard library's development tools and its modules for mail, servers and other formats."""
+"""Files that the browser has no use for: tests, stubs, Linux code, lists of files, the parts of ipchain that only
+commands use, and the standard library's development tools and its modules for mail, servers and other formats."""
 
 Make = Callable[[Path], None]
 """Writes a part into an empty folder."""

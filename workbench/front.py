@@ -11,12 +11,12 @@ from msgspec.structs import replace
 
 import ipchain
 from ipchain.interop.certificate_file import format_certificate, read_certificate
-from ipchain.report.findings.briefing import render_briefing
-from ipchain.report.findings.harmonisation.search import HarmonisationTable, compute_shipped_table
-from ipchain.report.findings.harmonisation.texts import encode_table_as_tsv, localize_table
-from ipchain.report.findings.shown import localize_findings, read_figure_css
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language, load_section
+from ipchain.tools.findings.briefing import render_briefing
+from ipchain.tools.findings.harmonisation.search import HarmonisationTable, compute_shipped_table
+from ipchain.tools.findings.harmonisation.texts import encode_table_as_tsv, localize_table
+from ipchain.tools.findings.shown import localize_findings, read_figure_css
 
 STARTERS = Path(__file__).resolve().parent / "starters"
 TABLE_FILE = "harmonisation.json"

@@ -9,8 +9,7 @@ from typing import Any, Final
 import msgspec
 from msgspec import structs
 
-from ipchain.names import SECOND
-from ipchain.report.findings.runs import count_cited_seeds
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.files import (
     find_scenario,
     is_needs_file,
@@ -20,9 +19,10 @@ from ipchain.scenario.files import (
 )
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.needs.reading import load_needs
 from ipchain.sentences.catalogue import LANGUAGES
-from ipchain.workbench.calls import Workbench
+from ipchain.tools.advice.needs.reading import load_needs
+from ipchain.tools.findings.runs import count_cited_seeds
+from ipchain.tools.workbench.calls import Workbench
 
 SEEDS_OF_AN_EDIT: Final = 1
 """The page plays a changed comparison with one seed."""

@@ -11,8 +11,8 @@ from typing import Any, Final
 
 from msgspec import Struct
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_shipped_scenarios
-from ipchain.scenario.needs.reading import NEEDS_FILE
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.reading.translation import translate_tree
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
@@ -21,7 +21,7 @@ from ipchain.scenario.yaml.tree import MapNode
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, get_template, load_section
 from ipchain.sentences.glossary import load_glossary
 from ipchain.sentences.translation import translate_text
-from ipchain.vocabulary import to_name
+from ipchain.tools.advice.needs.reading import NEEDS_FILE
 
 NOT_MODELLED: Final = "not modelled"
 """The glossary's area for a topic that the simulator does not cover."""

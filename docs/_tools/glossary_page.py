@@ -4,9 +4,9 @@ from typing import Final
 
 from markdown_text import escape, format_code_list, format_page, format_table
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.sentences.glossary import GlossaryEntry, load_glossary
-from ipchain.vocabulary import to_name
 
 _INTRODUCTION: Final = """
 This table links the terms of lawyers, the terms of engineers and the keys of scenario files.

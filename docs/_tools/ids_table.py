@@ -6,7 +6,7 @@ from typing import Final
 
 from markdown_text import format_table
 
-from ipchain.vocabulary import TERMS, to_name
+from ipchain.foundation.vocabulary import TERMS, to_name
 
 _RESULTS_PAGE: Final = Path(__file__).resolve().parents[1] / "reference" / "results.md"
 _GENERATED_PART: Final = re.compile(r"(?<=<!-- generated -->\n).*(?=<!-- end -->)", re.DOTALL)

@@ -5,9 +5,9 @@ from typing import Final
 
 from markdown_text import escape, format_code_list, format_page, format_table
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS, Metric
 from ipchain.sentences.sentence import Section
-from ipchain.vocabulary import to_name
 
 _THIS_PAGE: Final = "docs/reference/metrics.md"
 _GOVERNANCE_PAGE: Final = "docs/concepts/governance.md"

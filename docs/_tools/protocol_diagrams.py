@@ -3,12 +3,12 @@
 from pathlib import Path
 from typing import Final
 
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.phases import export_phase_svg
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import ENGLISH
+from ipchain.simulator.runner import run
 
 IMAGES: Final = Path(__file__).resolve().parents[1] / "images"
 PROTOCOLS: Final = ("raft", "pbft")

@@ -38,17 +38,9 @@ from ipchain.api.play import ScenarioInput, asked_of
 from ipchain.api.scenario import Scenario, log_warnings
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons import comparison as experiment
-from ipchain.experiment.comparisons.comparison import Ended, Standing
-from ipchain.experiment.comparisons.estimates import list_metric_names
-from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings
-from ipchain.experiment.comparisons.tally import VerdictWord
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.processes import can_fork
-from ipchain.experiment.runner import Signatures
-from ipchain.folder_search import is_stored_run
-from ipchain.names import Micros
+from ipchain.foundation.folder_search import is_stored_run
+from ipchain.foundation.names import Micros
+from ipchain.foundation.vocabulary import to_metric_id
 from ipchain.problems import Problem
 from ipchain.report.comparison import progress as comparison_progress
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
@@ -63,7 +55,15 @@ from ipchain.report.result_folder import is_comparison
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.scenario.files import find_scenario
 from ipchain.scenario.sections.metric_grammar import split_off_metric
-from ipchain.vocabulary import to_metric_id
+from ipchain.simulator.comparisons import comparison as experiment
+from ipchain.simulator.comparisons.comparison import Ended, Standing
+from ipchain.simulator.comparisons.estimates import list_metric_names
+from ipchain.simulator.comparisons.finished_runs import RunCache
+from ipchain.simulator.comparisons.swept import find_numeric_settings, find_plot_settings
+from ipchain.simulator.comparisons.tally import VerdictWord
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.processes import can_fork
+from ipchain.simulator.runner import Signatures
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
-from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.comparisons.pooled_curves import CellCurves, pool_curves
 from ipchain.report.comparison.tables import add_swept_columns
 from ipchain.report.tables import Column, Table, Value
+from ipchain.simulator.comparisons.comparison import Comparison
+from ipchain.simulator.comparisons.pooled_curves import CellCurves, pool_curves
 
 
 def pool_all_curves(comparison: Comparison) -> dict[str, CellCurves]:

@@ -1,30 +1,18 @@
 """The tables of a comparison: estimates with confidence intervals for each cell, and differences between cells.
 
 A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `commit_latency.p95`.
-The statistics are computed in `ipchain.metrics` and `ipchain.experiment.comparisons.estimates`.
+The statistics are computed in `ipchain.analysis.metrics` and `ipchain.simulator.comparisons.estimates`.
 """
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from ipchain.analysis.metrics.paired_difference import adjust_by_holm
 from ipchain.api.errors import NoSuchName
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.comparison import Comparison, match_baselines
-from ipchain.experiment.comparisons.estimates import (
-    BootstrapSettings,
-    Estimates,
-    PairedDifference,
-    compute_differences,
-    describe_how_to_measure,
-    estimate_metrics,
-    is_lower_bound,
-    list_metric_names,
-    parse_metric,
-)
-from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.experiment.comparisons.swept import find_plot_settings
-from ipchain.metrics.paired_difference import adjust_by_holm
+from ipchain.foundation.suggestions import did_you_mean
+from ipchain.foundation.vocabulary import to_metric_name
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.build_summary import (
     average_rate,
@@ -42,8 +30,20 @@ from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.comparison import Compared, add_qualifying_shares
 from ipchain.sentences.catalogue import ENGLISH
-from ipchain.suggestions import did_you_mean
-from ipchain.vocabulary import to_metric_name
+from ipchain.simulator.comparisons.comparison import Comparison, match_baselines
+from ipchain.simulator.comparisons.estimates import (
+    BootstrapSettings,
+    Estimates,
+    PairedDifference,
+    compute_differences,
+    describe_how_to_measure,
+    estimate_metrics,
+    is_lower_bound,
+    list_metric_names,
+    parse_metric,
+)
+from ipchain.simulator.comparisons.finished_runs import FinishedRun
+from ipchain.simulator.comparisons.swept import find_plot_settings
 
 _INTERVAL_COLUMNS: Final = (
     Column("low", "number", "lower end of the interval"),

@@ -3,8 +3,8 @@
 from collections.abc import Callable, Iterable
 
 from ipchain.errors import IpchainError, UsageError
+from ipchain.foundation.suggestions import format_short_list, suggest_name
 from ipchain.problems import truncate
-from ipchain.suggestions import format_short_list, suggest_name
 
 
 class NoSuchName(UsageError, KeyError):

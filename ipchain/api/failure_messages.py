@@ -7,7 +7,6 @@ that line, and ends with the command that repeats the run.
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from ipchain.experiment.comparisons.tally import Check
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.check_values import label_values
 from ipchain.report.markdown import EARLY_END_MESSAGES, VERDICT_LABELS, describe_check_counts, describe_unmet_check
@@ -17,6 +16,7 @@ from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.scenario.terms import find_check_term
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.simulator.comparisons.tally import Check
 
 _MAX_CHECKS: Final = 4
 """Each check takes up to five lines, and five more surround them."""

@@ -14,7 +14,7 @@ from typing import Any, Final, NamedTuple
 from ipchain.api.source_text import SourceUnavailableError, build_standalone_source
 from ipchain.api.sweep import expand_sweep
 from ipchain.errors import UsageError
-from ipchain.plugins.plugin import Kind, provide_definition
+from ipchain.foundation.plugins.plugin import Kind, provide_definition
 from ipchain.scenario import model
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load_all_cells

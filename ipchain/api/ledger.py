@@ -11,14 +11,14 @@ from markupsafe import Markup
 
 from ipchain.api.table import Table
 from ipchain.errors import EncodingError
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import EntryExecuted, EntrySkipped, Event
+from ipchain.foundation.trace.copies import expand_copies
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.report import tables
 from ipchain.report.tables import Column, Value
 from ipchain.rights.entry_reader import parse_entry
-from ipchain.trace import EntryExecuted, EntrySkipped, Event
-from ipchain.trace.copies import expand_copies
 
 _BLOCK_COLUMNS: Final = (
     Column("height", "whole", "block height, from 1"),

@@ -13,17 +13,25 @@ from typing import Final, Literal
 
 from markupsafe import Markup
 
+from ipchain.analysis.metrics.leadership import Leadership
+from ipchain.analysis.metrics.legal_calendar import build_legal_calendar
 from ipchain.api.arguments import require_int, to_python_value
 from ipchain.api.errors import NoSuchName
 from ipchain.api.right import format_owners
 from ipchain.api.table import Table
-from ipchain.ecosystem.setup import build_genesis_state
 from ipchain.errors import UsageError, invariant
-from ipchain.experiment.runner import Result
+from ipchain.foundation.names import Micros, OfficeId, RightId
+from ipchain.foundation.run_clock import RunClock
+from ipchain.foundation.trace import (
+    BlockCommitted,
+    Event,
+    OfficeHalted,
+    OfficePaused,
+    OfficeResumed,
+    OfficeStarted,
+    OfficeStopped,
+)
 from ipchain.ledger.block import Block
-from ipchain.metrics.leadership import Leadership
-from ipchain.metrics.legal_calendar import build_legal_calendar
-from ipchain.names import Micros, OfficeId, RightId
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.messages import BlockRecord
 from ipchain.office.state import ReplicatedState, SharedExecutions
@@ -32,12 +40,12 @@ from ipchain.report import tables
 from ipchain.report.tables import Column, Value
 from ipchain.rights.scope import is_status_unknown
 from ipchain.rights.view import RightView
-from ipchain.run_clock import RunClock
 from ipchain.scenario.yaml.moments import parse_moment
 from ipchain.scenario.yaml.values import parse_duration
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import format_run_time
-from ipchain.trace import BlockCommitted, Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
+from ipchain.simulator.linked_ledgers.setup import build_genesis_state
+from ipchain.simulator.runner import Result
 
 Running = Literal["up", "stopped", "paused", "halted"]
 

@@ -16,15 +16,15 @@ from ipchain.api.arguments import parse_speed, require_int, require_one_of
 from ipchain.api.handover import NO_PLUGINS, PluginArguments, PluginSources
 from ipchain.api.result import Result
 from ipchain.api.scenario import Scenario, load, log_warnings, with_handed
-from ipchain.experiment import runner
-from ipchain.experiment.runner import Progress, Signatures
-from ipchain.experiment.transports import Transport
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report import progress as progress_output
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.scenario import model
 from ipchain.scenario.loader import load_for_real_time
+from ipchain.simulator import runner
+from ipchain.simulator.runner import Progress, Signatures
+from ipchain.simulator.transports import Transport
 
 ScenarioInput = Scenario | model.Scenario | str | Path | Mapping[str, object]
 """A loaded scenario, or anything that `load` accepts."""

@@ -17,17 +17,10 @@ import msgspec
 from markupsafe import Markup, escape
 from msgspec.structs import replace
 
-from ipchain.answers.asking import (
-    Offers,
-    answer_question,
-    build_question,
-    list_answerable_questions,
-    parse_question_kind,
-)
-from ipchain.answers.causes import Causes, find_all_causes
-from ipchain.answers.model import Answer, Asked, Rerun
-from ipchain.answers.what_changed import WhatChanged
-from ipchain.answers.what_changed import what_changed as compare_answers
+from ipchain.analysis.checkers.verdict import Finding, Verdict
+from ipchain.analysis.diagram.model import Diagram
+from ipchain.analysis.metrics.metric import Measurement
+from ipchain.analysis.metrics.request_counts import RequestCounts
 from ipchain.api.arguments import require_matplotlib, require_one_of
 from ipchain.api.errors import DoesNotHold, NoSuchName
 from ipchain.api.failure_messages import describe_failure
@@ -39,21 +32,26 @@ from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.right import Right, right_of
 from ipchain.api.scenario import Scenario
 from ipchain.api.table import Table
-from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.diagram.model import Diagram
 from ipchain.errors import UsageError
-from ipchain.experiment import runner
-from ipchain.experiment.explanation import explain_violation
-from ipchain.experiment.facts.bottlenecks import Bottleneck, list_bottlenecks
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import Ended, Signatures
-from ipchain.metrics.metric import Measurement
-from ipchain.metrics.request_counts import RequestCounts
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import Trace
+from ipchain.foundation.user_files import Output, write_files
+from ipchain.foundation.vocabulary import to_id, to_name
 from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions
 from ipchain.problems import Problem
 from ipchain.report import office_tables, run_tables, tables
+from ipchain.report.answers.asking import (
+    Offers,
+    answer_question,
+    build_question,
+    list_answerable_questions,
+    parse_question_kind,
+)
+from ipchain.report.answers.causes import Causes, find_all_causes
+from ipchain.report.answers.model import Answer, Asked, Rerun
+from ipchain.report.answers.what_changed import WhatChanged
+from ipchain.report.answers.what_changed import what_changed as compare_answers
 from ipchain.report.check_values import collect_check_values
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
@@ -90,9 +88,11 @@ from ipchain.scenario.check_names import find_invariant_expectations
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.model import Scenario as ScenarioModel
 from ipchain.sentences.catalogue import Language, language_or_english, parse_language
-from ipchain.trace import Trace
-from ipchain.user_files import Output, write_files
-from ipchain.vocabulary import to_id, to_name
+from ipchain.simulator import runner
+from ipchain.simulator.explanation import explain_violation
+from ipchain.simulator.facts.bottlenecks import Bottleneck, list_bottlenecks
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import Ended, Signatures
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure

@@ -8,14 +8,14 @@ from msgspec.structs import replace
 
 from ipchain.api.errors import NoSuchName
 from ipchain.api.table import Table
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import Result
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import TitleShown
 from ipchain.report import tables
 from ipchain.report.data.rights import Entered, FinalState, Life, Owners, find_final_state, gather_rights
 from ipchain.report.data.story import Story
 from ipchain.report.tables import Column, Value
-from ipchain.trace import TitleShown
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import Result
 
 _COLUMNS: Final = (
     Column("at_us", "whole", "when the office that signed the entry had executed it"),

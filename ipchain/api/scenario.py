@@ -22,7 +22,7 @@ from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.scenario_data import format_scenario_yaml, to_yaml_data
 from ipchain.api.sweep import expand_sweep
 from ipchain.errors import UsageError
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.problems import Problem, ScenarioError, in_order
 from ipchain.scenario import model
 from ipchain.scenario.checking.single_seed import drop_single_seed_warning

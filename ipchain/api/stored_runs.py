@@ -9,7 +9,8 @@ from typing import Final
 
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
-from ipchain.folder_search import is_stored_run
+from ipchain.foundation.folder_search import is_stored_run
+from ipchain.foundation.user_files import PROVENANCE
 from ipchain.report import run_tables, tables
 from ipchain.report.comparison import tables as comparison_tables
 from ipchain.report.comparison.folder import read_comparison
@@ -19,7 +20,6 @@ from ipchain.report.run_folder import read_summary
 from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.files import names_a_folder
-from ipchain.user_files import PROVENANCE
 
 _RUN_COLUMN: Final = Column("run", "text", "the folder of the run; of a comparison: folder/cell/seed")
 _COMMON_COLUMNS: Final = (

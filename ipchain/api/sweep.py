@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from ipchain.api.scenario_data import to_yaml_data
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.swept import read_stated_settings
 from ipchain.problems import (
     PYTHON_SWEEP_SOURCE,
     SPELLING_CODE,
@@ -27,6 +26,7 @@ from ipchain.scenario.reading.sweeps import SWEEP_CONFLICT_CODE
 from ipchain.scenario.reading.translation import VARIANTS, translate_setting
 from ipchain.scenario.sections.comparison import MAX_CELLS, MAX_COMBINATIONS
 from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
+from ipchain.simulator.comparisons.swept import read_stated_settings
 
 
 class ExpandedSweep(NamedTuple):

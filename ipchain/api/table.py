@@ -20,12 +20,12 @@ from ipchain.api.arguments import require_int, to_python_value
 from ipchain.api.errors import NoSuchName
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.user_files import Output, write_files
+from ipchain.foundation.vocabulary import to_metric_id, to_metric_name
 from ipchain.report import tables
 from ipchain.report.tables import Kind, Value, encode_parquet, encode_table
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import Output, write_files
-from ipchain.vocabulary import to_metric_id, to_metric_name
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -19,11 +19,11 @@ from msgspec import Struct
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.errors import ComputerError, InvariantViolation, NothingToRun, UsageError, require_posix
+from ipchain.foundation.user_files import protect_inputs
 from ipchain.problems import ScenarioError, has_errors, truncate
 from ipchain.report.build import format_version_line
-from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import protect_inputs
 
 if TYPE_CHECKING:
     from cyclopts import App
@@ -81,7 +81,7 @@ VERBS: Final = (
     ),
     CliCommand(
         "advise",
-        "ipchain.cli.advise_command:advise",
+        "ipchain.tools.advice.arguments:advise",
         "Scenarios",
         "Recommend a configuration for a consortium's requirements.",
         "Exit codes: 0 one fits, 1 nothing fits, 2 wrong usage or needs file, 4 disk or memory problem, 130 "
@@ -118,21 +118,21 @@ VERBS: Final = (
     ),
     CliCommand(
         "archive",
-        "ipchain.cli.archive:archive",
+        "ipchain.tools.archive.command:archive",
         "Results",
         "Pack runs into one file that others can cite and reproduce.",
         "Exit codes: 0 done, 2 wrong usage or damaged run folder, 4 disk problem, 5 no run.",
     ),
     CliCommand(
         "findings",
-        "ipchain.cli.findings_command:findings",
+        "ipchain.tools.findings.arguments:findings",
         "Results",
         "Print or verify the findings of the shipped scenarios, or write the briefing.",
         "Exit codes: 0 done, 1 a run contradicts a finding, 2 wrong usage, 4 disk problem, 130 interrupted.",
     ),
     CliCommand(
         "fuzz",
-        "ipchain.cli.fuzz_command:fuzz",
+        "ipchain.tools.search.fuzz.arguments:fuzz",
         "Protocol testing",
         "Run random fault schedules and look for invariant violations.",
         "Exit codes: 0 all hold, 1 a violation was found, 2 wrong usage or scenario, 3 not everything was run or "
@@ -140,21 +140,21 @@ VERBS: Final = (
     ),
     CliCommand(
         "shrink",
-        "ipchain.cli.shrink_command:shrink_scenario",
+        "ipchain.tools.search.shrinking.arguments:shrink_scenario",
         "Protocol testing",
         "Reduce a failing scenario to the smallest one that fails the same check.",
         "Exit codes: 0 written, 2 wrong usage or scenario, 3 no check fails, 70 a bug in ipchain.",
     ),
     CliCommand(
         "explore",
-        "ipchain.cli.explore:explore",
+        "ipchain.tools.search.exploration.command:explore",
         "Protocol testing",
         "Model-check a protocol: try every order of events among a few offices.",
         "Exit codes: 0 no violation, 1 a violation, 2 wrong usage, 3 a saved schedule no longer applies.",
     ),
     CliCommand(
         "validate",
-        "ipchain.cli.validate:validate",
+        "ipchain.tools.validation.command:validate",
         "Protocol testing",
         "Compare the protocols with their published measurements.",
         "Exit codes: 0 all hold, 1 one does not hold, 2 wrong usage, 3 one is not tested.",
@@ -197,14 +197,14 @@ VERBS: Final = (
     ),
     CliCommand(
         "gateway",
-        "ipchain.cli.gateway:gateway",
+        "ipchain.tools.gateway.command:gateway",
         "Real offices",
         "Serve an office's HTTP and JSON API, with a network status page.",
         "Exit codes: 2 wrong usage, 4 port or disk problem, or missing extra, 130 interrupted.",
     ),
     CliCommand(
         "tokens",
-        "ipchain.cli.tokens:tokens",
+        "ipchain.tools.gateway.tokens_command:tokens",
         "Real offices",
         "Create, list and revoke a gateway's named and read-only tokens.",
         exit_codes_help="",

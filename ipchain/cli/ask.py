@@ -9,15 +9,6 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.answers.asking import (
-    Offers,
-    answer_question,
-    build_question,
-    list_answerable_questions,
-    parse_question_kind,
-)
-from ipchain.answers.compose import list_warnings
-from ipchain.answers.model import Asked, Rerun
 from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
@@ -25,18 +16,27 @@ from ipchain.cli.messages import print_message
 from ipchain.cli.options import OutputOptions
 from ipchain.cli.printer import RunPrinter
 from ipchain.errors import UsageError
+from ipchain.foundation.vocabulary import to_name
+from ipchain.report.answers.asking import (
+    Offers,
+    answer_question,
+    build_question,
+    list_answerable_questions,
+    parse_question_kind,
+)
+from ipchain.report.answers.compose import list_warnings
+from ipchain.report.answers.model import Asked, Rerun
 from ipchain.report.data.stored import StoredRunLoader
 from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.terminal.answer import format_explained_question
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
-from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.vocabulary import to_name
 
 _MAX_QUESTIONS_PER_KIND: Final = 4
 _say: Final = Section("asking")

@@ -8,10 +8,10 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
+from ipchain.foundation.vocabulary import to_name
 from ipchain.report.run_lookup import DEFAULT_RUNS
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
-from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.vocabulary import to_name
 
 _KIND_NAMES: Final = ", ".join(to_name("question", kind) for kind in QUESTION_SLOTS)
 

@@ -23,8 +23,9 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
 from ipchain.cli.running_office import connect_when_ready, warn_unless_current
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.user_files import is_stream, translate_os_errors
 from ipchain.ledger.block import Header
-from ipchain.names import OfficeId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
 from ipchain.node.first_store import find_store_owner, format_new_key_command
 from ipchain.node.keys import read_consortium
@@ -34,7 +35,6 @@ from ipchain.node.storage.disk import FolderOnDisk, find_other_owner
 from ipchain.node.storage.opening import copy_store, restore_store
 from ipchain.node.storage.vault import count_damaged_deposits
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import is_stream, translate_os_errors
 
 Office = Annotated[str, Parameter(help="The code of the office, such as EM.")]
 BackupFile = Annotated[Path, Parameter(help="The backup file.")]

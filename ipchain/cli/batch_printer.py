@@ -8,7 +8,6 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import OutputOptions
 from ipchain.cli.play import FinishedComparison, FinishedRun, RunSettings
 from ipchain.cli.printer import RunPrinter, describe_transport
-from ipchain.experiment.plan import Plan, PlannedComparison
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, TerminalRenderer
@@ -17,6 +16,7 @@ from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import batch
 from ipchain.report.terminal.common_lines import format_reproduce_line
 from ipchain.sentences.catalogue import ENGLISH, language_or_english
+from ipchain.simulator.plan import Plan, PlannedComparison
 from ipchain.version import VERSION
 
 _VERDICT_BY_EXIT_CODE: Final[dict[Exit, RunVerdictName]] = {Exit.SUCCESS: "holds", Exit.FAILURE: "does-not-hold"}

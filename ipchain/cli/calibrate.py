@@ -17,16 +17,16 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.transports import Speed
+from ipchain.foundation.user_files import Output, check_outputs, recognise, write_files
 from ipchain.node.measured_costs import ROUNDS, MeasuredCosts, measure_costs
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.costs import format_prices
 from ipchain.scenario.yaml.writing import quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import Output, check_outputs, recognise, write_files
+from ipchain.simulator.transports import Speed
 
 if TYPE_CHECKING:
-    from ipchain.experiment.calibration import LatencyComparison, LatencyPair
+    from ipchain.simulator.calibration import LatencyComparison, LatencyPair
 
 _COST_LABELS: Final = {
     "sign_ns": "sign 300 bytes",
@@ -62,7 +62,7 @@ def calibrate(
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Measure what signing, the disk and the broker cost here, for simulations."""
-    from ipchain.experiment.calibration import compare_ledgers  # noqa: PLC0415 - not for --help
+    from ipchain.simulator.calibration import compare_ledgers  # noqa: PLC0415 - not for --help
 
     if not disk.is_dir():
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")

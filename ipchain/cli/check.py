@@ -14,7 +14,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, AllowLarge, OutputOptions, flag
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.errors import NothingToRun
-from ipchain.experiment.plan import find_scenario_files
+from ipchain.foundation.user_files import Output, write_files
 from ipchain.problems import SPELLING_CODE, Problem, has_errors, in_order
 from ipchain.report.github import is_github_actions
 from ipchain.scenario.checking.contract_matches import ContractMatch, list_contract_matches
@@ -26,16 +26,16 @@ from ipchain.scenario.describing.law_changes import describe_law_changes
 from ipchain.scenario.files import NEEDS_SUFFIX, SUFFIX, find_scenario, is_needs_file
 from ipchain.scenario.loader import examine, load_all_cells
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.needs.model import Needs
-from ipchain.scenario.needs.reading import examine_needs
-from ipchain.scenario.needs.table import NEEDS
 from ipchain.scenario.parts import describe_tolerance_by_ledger
 from ipchain.scenario.reading.repair import rewrite_with_fixes
 from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import Output, write_files
+from ipchain.simulator.plan import find_scenario_files
+from ipchain.tools.advice.needs.model import Needs
+from ipchain.tools.advice.needs.reading import examine_needs
+from ipchain.tools.advice.needs.table import NEEDS
 
 
 def check(

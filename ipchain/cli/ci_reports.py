@@ -12,13 +12,13 @@ from typing import Final
 
 from ipchain.cli.play import FinishedComparison, FinishedRun
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.user_files import Output, check_outputs, may_write, recognise, write_files
 from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.document.blocks import Paragraph, Strong
 from ipchain.report.document.markdown import render_code_block, render_markdown
 from ipchain.report.github import append_job_summary, is_github_actions
 from ipchain.report.junit import JUnitSuite, format_command_junit, format_junit, merge_junit
 from ipchain.report.markdown import format_runs_markdown
-from ipchain.user_files import Output, check_outputs, may_write, recognise, write_files
 
 _is_junit_report: Final = recognise(r'\A(<\?xml[^>]*>)?\s*<testsuites( name="ipchain"|[^>]*/>)')
 """Recognises our report, and a placeholder without any suite."""

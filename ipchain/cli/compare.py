@@ -8,16 +8,16 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.answers.what_changed import WhatChanged, what_changed
 from ipchain.cli.comparisons import find_comparison_exit_code
 from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import OutputOptions
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
+from ipchain.foundation.suggestions import did_you_mean
+from ipchain.foundation.vocabulary import to_metric_name
 from ipchain.problems import InvalidValue
+from ipchain.report.answers.what_changed import WhatChanged, what_changed
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.folder import read_comparison, write_analysis
@@ -40,14 +40,14 @@ from ipchain.report.result_folder import DamagedRun, is_comparison
 from ipchain.report.run_folder import read_run, read_summary
 from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.stored_differences import describe_stored_differences
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.comparison import Compared, add_qualifying_shares
-from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.suggestions import did_you_mean
-from ipchain.vocabulary import to_metric_name
+from ipchain.simulator.comparisons.comparison import Comparison
+from ipchain.simulator.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
 
 _ARGUMENTS_HINT: Final = "name folders of runs, or the folder of one comparison"
 _MAX_CHANGES_LISTED: Final = 8

@@ -8,7 +8,7 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, RunsFolder, flag
 from ipchain.report.run_lookup import DEFAULT_RUNS
-from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.scenario.driver.gc_pause import gc_paused
 
 
 def compare(

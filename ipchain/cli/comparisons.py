@@ -3,7 +3,7 @@
 The result is one table, one folder and one exit code. Runs are cached in `.finished` as they finish, so the same
 command resumes after an interruption, and after an edit it runs only what is new or changed.
 
-`ipchain.experiment.comparisons.comparison` does the running, and `ipchain.report.comparison.folder` the saving.
+`ipchain.simulator.comparisons.comparison` does the running, and `ipchain.report.comparison.folder` the saving.
 """
 
 import shlex
@@ -17,14 +17,7 @@ from typing import Final
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings, locate_scenario_file
 from ipchain.cli.printer import RunPrinter, print_kept_edits
-from ipchain.experiment.advice.advice import Advice
-from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare
-from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.workers import WorkerPool, map_in_parallel
-from ipchain.experiment.plan import PlannedComparison
-from ipchain.names import Micros
-from ipchain.report.advice.sheet import render_advice_lines
-from ipchain.report.advice.wording import describe_recommendation
+from ipchain.foundation.names import Micros
 from ipchain.report.comparison import progress
 from ipchain.report.comparison.alerts import find_cell_alerts
 from ipchain.report.comparison.folder import SavedComparison, build_comparison_junit, save_comparison
@@ -57,6 +50,13 @@ from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.moments import format_wall_time
 from ipchain.sentences.sentence import Section
+from ipchain.simulator.comparisons.comparison import Comparison, Standing, compare
+from ipchain.simulator.comparisons.finished_runs import RunCache
+from ipchain.simulator.comparisons.workers import WorkerPool, map_in_parallel
+from ipchain.simulator.plan import PlannedComparison
+from ipchain.tools.advice.advice import Advice
+from ipchain.tools.advice.report.sheet import render_advice_lines
+from ipchain.tools.advice.report.wording import describe_recommendation
 from ipchain.version import code_sha256
 
 CACHE_FOLDER: Final = ".finished"

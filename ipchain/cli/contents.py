@@ -28,10 +28,12 @@ from ipchain.cli.running_office import (
     to_usage_error,
 )
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.text_files import detect_encoding
+from ipchain.foundation.user_files import Output, check_outputs, note_input, write_files
 from ipchain.identity.confidential import MAX_TEXT_BYTES, DepositFingerprint
 from ipchain.identity.key_history import KeyHistory
 from ipchain.interop.consortium_keys import is_keys_file, parse_keys_file
-from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeOutdated
 from ipchain.node.deposit_checks import format_repair_advice
 from ipchain.node.disclosure_file import Judgement, encode_disclosure_file, parse_disclosure_file, verify_disclosure
@@ -54,8 +56,6 @@ from ipchain.rights.legal_profile import Term
 from ipchain.scenario.data.law_editions import get_edition
 from ipchain.scenario.yaml.values import parse_legal_term
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.text_files import detect_encoding
-from ipchain.user_files import Output, check_outputs, note_input, write_files
 
 contents = App(
     name="contents",

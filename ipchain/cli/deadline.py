@@ -9,7 +9,7 @@ from types import FrameType
 from msgspec import Struct
 
 from ipchain.errors import UsageError
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.problems import InvalidValue
 from ipchain.scenario.yaml.values import parse_duration
 

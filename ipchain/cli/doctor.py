@@ -18,11 +18,11 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
 from ipchain.errors import ComputerError, UsageError, require_posix
-from ipchain.experiment.cpu_count import count_usable_cpus
 from ipchain.node.broker.errors import BrokerMissing
 from ipchain.node.broker.program import find_program
 from ipchain.report.build import describe_python, find_dependency_versions, format_version_line
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.simulator.cpu_count import count_usable_cpus
 
 State = Literal["fine", "advice", "stops"]
 

@@ -10,14 +10,14 @@ from cyclopts import Parameter
 from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import AllowLarge, flag
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.scenario.data.law_editions import format_cited_facts
 from ipchain.scenario.data.offices import index_office_names, is_real_office, list_real_offices
 from ipchain.scenario.describing import explain as explanations
 from ipchain.scenario.describing.writer import dump_editable_yaml
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.files import SUFFIX, list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.sentences.visible_text import escape_controls
 
 

@@ -5,12 +5,12 @@ from typing import TYPE_CHECKING, Annotated
 
 from cyclopts import Parameter
 
-from ipchain.choices import ExportFormat
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, RunsFolder, flag
 from ipchain.errors import UsageError
+from ipchain.foundation.choices import ExportFormat
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
-from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.sentences.visible_text import escape_controls
 
 if TYPE_CHECKING:

@@ -37,10 +37,12 @@ from ipchain.cli.running_office import (
     wait_until_set_or_gone,
 )
 from ipchain.cli.showing import format_owner
-from ipchain.encoding import digest
 from ipchain.errors import ComputerError, IpchainError, UsageError
+from ipchain.foundation.encoding import digest
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.suggestions import find_nearest_word
+from ipchain.foundation.trace import AdmissionRefused, EntryExecuted
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
 from ipchain.node.local_network.state import format_status_advice
@@ -77,8 +79,6 @@ from ipchain.scenario.yaml.money import CURRENCIES, parse_money
 from ipchain.scenario.yaml.values import parse_legal_term
 from ipchain.sentences.reasons import REGISTER_REASONS
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.suggestions import find_nearest_word
-from ipchain.trace import AdmissionRefused, EntryExecuted
 
 
 def parse_action(act: str, details: tuple[str, ...]) -> Action | Identified:

@@ -1,9 +1,9 @@
-"""Print the lists of options in `--help`. An option's id (`ipchain.vocabulary`) works, but only its name is shown."""
+"""Print the lists of options in `--help`. An option's id (see `vocabulary`) works, but only its name is shown."""
 
 from cyclopts.help import DefaultFormatter, HelpEntry, HelpPanel
 from rich.console import Console, ConsoleOptions
 
-from ipchain.vocabulary import to_id, to_name
+from ipchain.foundation.vocabulary import to_id, to_name
 
 
 class NamesFormatter(DefaultFormatter):

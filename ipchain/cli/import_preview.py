@@ -14,11 +14,15 @@ from ipchain.cli.import_report import ImportReport, describe_error
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.suggestions import did_you_mean, format_short_list
+from ipchain.foundation.user_files import Output, note_input, write_files
 from ipchain.problems import InvalidValue, truncate
-from ipchain.register_files.plain_table import format_plain_table
-from ipchain.register_files.reading import read_register, survey_register
-from ipchain.register_files.records import (
+from ipchain.rights.law import OfficeLaw, build_office_law
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register_files.plain_table import format_plain_table
+from ipchain.rights.register_files.reading import read_register, survey_register
+from ipchain.rights.register_files.records import (
     ENCODINGS,
     FIELDS,
     MAX_REGISTER_BYTES,
@@ -30,8 +34,6 @@ from ipchain.register_files.records import (
     ImportResult,
     UnreadableRegister,
 )
-from ipchain.rights.law import OfficeLaw, build_office_law
-from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.mapping_file import MAPPING, draft_mapping_file, with_mapping
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
@@ -45,8 +47,6 @@ from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.files import list_data_files
 from ipchain.scenario.yaml.values import parse_date
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.suggestions import did_you_mean, format_short_list
-from ipchain.user_files import Output, note_input, write_files
 
 _KIND_NAMES: Final = tuple(kind.value for kind in Kind)
 

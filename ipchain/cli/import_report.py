@@ -11,24 +11,24 @@ from typing import Final
 import msgspec
 from msgspec.structs import asdict
 
-from ipchain.names import PartyId, RightId
+from ipchain.foundation.names import PartyId, RightId
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import WRAP_WIDTH, truncate, wrap_message
-from ipchain.register_files.garbled_names import MAX_NOTED_NAMES, describe_garbled_name
-from ipchain.register_files.open_points import UnresolvedImportIssues
-from ipchain.register_files.places import MAX_LISTED_COLUMNS
-from ipchain.register_files.records import PLAIN, Hints, ImportResult, ParsedRight, Refusal, UnreadableRegister
 from ipchain.rights.importing import build_imported_part
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.parts import advance_part
+from ipchain.rights.register_files.garbled_names import MAX_NOTED_NAMES, describe_garbled_name
+from ipchain.rights.register_files.open_points import UnresolvedImportIssues
+from ipchain.rights.register_files.places import MAX_LISTED_COLUMNS
+from ipchain.rights.register_files.records import PLAIN, Hints, ImportResult, ParsedRight, Refusal, UnreadableRegister
 from ipchain.scenario.completing.imported_names import build_holding, name_imported_right
 from ipchain.scenario.data.mapping_file import MAPPING
 from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.reading.binding import write_fields
 from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.suggestions import format_short_list
 
 _ERROR_PREFIX: Final = "ipchain: "
 _MAX_CAUSES_LISTED: Final = 20

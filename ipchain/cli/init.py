@@ -10,9 +10,9 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
 from ipchain.cli.scenarios import SCHEMA_FILE, build_files_with_schema, read_example
 from ipchain.errors import UsageError
+from ipchain.foundation.user_files import Output, write_files
 from ipchain.scenario.files import NEEDS_SUFFIX
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import Output, write_files
 
 _DEFAULT_SCENARIO_FILE: Final = "my-question.ipchain.yaml"
 _DEFAULT_SCENARIO: Final = b"""\

@@ -5,10 +5,10 @@ from functools import partial
 
 from ipchain.cli.deadline import Deadline
 from ipchain.cli.play import FinishedRun, RunSettings, ShouldStop, run_and_save
-from ipchain.experiment.plan import Plan, PlannedRun
-from ipchain.experiment.processes import ProcessPool, check_interrupt
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.folder_names import format_folder_name
+from ipchain.simulator.plan import Plan, PlannedRun
+from ipchain.simulator.processes import ProcessPool, check_interrupt
 
 
 def run_in_processes(

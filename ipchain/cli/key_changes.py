@@ -23,14 +23,16 @@ from ipchain.cli.options import Force, flag
 from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, PassphraseSource
 from ipchain.cli.running_office import connect_when_ready, wait_until_set_or_gone
 from ipchain.consensus.catalogue import MODELS
-from ipchain.encoding import digest_of
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import AdmissionRefused, EntryExecuted, KeyChanged
+from ipchain.foundation.user_files import Output, check_outputs, recognise, write_files, write_with_backup
 from ipchain.identity.key_changes import KeyAct, RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.key_history import REASONS
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.ledger.key_registry import KEY_CHANGES_BY_FILE_ONLY, KEY_FAULTS
-from ipchain.names import OfficeId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused
 from ipchain.node.control_messages import Happened, Heard, RequestAccepted, Spoke, unpacked
 from ipchain.node.first_store import remember_store
@@ -43,12 +45,10 @@ from ipchain.node.keys.key_store import adopt_pending_key, create_next_key, list
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.office.mempool import DROPPED, NO_KEY
+from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.office.used_references import NUMBER_USED
-from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.rights.clauses import MEMBERS_REVOKE
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
-from ipchain.user_files import Output, check_outputs, recognise, write_files, write_with_backup
 
 TIMEOUT_S: Final = 60
 """How long the command waits for the entry to become final."""

@@ -24,8 +24,8 @@ from ipchain.cli.running_office import (
     warn_unless_current,
 )
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import DAY, OfficeId
 from ipchain.governance.motions import Ballot, Motion, Upgrade
-from ipchain.names import DAY, OfficeId
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import LawMotion, LawStatus
 from ipchain.node.local_network.state import format_status_advice

@@ -14,12 +14,11 @@ from cyclopts import App, Parameter
 
 from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.gateway import require_gateway_extra
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.did import NETWORK_NAME
-from ipchain.names import OfficeId
 from ipchain.node.broker.address import AUTHORITY_FILE, CERTIFICATE_FILE
 from ipchain.node.broker.errors import BrokerProblem, ConnectFailed
 from ipchain.node.broker.expiry import CertificateExpiry, read_expiry
@@ -65,6 +64,7 @@ from ipchain.node.presence import is_present
 from ipchain.scenario.loader import load, load_in_continuous_time
 from ipchain.scenario.unsupported import refuse_for_real_offices
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.tools.gateway.command import require_gateway_extra
 
 DEFAULT_FOLDER: Final = Path("network")
 

@@ -20,15 +20,15 @@ from ipchain.cli.running_office import parse_office_code
 from ipchain.cli.showing import show
 from ipchain.cli.vouching import vouch
 from ipchain.errors import UsageError
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.user_files import write_files
 from ipchain.identity.did import NETWORK_NAME
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import OfficeId
 from ipchain.node.keys import make_keys
 from ipchain.node.keys.cards import CARD_FILE
 from ipchain.node.keys.key_file import MODERATE_COST
 from ipchain.node.keys.key_store import KEY_FILES, change_passphrase
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import write_files
 
 node = App(
     name="node",

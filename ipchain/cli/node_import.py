@@ -27,14 +27,14 @@ from ipchain.cli.running_office import (
     wait_until_current,
 )
 from ipchain.errors import ComputerError, UsageError
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import OfficeGone
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.node.register_import import NOT_DESIGNATED, LiveImport
 from ipchain.office.import_entries import build_designated_part
-from ipchain.register_files.records import ImportResult
 from ipchain.rights.actions import Holding, Particulars
 from ipchain.rights.law import build_office_laws
+from ipchain.rights.register_files.records import ImportResult
 from ipchain.scenario.completing.imported_names import convert_records, name_imported_right
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.sentences.reasons import REGISTER_REASONS

@@ -32,6 +32,8 @@ from ipchain.cli.running_office import (
     warn_unless_current,
 )
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import DAY, OfficeId
+from ipchain.foundation.suggestions import did_you_mean
 from ipchain.governance.motions import (
     AdmitOffice,
     Ballot,
@@ -43,7 +45,6 @@ from ipchain.governance.motions import (
 )
 from ipchain.governance.periods import NO_DATES
 from ipchain.governance.voting_record import MAX_VOTING_PERIOD_US
-from ipchain.names import DAY, OfficeId
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import GovernanceReply, MotionInfo
 from ipchain.node.local_network.state import format_status_advice
@@ -51,7 +52,6 @@ from ipchain.node.presence import format_data_option
 from ipchain.rights.law import parse_law_version
 from ipchain.sentences.reasons import VOTE_REASONS
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.suggestions import did_you_mean
 
 VOTING_PERIOD_DAYS: Final = 30
 

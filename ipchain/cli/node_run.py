@@ -21,7 +21,7 @@ from ipchain.cli.hangup import survive_hangup
 from ipchain.cli.options import flag
 from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, PassphraseSource
 from ipchain.errors import UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.broker.address import Credentials, is_loopback, parse_broker_address
 from ipchain.node.config import NodeConfig
 from ipchain.node.failpoints import Failpoint
@@ -35,7 +35,7 @@ from ipchain.node.presence import mark_present
 from ipchain.node.start import configure_process, run_node
 from ipchain.node.storage.disk import check_access
 from ipchain.node.storage.errors import StorageStopped
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION
 

@@ -17,13 +17,13 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import IpchainError, UsageError
-from ipchain.folder_search import is_archive, is_stored_run, list_files, walk_folder
-from ipchain.register_files.records import is_data_file
+from ipchain.foundation.folder_search import is_archive, is_stored_run, list_files, walk_folder
+from ipchain.foundation.user_files import SCENARIO_KEY
+from ipchain.foundation.vocabulary import to_name
 from ipchain.report.folder import LATEST, resolve_latest
 from ipchain.report.run_lookup import DEFAULT_RUNS
+from ipchain.rights.register_files.records import is_data_file
 from ipchain.scenario.files import NEEDS_SUFFIX, SUFFIX, find_scenario, is_needs_file
-from ipchain.user_files import SCENARIO_KEY
-from ipchain.vocabulary import to_name
 
 _PLACEHOLDER: Final = "{}"
 _HEAD_BYTES: Final = 65_536

@@ -10,14 +10,10 @@ from typing import TYPE_CHECKING, Literal
 
 from msgspec import Struct
 
-from ipchain.answers.causes import find_all_causes
 from ipchain.cli.deadline import Deadline
 from ipchain.cli.exit_codes import Exit
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun
-from ipchain.experiment.runner import Progress, RunObserver, Signatures, run
-from ipchain.experiment.transports import Speed, Transport, compute_budget_us
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.report.answers.causes import find_all_causes
 from ipchain.report.document.blocks import Block
 from ipchain.report.progress import RunDisplay
 from ipchain.report.provenance import Stopwatch, format_command_for_summary
@@ -28,6 +24,10 @@ from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.plan import Plan, PlannedComparison, PlannedRun
+from ipchain.simulator.runner import Progress, RunObserver, Signatures, run
+from ipchain.simulator.transports import Speed, Transport, compute_budget_us
 
 if TYPE_CHECKING:
     from ipchain.report.comparison.summary import ComparisonSummary

@@ -13,9 +13,7 @@ from ipchain.cli.messages import print_message
 from ipchain.cli.next_steps import format_next_steps, list_next_steps
 from ipchain.cli.options import OutputOptions
 from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, is_ci
-from ipchain.experiment.plan import Plan, PlannedRun
-from ipchain.experiment.transports import PROCESS_TRANSPORTS
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width, wrap_at_indentation
@@ -26,6 +24,8 @@ from ipchain.report.terminal.verdict import format_conclusion
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.simulator.plan import Plan, PlannedRun
+from ipchain.simulator.transports import PROCESS_TRANSPORTS
 
 _UNATTENDED_PROGRESS_DELAY_US: Final = 30 * SECOND
 """The delay before the first progress line if a script reads standard error: it may take any line for an error."""

@@ -9,7 +9,8 @@ from pathlib import Path
 
 from ipchain.cli.running_office import connect_when_ready
 from ipchain.errors import UsageError
-from ipchain.names import SECOND, Height, Micros
+from ipchain.foundation.names import SECOND, Height, Micros
+from ipchain.foundation.user_files import note_input
 from ipchain.node.control_client import OfficeGone
 from ipchain.node.keys import ConsortiumFile
 from ipchain.node.restoring import (
@@ -23,9 +24,8 @@ from ipchain.node.restoring import (
 from ipchain.node.storage.opening import SQLITE_MAGIC, inspect_store
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.node.storage.witness import WITNESS_FILE
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import note_input
 
 
 def sort_inputs(paths: Sequence[Path]) -> tuple[list[Path], list[Path], list[Path]]:

@@ -9,13 +9,9 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
-from ipchain.answers.model import OutcomeDifference
 from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.play import RunBatch, RunSettings
-from ipchain.experiment.advice.advice import Advice
-from ipchain.experiment.advice.replays import is_replay
-from ipchain.experiment.plan import PlannedComparison, PlannedRun, RunSelection
-from ipchain.report.advice.sheet import ADVICE_JSON, render_advice_page
+from ipchain.report.answers.model import OutcomeDifference
 from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.data import ledgers
@@ -29,6 +25,10 @@ from ipchain.report.summary import Summary
 from ipchain.scenario.checking.single_seed import SINGLE_SEED_CODE, drop_single_seed_warning
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
+from ipchain.simulator.plan import PlannedComparison, PlannedRun, RunSelection
+from ipchain.tools.advice.advice import Advice
+from ipchain.tools.advice.replays import is_replay
+from ipchain.tools.advice.report.sheet import ADVICE_JSON, render_advice_page
 
 
 class StoredRun:

@@ -8,7 +8,7 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
 from ipchain.errors import NothingToRun, UsageError
-from ipchain.folder_search import list_files
+from ipchain.foundation.folder_search import list_files
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import ReplayDifference, replay
 from ipchain.sentences.visible_text import escape_controls

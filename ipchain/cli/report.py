@@ -6,11 +6,11 @@ from typing import Annotated
 
 from cyclopts import Parameter
 
-from ipchain.choices import Reader
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.messages import print_message
 from ipchain.cli.options import Force, RunsFolder, flag
 from ipchain.errors import UsageError
+from ipchain.foundation.choices import Reader
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import escape_controls

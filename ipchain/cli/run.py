@@ -23,19 +23,19 @@ from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
 from ipchain.cli.run_plan import print_plan
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.errors import UsageError
-from ipchain.experiment.cpu_count import count_usable_cpus
-from ipchain.experiment.plan import Plan, RunSelection, parse_seeds, plan_runs
-from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
-from ipchain.folder_search import is_archive, is_stored_run
+from ipchain.foundation.folder_search import is_archive, is_stored_run
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.report.summary import combine_summaries
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.simulator.cpu_count import count_usable_cpus
+from ipchain.simulator.plan import Plan, RunSelection, parse_seeds, plan_runs
+from ipchain.simulator.transports import PROCESS_TRANSPORTS, Speed, Transport
 
 if TYPE_CHECKING:
-    from ipchain.cli.reproduce import ArchiveReproduction
+    from ipchain.tools.archive.reproduce import ArchiveReproduction
 
 
 SLOWEST: Final = Fraction(1, 100)
@@ -201,7 +201,7 @@ def _plan_batches(names: Sequence[str], choice: SelectionFlags, settings: RunSet
 def _open_archive(
     name: str, choice: SelectionFlags, settings: RunSettings, exit_stack: ExitStack
 ) -> "ArchiveReproduction":
-    from ipchain.cli.reproduce import open_reproduction  # noqa: PLC0415 - loads the code of comparisons
+    from ipchain.tools.archive.reproduce import open_reproduction  # noqa: PLC0415 - loads the code of comparisons
 
     _refuse_changes(name, choice)
     return exit_stack.enter_context(open_reproduction(name, settings, allow_large=choice.allow_large))

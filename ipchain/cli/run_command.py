@@ -7,7 +7,7 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions
 from ipchain.cli.run_options import OUTPUT, SCENARIO, FileFlags, RunFlags, SelectionFlags
-from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.scenario.driver.gc_pause import gc_paused
 
 _CHOICE: Final = SelectionFlags()
 _RUN_FLAGS: Final = RunFlags()

@@ -5,10 +5,10 @@ from dataclasses import replace
 
 from ipchain.cli.play import RunBatch
 from ipchain.cli.run_options import FileFlags, RunFlags
-from ipchain.experiment.transports import check_transport
 from ipchain.problems import Problem, in_order
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.modes.table import Mode, Use, build_flag_use, find_problems
-from ipchain.scenario_driver.random_faults import expand_random_faults
+from ipchain.simulator.transports import check_transport
 
 
 def check_flags(batches: Sequence[RunBatch], flags: RunFlags, files: FileFlags) -> tuple[Problem, ...]:

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 from cyclopts import Group, Parameter
 
-from ipchain.choices import Signatures, Transport
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import AllowLarge, RunsFolder, flag
+from ipchain.foundation.choices import Signatures, Transport
 
 if TYPE_CHECKING:
     from ipchain.cli.play import FinishedComparison, FinishedRun

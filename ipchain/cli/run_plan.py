@@ -4,13 +4,12 @@ from collections.abc import Sequence
 
 import msgspec
 
+from ipchain.analysis.metrics.warm_up import choose_warm_up
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.play import RunBatch, RunSettings
 from ipchain.cli.printer import describe_transport
-from ipchain.experiment.plan import PlannedComparison, PlannedRun
-from ipchain.metrics.warm_up import choose_warm_up
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.scenario_warnings import collect_warnings
 from ipchain.scenario.checking.estimate import (
     RunCostEstimate,
@@ -26,6 +25,7 @@ from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import format_run_extent, format_run_time
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.simulator.plan import PlannedComparison, PlannedRun
 
 
 def print_plan(batches: Sequence[RunBatch], *, as_json: bool) -> Exit:

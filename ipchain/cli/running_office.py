@@ -12,7 +12,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.options import flag
 from ipchain.errors import ComputerError, UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.control_client import ControlClient, Listener, OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.freshness import MAX_AGE_S, NotCurrent

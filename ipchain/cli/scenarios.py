@@ -11,13 +11,13 @@ from cyclopts import App, Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force
 from ipchain.errors import UsageError
+from ipchain.foundation.suggestions import did_you_mean
+from ipchain.foundation.user_files import Output, recognise, write_files
 from ipchain.scenario.describing.json_schema import SCHEMA_ID, build_scenario_schema
 from ipchain.scenario.files import NEEDS_SUFFIX, list_shipped_cases, list_shipped_needs, list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.scenario.needs import reading
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.suggestions import did_you_mean
-from ipchain.user_files import Output, recognise, write_files
+from ipchain.tools.advice.needs import reading
 
 SCHEMA_FILE: Final = "ipchain.schema.json"
 

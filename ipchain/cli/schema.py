@@ -30,14 +30,14 @@ def build_comparison_schema() -> dict[str, Any]:
 
 def build_advice_schema() -> dict[str, Any]:
     """Build the schema of data/advice.json from the types that write it."""
-    from ipchain.experiment.advice import advice  # noqa: PLC0415 - not for --help
+    from ipchain.tools.advice import advice  # noqa: PLC0415 - not for --help
 
     return {"$schema": DIALECT, "$id": advice.FORMAT, "title": "Advice", **msgspec.json.schema(advice.Advice)}
 
 
 def build_event_schema() -> dict[str, Any]:
     """Build the schema of one line of data/events.jsonl: `at`, `event`, and the fields of that event."""
-    from ipchain.trace.events import KINDS  # noqa: PLC0415 - not for --help
+    from ipchain.foundation.trace.events import KINDS  # noqa: PLC0415 - not for --help
 
     generated = msgspec.json.schema(reduce(or_, KINDS))
     for kind in KINDS:
@@ -54,7 +54,7 @@ def schema(what: Literal["scenario", "summary", "comparison", "events", "needs",
     `comparison` is the summary.json of a comparison, `needs` a needs file, and `advice` the answer to one.
     """
     from ipchain.scenario.describing.json_schema import build_scenario_schema  # noqa: PLC0415 - not for --help
-    from ipchain.scenario.needs.reading import build_needs_schema  # noqa: PLC0415
+    from ipchain.tools.advice.needs.reading import build_needs_schema  # noqa: PLC0415
 
     builders = {
         "scenario": build_scenario_schema,

@@ -25,7 +25,7 @@ from ipchain.cli.running_office import (
     run_exchange,
 )
 from ipchain.errors import ComputerError, UsageError
-from ipchain.names import RightId
+from ipchain.foundation.names import RightId
 from ipchain.node.control_messages import RegisterEntryInfo, RightTold
 from ipchain.node.freshness import NOT_REPORTED, Freshness
 from ipchain.node.local_network.state import format_status_advice

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 
 from ipchain.cli.messages import print_message
-from ipchain.experiment.plan import find_skipped_scenarios
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.scenario.files import SUFFIX
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.suggestions import format_short_list
+from ipchain.simulator.plan import find_skipped_scenarios
 
 
 def print_skipped_scenarios(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> None:

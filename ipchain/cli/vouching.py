@@ -27,13 +27,13 @@ from ipchain.cli.running_office import (
 )
 from ipchain.cli.verify import EXITS
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.user_files import Output, write_files
 from ipchain.interop.certificate_file import UnreadableCertificate, format_certificate, read_certificate
 from ipchain.interop.consortium_keys import SUFFIX, parse_keys_file
 from ipchain.node.certifying import add_member_voucher
 from ipchain.node.control_client import ControlClient
 from ipchain.report.verification import compute_keys_fingerprint, read_limited_bytes, verify_certificate
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import Output, write_files
 
 
 def vouch(

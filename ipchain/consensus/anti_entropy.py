@@ -12,9 +12,9 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.consensus.core import History, Proof, SetTimer
+from ipchain.foundation.names import Height, Micros
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.ledger.block import Batch
-from ipchain.names import Height, Micros
-from ipchain.random_streams import RandomStream
 
 STATUS: Final = "status"
 """Name of the timer for the periodic status message."""

@@ -7,7 +7,7 @@ Not here: what counts as progress, and what follows a timeout; each protocol def
 
 from enum import Enum
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 
 
 class TimeoutStep(Enum):

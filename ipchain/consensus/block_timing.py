@@ -11,7 +11,7 @@ Not here: the block size, and Tendermint's narrower rule for timestamps (`tender
 from typing import Final
 
 from ipchain.consensus.core import CoreContext, Effect, SetTimer
-from ipchain.names import HOUR, SECOND, Micros
+from ipchain.foundation.names import HOUR, SECOND, Micros
 
 AHEAD_US: Final[Micros] = 10 * SECOND
 """How far a leader's clock may run ahead of ours."""

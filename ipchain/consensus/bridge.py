@@ -3,7 +3,7 @@
 One child process holds all replicas of a run, and sees batches as bytes. The mempool, the block interval and the ledger
 stay in this process.
 
-Not here: the management of the process and its deadline (`ipchain.plugins.child`).
+Not here: the management of the process and its deadline (`ipchain.foundation.plugins.child`).
 """
 
 import re
@@ -28,12 +28,19 @@ from ipchain.consensus.core import (
 )
 from ipchain.consensus.plugin_core import DurableState, Value
 from ipchain.consensus.plugin_model import PluginSettings
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import SECOND, Height, Micros, OfficeId
+from ipchain.foundation.plugins.child import (
+    CHILDREN,
+    Child,
+    ChildFailed,
+    ReplicaFailed,
+    is_same_program,
+    resolve_command,
+)
+from ipchain.foundation.plugins.mistakes import BrokenProgram, PluginError
+from ipchain.foundation.trace.events import CopyConfirmed
 from ipchain.ledger.block import Batch
-from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.plugins.child import CHILDREN, Child, ChildFailed, ReplicaFailed, is_same_program, resolve_command
-from ipchain.plugins.mistakes import BrokenProgram, PluginError
-from ipchain.trace.events import CopyConfirmed
 
 _VERSION: Final = 1
 _MOST_INPUTS_AT_ONCE: Final = 50_000

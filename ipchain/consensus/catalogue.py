@@ -24,10 +24,10 @@ from ipchain.consensus.raft.model import RAFT
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.model import TENDERMINT
 from ipchain.consensus.tendermint.settings import TendermintSettings
+from ipchain.foundation.names import Digest, Height, OfficeId
+from ipchain.foundation.plugins.plugin import Plugin, build_catalogue
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, Height, OfficeId
-from ipchain.plugins.plugin import Plugin, build_catalogue
 
 Settings = (
     RaftSettings

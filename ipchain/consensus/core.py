@@ -23,12 +23,12 @@ from typing import Final, Protocol, cast, runtime_checkable
 from msgspec import Struct
 
 from ipchain.consensus.wall_clock import WallClock
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import Event
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.roster import Roster
 from ipchain.ledger.block import Batch
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.random_streams import RandomStream
-from ipchain.trace import Event
 
 Message = Struct
 """A message between cores: a frozen struct with an integer tag, shared by all receivers."""

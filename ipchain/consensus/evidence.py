@@ -15,10 +15,10 @@ from msgspec import Meta, Raw, Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.message_table import Offence, Question
-from ipchain.encoding import decode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import decode
+from ipchain.foundation.names import OfficeId, Signature
 from ipchain.identity.keys import Verifier
-from ipchain.names import OfficeId, Signature
 
 LONGEST: Final = 4_096
 """Maximum size of a statement in bytes, far above any honest one."""

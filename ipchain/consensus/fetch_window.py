@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import History
-from ipchain.names import Height, Micros
+from ipchain.foundation.names import Height, Micros
 
 MAX_OPEN_PAGES: Final = 16
 MAX_OPEN_BYTES: Final = 4 * 1024 * 1024

@@ -3,7 +3,7 @@
 An office that has lost its safety records runs this core. It asks the members in turn and accepts every decision with a
 valid proof. The papers have no such replica: they count one that lost its state as faulty.
 
-Not here: when an office becomes a learner (`ipchain.recovery`); protocols without proofs.
+Not here: when an office becomes a learner (`ipchain.office.recovery`); protocols without proofs.
 """
 
 from collections.abc import Callable, Sequence
@@ -14,10 +14,10 @@ from msgspec import Struct
 from ipchain.consensus.anti_entropy import PAGE, page
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Send, SetTimer
 from ipchain.consensus.fetch_window import UNKNOWN_HEIGHT, FetchWindow
+from ipchain.foundation.names import SECOND, Digest, Height, Micros, OfficeId
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
-from ipchain.names import SECOND, Digest, Height, Micros, OfficeId
 
 ASK: Final = "listener:ask"
 GO_ON: Final = "listener:go-on"

@@ -1,8 +1,8 @@
 """A protocol-independent description of each protocol's messages.
 
 A `MessageKind` gives the role of a message, the fields with its round, height and choice, the signed bytes and the
-batch. `evidence` uses this to detect equivocation, and `ipchain.adversary` to alter messages and sign them again. Each
-protocol defines one `MessageTable` in its `model.py`.
+batch. `evidence` uses this to detect equivocation, and `ipchain.office.adversary` to alter messages and sign them
+again. Each protocol defines one `MessageTable` in its `model.py`.
 
 Not here: when an honest replica sends which message (`core.py` of each protocol).
 """
@@ -13,9 +13,9 @@ from typing import Any, Final, Literal, NamedTuple, TypeVar
 from msgspec.structs import replace
 
 from ipchain.consensus.core import CoreStatus, Message
+from ipchain.foundation.names import Digest, Micros, OfficeId, Signature
 from ipchain.identity.keys import Signer
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId, Signature
 
 Role = Literal["proposal", "vote", "change", "certificate", "checkpoint", "repair", "reply"]
 """The role of a message. `change` asks for another leader; `reply` answers a read."""

@@ -29,13 +29,13 @@ from ipchain.consensus.core import (
     Send,
     SetTimer,
 )
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.plugins.mistakes import PluginError, call_plugin, make_plugin_error, wrap_plugin_exception
+from ipchain.foundation.plugins.plugin import Plugin
+from ipchain.foundation.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
+from ipchain.foundation.trace.events import KINDS, ROUNDS_RESTART
 from ipchain.ledger.block import Batch
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.plugins.mistakes import PluginError, call_plugin, make_plugin_error, wrap_plugin_exception
-from ipchain.plugins.plugin import Plugin
-from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
-from ipchain.trace.events import KINDS, ROUNDS_RESTART
 
 _FIRST_CODE: Final = 123
 _MOST_MESSAGES: Final = 40

@@ -5,7 +5,7 @@ empty ledger and counts its blocks from 1. This module adds `base`, the height a
 core, and subtracts it from all that the core reads. Messages and proofs keep the core's own heights.
 
 Source: our design.
-Not here: keeping the messages of the two instances apart (`ipchain.simulation.refounding`).
+Not here: keeping the messages of the two instances apart (`ipchain.simulator.virtual.refounding`).
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -29,10 +29,8 @@ from ipchain.consensus.core import (
     Pending,
     Proof,
 )
-from ipchain.identity.keys import Signer, Verifier
-from ipchain.ledger.block import Batch
-from ipchain.names import Height, Micros, OfficeId, Signature
-from ipchain.trace import (
+from ipchain.foundation.names import Height, Micros, OfficeId, Signature
+from ipchain.foundation.trace import (
     CheckpointStable,
     Contradicted,
     CopyConfirmed,
@@ -42,6 +40,8 @@ from ipchain.trace import (
     VoteCast,
     VotersChanged,
 )
+from ipchain.identity.keys import Signer, Verifier
+from ipchain.ledger.block import Batch
 
 _HEIGHT_FIELDS: Final[Mapping[type[Event], str]] = {
     VoteCast: "sequence",

@@ -15,7 +15,8 @@ Sources: Diem's safety rules and CometBFT's private validator, which also keep t
 and Schneider, "Fail-Stop Processors", ACM TOCS 1(3), 1983.
 Bounded: the statements of one term, for heights that are not closed.
 
-Not here: what an office should sign (each protocol's rules), and offices that lost their records (`ipchain.recovery`).
+Not here: what an office should sign (each protocol's rules), and offices that lost their records
+(`ipchain.office.recovery`).
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -38,9 +39,9 @@ from ipchain.consensus.core import (
     with_fast_path,
 )
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.names import Micros, OfficeId, Signature
+from ipchain.foundation.trace import OfficeHalted
 from ipchain.identity.keys import Signer
-from ipchain.names import Micros, OfficeId, Signature
-from ipchain.trace import OfficeHalted
 
 
 def drop_effects_after_halt(out: list[Effect], timers: Iterable[str]) -> None:

@@ -15,7 +15,7 @@ from ipchain.consensus.authority.rotation import in_a_row
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.catalogue import MODELS, Settings, model_of
 from ipchain.consensus.plugin_model import PluginSettings
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 
 
 class Assessment(Struct, frozen=True):

@@ -6,7 +6,7 @@ from it only during and after a clock fault of a scenario, and may then jump in 
 
 from dataclasses import dataclass
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 
 
 @dataclass(slots=True)

@@ -12,6 +12,7 @@ from dataclasses import replace
 from functools import partial, reduce
 from typing import assert_never, cast
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance.constitution import (
     KINDS,
     MODEL_NAMES,
@@ -42,7 +43,6 @@ from ipchain.governance.motions import (
     Upgrade,
 )
 from ipchain.governance.plugin_rule import PluginRule
-from ipchain.names import OfficeId
 
 
 def amend_constitution(constitution: Constitution, content: Content) -> Constitution:

@@ -13,9 +13,9 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import VotingGame
-from ipchain.names import OfficeId
 
 MAX_STEPS: Final = 5_000_000
 """The limit on additions of packed numbers: table cells times players."""

@@ -6,7 +6,8 @@ differ in the last bit between platforms, so they are shown in reports but never
 Sources: Nakamoto coefficient and tau-decentralisation after the Edinburgh Decentralisation Index; Gini 1912;
 Herfindahl and Hirschman as used by competition authorities (shares in percent); Shannon 1948; Pielou 1966 for evenness.
 
-The amounts come from `ipchain.metrics`. Voting power, which is not proportional to votes, is computed in `power`.
+The amounts come from `ipchain.analysis.metrics`. Voting power, which is not proportional to votes, is computed in
+`power`.
 """
 
 from collections.abc import Sequence

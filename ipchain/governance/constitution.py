@@ -16,12 +16,12 @@ from typing import Final, Literal, assert_never
 
 from msgspec import Struct
 
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.governance import voting_rules
 from ipchain.governance.electorate import Chamber, Electorate, Rule, Weights
 from ipchain.governance.errors import DuplicateName, NoMembers, NotMembers, NoValidator, PeriodTooShort, UnknownKeyword
 from ipchain.governance.plugin_rule import PluginRule
-from ipchain.names import Micros, OfficeId
-from ipchain.structs import replaceable
 
 DecisionKind = Literal[
     "admit-office",

@@ -28,7 +28,9 @@ from typing import Final, Literal, assert_never
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.governance.amendment import amend_constitution, refound_constitution
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.errors import GovernanceError
@@ -61,8 +63,6 @@ from ipchain.governance.voting_record import (
     propose,
     remove_leavers,
 )
-from ipchain.names import Digest, Height, Micros, OfficeId
-from ipchain.structs import replaceable
 
 ENACT_AFTER: Final = 1
 """A decision made in block h is in force from block h + ENACT_AFTER on."""

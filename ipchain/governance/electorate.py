@@ -14,6 +14,8 @@ from typing import Final, Literal, get_args
 
 from msgspec import Struct
 
+from ipchain.foundation.names import MINUTE, Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.governance.errors import (
     DuplicateName,
     NegativeWeight,
@@ -26,8 +28,6 @@ from ipchain.governance.errors import (
     QuotaUnreachable,
     UnknownKeyword,
 )
-from ipchain.names import MINUTE, Micros, OfficeId
-from ipchain.structs import replaceable
 
 QuotaBase = Literal["all", "cast"]
 """What the quota is a share of: all entitled votes, or the votes cast as yes or no."""

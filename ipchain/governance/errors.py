@@ -7,7 +7,7 @@ In a scenario file they are reported as the user's mistakes; in a motion they be
 from fractions import Fraction
 
 from ipchain.errors import IpchainError
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 
 class GovernanceError(IpchainError):

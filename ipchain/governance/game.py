@@ -18,6 +18,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance.electorate import Electorate, Weights, assign_one_vote_each
 from ipchain.governance.errors import (
     DuplicateName,
@@ -27,7 +28,6 @@ from ipchain.governance.errors import (
     QuotaOutOfRange,
     QuotaUnreachable,
 )
-from ipchain.names import OfficeId
 
 _MAX_VOTE_TOTALS: Final = 20_000
 

@@ -5,7 +5,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 
 
 class LinkChange(Struct, frozen=True):

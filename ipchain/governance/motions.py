@@ -12,11 +12,11 @@ from typing import Any, Final, cast
 
 from msgspec import Struct
 
-from ipchain.encoding import decode, decode_by_verb, encode, encode_trimmed
+from ipchain.foundation.encoding import decode, decode_by_verb, encode, encode_trimmed
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.electorate import QuotaBase, Rule
 from ipchain.governance.errors import QuotaOutOfRange
-from ipchain.names import Micros, OfficeId
 
 
 class AdmitOffice(Struct, frozen=True, array_like=True, tag=100):

@@ -12,9 +12,9 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import DAY, SECOND, Micros
-from ipchain.run_clock import MAX_SCENARIO_TIME_US, UNIX_EPOCH, RunClock
-from ipchain.voting_days import NO_VOTING_DAYS, VotingDays
+from ipchain.foundation.names import DAY, SECOND, Micros
+from ipchain.foundation.run_clock import MAX_SCENARIO_TIME_US, UNIX_EPOCH, RunClock
+from ipchain.foundation.voting_days import NO_VOTING_DAYS, VotingDays
 
 MEAN_MONTH_US: Final[Micros] = 2_629_746 * SECOND
 """The mean Gregorian month. A period of months is a multiple of it until the day on which it begins is known."""

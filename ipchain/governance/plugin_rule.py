@@ -8,11 +8,11 @@ from typing import cast
 
 from msgspec import Struct
 
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.plugins.mistakes import call_plugin, make_plugin_error
+from ipchain.foundation.plugins.plugin import Plugin, StoredChamber
+from ipchain.foundation.structs import replaceable
 from ipchain.governance.electorate import Chamber, Weights, votes
-from ipchain.names import Micros, OfficeId
-from ipchain.plugins.mistakes import call_plugin, make_plugin_error
-from ipchain.plugins.plugin import Plugin, StoredChamber
-from ipchain.structs import replaceable
 
 
 @replaceable

@@ -39,6 +39,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance.coalitions import (
     MAX_ENUMERATED_PLAYERS,
     PolynomialPacking,
@@ -50,7 +51,6 @@ from ipchain.governance.constitution import Constitution, DecisionKind, list_ele
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import Threshold, VotingGame, build_voting_game
-from ipchain.names import OfficeId
 
 _MAX_VOTE_TOTALS: Final = 200_000
 

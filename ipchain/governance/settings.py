@@ -12,8 +12,8 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.structs import replaceable
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 
 INITIAL_SCHEMA: Final = 1
 

@@ -21,11 +21,11 @@ from typing import Final, Literal, get_args
 
 from msgspec import Struct
 
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.governance.constitution import Constitution, DecisionKind, build_electorate
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.errors import IneligibleVoters, UnknownKeyword
-from ipchain.names import Micros, OfficeId
-from ipchain.structs import replaceable
 
 Choice = Literal["yes", "no", "abstain"]
 CHOICES: Final[tuple[Choice, ...]] = get_args(Choice)

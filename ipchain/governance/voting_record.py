@@ -22,6 +22,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import invariant
+from ipchain.foundation.names import MINUTE, Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import Constitution, build_electorate
 from ipchain.governance.electorate import Electorate
@@ -54,8 +56,6 @@ from ipchain.governance.tally import (
     find_certain_outcome,
     tally_ballots,
 )
-from ipchain.names import MINUTE, Micros, OfficeId
-from ipchain.structs import replaceable
 
 MAX_VOTING_PERIOD_US: Final = 100 * 365 * 24 * 60 * MINUTE
 """A hundred years: no vote is open for longer, so that a stated period cannot overflow the ledger's time."""

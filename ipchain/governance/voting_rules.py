@@ -6,8 +6,8 @@ Not here: their keys in a scenario, and how amendments change them (`constitutio
 from collections.abc import Mapping
 from fractions import Fraction
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance.electorate import Chamber, assign_one_vote_each, votes
-from ipchain.names import OfficeId
 
 Members = Mapping[OfficeId, int]
 """The weight of each member, in the order in which they joined."""

@@ -25,11 +25,11 @@ from typing import Final, Literal, Protocol
 
 from msgspec import Struct
 
-from ipchain.encoding import decode, digest, encode
 from ipchain.errors import EncodingError, invariant
+from ipchain.foundation.encoding import decode, digest, encode
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.identity.keys import build_signing_domain
-from ipchain.names import OfficeId
-from ipchain.random_streams import RandomStream
 
 DOMAIN: Final = "contents"
 """The domain of commitments and ciphertexts. Nothing is signed for it."""

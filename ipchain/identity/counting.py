@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
+from ipchain.foundation.names import Height, OfficeId, Signature
 from ipchain.identity.keys import Signer, Verifier
-from ipchain.names import Height, OfficeId, Signature
 
 
 class SignatureCount(Struct):

@@ -12,9 +12,9 @@ from typing import Final, TypedDict
 from nacl.bindings import crypto_sign_ed25519_pk_to_curve25519
 
 from ipchain.errors import invariant
+from ipchain.foundation.names import Height, OfficeId
 from ipchain.identity.key_history import KeyHistory
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import Height, OfficeId
 
 NETWORK_NAME: Final = re.compile(r"[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?", re.ASCII)
 """Network names also appear in topics and certificates.

@@ -14,6 +14,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.identity.holder_names import (
     NameSimilarity,
     NormalisedSpelling,
@@ -21,7 +22,6 @@ from ipchain.identity.holder_names import (
     compare_spellings,
     normalise_spelling,
 )
-from ipchain.names import OfficeId, PartyId
 
 MAX_CHARACTERS: Final = 200
 """The maximum length of a name, an address, or the name of a record."""

@@ -12,13 +12,13 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.encoding import decode_by_verb, encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import decode_by_verb, encode
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.identity.keys import Ed25519Signer
 from ipchain.identity.purposes import REVOKE_PURPOSE, ROTATE_PURPOSE, KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.names import Height, OfficeId
-from ipchain.structs import replaceable
 
 
 @replaceable

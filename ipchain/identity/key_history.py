@@ -17,12 +17,12 @@ from typing import Final, Literal, assert_never
 from msgspec import Struct
 
 from ipchain.errors import invariant
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedKeyChange
 from ipchain.identity.keys import is_signed_with_key
 from ipchain.identity.office_signer import MembersVerifier, PublicKeys
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import Height, OfficeId
-from ipchain.structs import replaceable
 
 
 @replaceable

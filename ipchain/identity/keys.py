@@ -18,8 +18,8 @@ from nacl.bindings import crypto_sign
 from nacl.exceptions import BadSignatureError
 from nacl.signing import SigningKey, VerifyKey
 
-from ipchain.encoding import digest, encode
-from ipchain.names import Height, OfficeId, Signature
+from ipchain.foundation.encoding import digest, encode
+from ipchain.foundation.names import Height, OfficeId, Signature
 
 SIGNATURE_BYTES = 64
 PUBLIC_KEY_BYTES = 32

@@ -10,10 +10,10 @@ from collections.abc import Mapping, Sequence
 from msgspec import Struct
 
 from ipchain.errors import invariant
+from ipchain.foundation.names import Height, OfficeId, Signature
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.identity.secret import Secret
-from ipchain.names import Height, OfficeId, Signature
 
 
 class PublicKeys(Struct, frozen=True):

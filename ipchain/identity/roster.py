@@ -15,8 +15,8 @@ from functools import lru_cache
 from msgspec import Struct
 
 from ipchain.errors import invariant
-from ipchain.names import Height, OfficeId
-from ipchain.structs import replaceable
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.structs import replaceable
 
 
 @replaceable

@@ -9,7 +9,7 @@ The state of the `Border` follows from the entries alone, so a restart rebuilds 
 when it is used.
 
 Not here: the effect of packets on the registers (`exchange`), updates of shared records (`sharing`), governance
-decisions (`following`), identities (`registry`), and relaying proofs (`ipchain.ecosystem`).
+decisions (`following`), identities (`registry`), and relaying proofs (`ipchain.simulator.linked_ledgers`).
 """
 
 from collections.abc import Sequence
@@ -18,8 +18,19 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import decode, size_bytes
 from ipchain.errors import EncodingError, invariant
+from ipchain.foundation.encoding import decode, size_bytes
+from ipchain.foundation.names import Height, Micros, OfficeId, RightId
+from ipchain.foundation.trace import (
+    BorderEvent,
+    HolderNamed,
+    MembersBelieved,
+    MembersListed,
+    PacketHeld,
+    PacketSettled,
+    PacketTaken,
+    ProofRefused,
+)
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.council import Council
 from ipchain.governance.link_changes import parse_link_change
@@ -63,7 +74,6 @@ from ipchain.interop.registry import IdentityReplica, split_into_notices
 from ipchain.interop.sharing import RecordSharing
 from ipchain.ledger.key_registry import KeyChangeApplied, KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.reasons import REASONS
 from ipchain.rights.receipt import Receipt
@@ -72,16 +82,6 @@ from ipchain.rights.register import Registers
 from ipchain.rights.requests import OutgoingRequest, RequestDecision
 from ipchain.rights.ruling import Refused, Ruling
 from ipchain.rights.view import EntryAt
-from ipchain.trace import (
-    BorderEvent,
-    HolderNamed,
-    MembersBelieved,
-    MembersListed,
-    PacketHeld,
-    PacketSettled,
-    PacketTaken,
-    ProofRefused,
-)
 
 __all__ = [
     "MAX_ITEMS_PER_VIEW",

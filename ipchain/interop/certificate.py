@@ -21,8 +21,9 @@ from ipchain.consensus.catalogue import MODELS, proves
 from ipchain.consensus.core import Proof
 from ipchain.consensus.quorum import weak_certificate
 from ipchain.consensus.renumbered import RenumberedVerifier
-from ipchain.encoding import encode, size_bytes
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import encode, size_bytes
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.roster import Membership
 from ipchain.ledger import transaction
@@ -31,7 +32,6 @@ from ipchain.ledger.chain import Chain
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.merkle import compute_audit_path, verify_audit_path
 from ipchain.ledger.transaction import SignedTransaction, is_signed_as_claimed
-from ipchain.names import Digest, Height, Micros, OfficeId
 
 PURPOSE = "certificate"
 VOUCHER_PURPOSE = "outcome"

@@ -23,13 +23,13 @@ from msgspec import Meta, Struct, defstruct
 from msgspec.structs import asdict, astuple, replace
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError, IpchainError
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.text_files import decode_text
 from ipchain.identity.keys import Signer
 from ipchain.interop.certificate import Certificate
-from ipchain.names import Height, OfficeId
 from ipchain.rights.view import Owners, RightView
-from ipchain.text_files import decode_text
 
 SUFFIX: Final = ".certificate.txt"
 PURPOSE: Final = "extract"

@@ -19,8 +19,10 @@ from msgspec import Meta, Struct
 
 from ipchain.consensus.catalogue import MODELS, certified_by
 from ipchain.consensus.quorum import weak_certificate
-from ipchain.encoding import encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.text_files import decode_text
 from ipchain.identity.key_history import KeyHistory, KeyTenure
 from ipchain.identity.keys import forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole, get_key_role
@@ -30,8 +32,6 @@ from ipchain.interop.certificate_file import CertificateFile
 from ipchain.interop.extract_check import find_contradiction
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.transaction import find_signing_key, is_signed_with_unknown_key
-from ipchain.names import Height, OfficeId
-from ipchain.text_files import decode_text
 
 SUFFIX: Final = ".keys.json"
 SIMULATED: Final = "simulated/"

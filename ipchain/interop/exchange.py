@@ -14,10 +14,10 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import EncodingError
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.interop.packets import NO_OFFICE, News, Packet, PacketKind, SendPacket, SharingPacket
 from ipchain.interop.publishing import PieceAssembler
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import OfficeId, RightId
 from ipchain.rights import crossing, requests
 from ipchain.rights.crossing import Cargo
 from ipchain.rights.receipt import Receipt

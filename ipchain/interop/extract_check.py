@@ -13,12 +13,12 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.errors import EncodingError
+from ipchain.foundation.names import MINUTE, OfficeId
 from ipchain.interop.certificate import Certificate
 from ipchain.interop.certificate_file import CertificateExtract, CertificateFile, ExtractWithNames
 from ipchain.interop.extract_validity import is_possible_extract, list_live_offices
 from ipchain.interop.packets import VERBS as LINK_VERBS
 from ipchain.ledger.transaction import Transaction
-from ipchain.names import MINUTE, OfficeId
 from ipchain.rights import actions
 from ipchain.rights.actions import Action, Holding, decode_action
 from ipchain.rights.calendar import LAST_DAY, compute_latest_legal_date

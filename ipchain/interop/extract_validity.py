@@ -8,8 +8,8 @@ from collections.abc import Hashable, Sequence
 from functools import cache
 from typing import Final, get_args
 
+from ipchain.foundation.names import OfficeId
 from ipchain.interop.certificate_file import CertificateExtract, ExtractWithNames
-from ipchain.names import OfficeId
 from ipchain.rights.items import InterestSort
 from ipchain.rights.law import LIFE_CYCLE_TABLES, get_import_table
 from ipchain.rights.legal_profile import Kind

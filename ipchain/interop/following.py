@@ -8,6 +8,7 @@ voting rule is a subject of its own. A decision can be sent until all its subjec
 Not here: how often decisions pass the test (`ipchain.governance.fit`).
 """
 
+from ipchain.foundation.names import Height
 from ipchain.governance.constitution import list_stated_keys
 from ipchain.governance.council import Council, Enacted
 from ipchain.governance.electorate import Rule
@@ -26,7 +27,6 @@ from ipchain.governance.settings import parse_settings_change
 from ipchain.governance.voting_record import check_motion_content
 from ipchain.interop.link import Link, is_about_a_link
 from ipchain.interop.packets import Decision
-from ipchain.names import Height
 
 _ACCEPTABLE_FAULTS = frozenset({"", "office-unknown", "office-is-member"})
 """Results of validation that do not prevent following a decision.

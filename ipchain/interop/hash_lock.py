@@ -8,10 +8,10 @@ sending ledger stalls until its lock has lapsed, both ledgers end up with the ti
 `border` executes the entries.
 """
 
-from ipchain.encoding import digest
+from ipchain.foundation.encoding import digest
+from ipchain.foundation.names import Digest, Micros
 from ipchain.interop.link import Link
 from ipchain.interop.packets import Packet
-from ipchain.names import Digest, Micros
 
 
 class HashLocks:

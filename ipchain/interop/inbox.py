@@ -7,12 +7,12 @@ each other (equivocation). In both cases it stays closed until a motion of this 
 
 from typing import Final
 
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, Micros
 from ipchain.interop import proofs
 from ipchain.interop.link import Link, LinkState
 from ipchain.interop.packets import Item, Reply, Signers, get_record_update
 from ipchain.interop.proofs import Proof
-from ipchain.names import Digest, Micros
 
 MAX_LATEST_ITEMS: Final = 64
 

@@ -14,7 +14,7 @@ A refusal stops an exchange only if the exchange itself broke down, or if the of
 competence. A refusal on a ground that every office has, such as lack of title or a missed time limit, is the correct
 answer and has no layer. A test checks that every reason code is classified exactly once.
 
-Not here: the exchanges of a run (`ipchain.metrics.crossings`).
+Not here: the exchanges of a run (`ipchain.analysis.metrics.crossings`).
 """
 
 from collections.abc import Mapping, Sequence

@@ -7,13 +7,13 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import FollowingTest
 from ipchain.identity.keys import Verifier
 from ipchain.interop.packets import Item, Signers
-from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
-from ipchain.structs import replaceable
 
 LinkState = Literal["open", "asleep", "stopped"]
 

@@ -7,7 +7,11 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import (
+    PacketSent,
+)
 from ipchain.interop.hash_lock import HashLocks
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.link import Link, LinkView
@@ -19,11 +23,7 @@ from ipchain.interop.packets import (
     Packet,
     PacketKind,
 )
-from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.register import Registers
-from ipchain.trace import (
-    PacketSent,
-)
 
 MAX_ITEMS_PER_VIEW: Final = 2048
 """So many of the largest packets fit one reply of an office. A relayer asks for the next page at once."""

@@ -3,7 +3,7 @@
 The loss is measured on specimen records of the sending office: one in each state of its life cycle, with every field
 filled. So it depends on the two legal profiles, the common model and the status table, but not on any run.
 
-Not here: the loss for the actual rights of a run (`ipchain.metrics.interoperability`).
+Not here: the loss for the actual rights of a run (`ipchain.analysis.metrics.interoperability`).
 """
 
 from collections import Counter
@@ -13,6 +13,7 @@ from itertools import permutations, product
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.foundation.names import OfficeId
 from ipchain.interop.record import OfficeRecord, build_specimen
 from ipchain.interop.record_form import CommonModel, build_office_form
 from ipchain.interop.round_trip import ExchangeSide, RoundTrip, build_exchange_side, measure_round_trip, sum_round_trips
@@ -27,7 +28,6 @@ from ipchain.interop.status import (
     compute_status_kappa,
     list_resting_states,
 )
-from ipchain.names import OfficeId
 from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.lifecycle import LifeCycle, State

@@ -5,13 +5,13 @@ members sign the same head, however far their own ledgers have grown. The signer
 the handover that names them to the one that replaces them.
 """
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
 from ipchain.identity.key_ring import KeyRing
 from ipchain.interop.link import Link
 from ipchain.interop.packets import Handover, Item, Signers
 from ipchain.interop.proofs import PURPOSE, Head, Proof
 from ipchain.ledger.merkle import MerkleLog
-from ipchain.names import Digest, Height, Micros, OfficeId
 
 
 class Outbox:

@@ -10,10 +10,10 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.encoding import decode_by_verb, digest_of, encode
+from ipchain.foundation.encoding import decode_by_verb, digest_of, encode
+from ipchain.foundation.names import Digest, Micros, OfficeId, RightId
 from ipchain.governance.motions import Content
 from ipchain.identity.holders import EnrolHolder, HolderAct, HolderRecord, MergeHolders, SplitHolder
-from ipchain.names import Digest, Micros, OfficeId, RightId
 from ipchain.rights.actions import License
 from ipchain.rights.crossing import Dossier
 

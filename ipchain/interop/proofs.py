@@ -12,13 +12,13 @@ Not here: the outbox (`outbox`), and whether an item was received before (`inbox
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
 from ipchain.identity.keys import is_signed_with_key
 from ipchain.interop.link import Link
 from ipchain.interop.packets import Item, Notice, Packet, Reply, SettlePacket, Signers, TakePacket
 from ipchain.ledger.merkle import verify_audit_path
-from ipchain.names import Digest, Height, Micros, OfficeId
 
 PURPOSE = "border"
 

@@ -10,8 +10,8 @@ Not here: the items themselves (`ipchain.rights.shared_record`), and applying re
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.interop.packets import News
-from ipchain.names import OfficeId, RightId
 from ipchain.rights.record_items import INTERNATIONAL, TITLE, Key, RecordItem, encode_items, is_shared
 from ipchain.rights.register import Registers
 from ipchain.rights.shared_record import WrittenItems

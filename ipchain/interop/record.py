@@ -11,13 +11,13 @@ from datetime import date
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.structs import Renamed, StructAcceptsReleasedKeywords
 from ipchain.interop.record_form import LICENCE, STATUS, FieldSupport, OfficeForm
-from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence
 from ipchain.rights.lifecycle import State
 from ipchain.rights.right import Right
-from ipchain.structs import Renamed, StructAcceptsReleasedKeywords
 
 YES = "yes"
 NO = "no"

@@ -17,10 +17,10 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMode
 from ipchain.rights.periods import PRIORITY_PERIODS
-from ipchain.structs import replaceable
 
 STATUS: Final = "status"
 """The only field whose values are translated, from each office's codes into common status words and back."""

@@ -7,9 +7,9 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId
 from ipchain.interop.record import EXCLUSIVE, FieldKey, OfficeRecord, build_record
 from ipchain.interop.record_form import STATUS
-from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register import Registers
 

@@ -11,13 +11,13 @@ Not here: who may change a key (`ipchain.identity.key_history`), and matching ho
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from ipchain.foundation.names import Height, OfficeId
 from ipchain.identity.holders import HolderRecord, HolderRegistry
 from ipchain.identity.key_changes import KeyChange, RevokeKey
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.link import Link
 from ipchain.interop.packets import HolderNotice, KeyNotice
 from ipchain.ledger.key_registry import KeyChangeApplied, KeyRegistry
-from ipchain.names import Height, OfficeId
 
 MAX_RECORDS_PER_PACKET: Final = 8
 """This many records of the maximum length fit into one packet."""

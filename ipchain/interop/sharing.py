@@ -11,6 +11,14 @@ from collections.abc import Mapping
 
 from msgspec.structs import asdict, replace
 
+from ipchain.foundation.names import Height, Micros, RightId
+from ipchain.foundation.trace import (
+    BorderEvent,
+    ItemsCopied,
+    ItemsKept,
+    ItemsListed,
+    SharingBegan,
+)
 from ipchain.interop.exchange import CopyResult, RecordExchange
 from ipchain.interop.link_end import LinkEnd, Stamp, strip_entry_from_stamp
 from ipchain.interop.packets import (
@@ -24,19 +32,11 @@ from ipchain.interop.packets import (
     get_record_update,
 )
 from ipchain.interop.publishing import Publisher
-from ipchain.names import Height, Micros, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import License
 from ipchain.rights.record_items import RecordItem, encode_items
 from ipchain.rights.register import Registers
 from ipchain.rights.view import EntryAt
-from ipchain.trace import (
-    BorderEvent,
-    ItemsCopied,
-    ItemsKept,
-    ItemsListed,
-    SharingBegan,
-)
 
 
 class RecordSharing:

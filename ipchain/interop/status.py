@@ -17,10 +17,10 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights.legal_profile import Fact, Kind
 from ipchain.rights.lifecycle import Event, LifeCycle, State
-from ipchain.structs import replaceable
 
 
 class CommonStatus(Enum):

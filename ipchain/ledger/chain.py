@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Protocol, TypeVar
 
 from ipchain.errors import ForkDetected, InvariantViolation, invariant
+from ipchain.foundation.names import Digest, Height, Micros
 from ipchain.ledger.block import GENESIS, Batch, Block, Header
-from ipchain.names import Digest, Height, Micros
 
 Receipt_co = TypeVar("Receipt_co", covariant=True)
 

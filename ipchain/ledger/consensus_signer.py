@@ -9,12 +9,12 @@ Not here: authorising a change (`ipchain.identity.key_history`), and the start o
 from collections.abc import Sequence
 from typing import Final
 
+from ipchain.foundation.names import Height, OfficeId, Signature
 from ipchain.identity.counting import count_verification, without_counting
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import SIGNATURE_BYTES, Signer, Verifier, forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.ledger.key_registry import KeyRegistry
-from ipchain.names import Height, OfficeId, Signature
 
 UNSIGNED: Final = Signature(bytes(SIGNATURE_BYTES))
 """The placeholder signature of an office without a key. Messages that carry it are never sent."""

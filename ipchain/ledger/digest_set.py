@@ -6,7 +6,7 @@ are uniform, so buckets have similar lengths. Full buckets are split in sixteen,
 
 from typing import Final
 
-from ipchain.names import Digest
+from ipchain.foundation.names import Digest
 
 MAX_UNPACKED_DIGESTS: Final = 128
 """The capacity of the ordinary set."""

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ipchain.names import Digest
+from ipchain.foundation.names import Digest
 
 
 class ExecutedEntries:

@@ -16,6 +16,8 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.identity.counting import count_verification
 from ipchain.identity.key_changes import KeyChange, RotateKey, SignedKeyChange
 from ipchain.identity.key_history import (
@@ -29,8 +31,6 @@ from ipchain.identity.key_history import (
 from ipchain.identity.keys import Verifier, is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, Transaction
-from ipchain.names import Height, OfficeId
-from ipchain.structs import replaceable
 
 KEY_UNKNOWN: Final = "key-unknown"
 KEY_TOO_EARLY: Final = "key-too-early"

@@ -7,7 +7,7 @@ node can never pass for a leaf, nor one list of entries for another.
 import hashlib
 from collections.abc import Sequence
 
-from ipchain.names import Digest
+from ipchain.foundation.names import Digest
 
 _LEAF = b"\x00"
 _NODE = b"\x01"

@@ -9,7 +9,7 @@ Read `node` first.
 | control_server, control_client, control_messages | the local control socket |
 | freshness | how current its copy of the ledger is |
 | status_page, log | metrics, health and log |
-| peer_recovery, last_heard_file | drive `ipchain.recovery.restart` over the wire |
+| peer_recovery, last_heard_file | drive `ipchain.office.recovery.restart` over the wire |
 | quarantine | the guards of an office that may not vote |
 | recording, replay | record inputs and replay them |
 | failpoints | places where tests kill a node |

@@ -15,6 +15,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.interop.certificate import NOT_PROVEN
 from ipchain.interop.certificate_file import CertificateFile, read_certificate
 from ipchain.interop.consortium_keys import (
@@ -25,7 +26,6 @@ from ipchain.interop.consortium_keys import (
     list_valid_vouchers,
     parse_keys_file,
 )
-from ipchain.names import OfficeId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.node.freshness import Freshness, NotCurrent
 from ipchain.office.queries import VoucherQuery

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from fractions import Fraction
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,14 +19,15 @@ from typing import Any, Final, TypeVar, cast
 
 from msgspec import MsgspecError, Struct, msgpack
 
-from ipchain.encoding import decode, encode
 from ipchain.errors import ComputerError, IpchainError
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import Height, OfficeId, RightId
+from ipchain.foundation.trace import Event
 from ipchain.governance.motions import Ballot, Motion
 from ipchain.identity.confidential import DepositContents, DepositKey
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Height, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_messages import (
     MAX_REPLY_BYTES,
@@ -105,8 +106,7 @@ from ipchain.office.queries import (
 )
 from ipchain.office.state import Request, encode_request
 from ipchain.office.used_references import ListedEntry
-from ipchain.scenario_driver.office_clock import ClockError
-from ipchain.trace import Event
+from ipchain.scenario.driver.office_clock import ClockError
 
 Listener = Callable[[Happened | Spoke | Heard], None]
 """Receives notifications; `control_messages.unpacked` decodes the event of a `Happened`."""

@@ -19,6 +19,9 @@ from typing import Annotated, Any, Final
 from msgspec import Meta, Struct, msgpack
 
 from ipchain.errors import ComputerError, IpchainError
+from ipchain.foundation.names import Height, Micros, OfficeId, RightId
+from ipchain.foundation.trace import Event
+from ipchain.foundation.trace.events import KINDS
 from ipchain.governance.motions import Ballot, DatedMotion, Motion
 from ipchain.identity.confidential import DepositContents, DepositKey
 from ipchain.identity.purposes import KeyRole
@@ -26,7 +29,6 @@ from ipchain.interop.certificate import Certificate
 from ipchain.interop.link import LinkView
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.block import Header
-from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.node.equivocations import Equivocation
 from ipchain.node.freshness import NOT_REPORTED, Freshness
 from ipchain.node.reported_transfers import TransferState
@@ -36,9 +38,7 @@ from ipchain.office.used_references import ListedEntry
 from ipchain.rights.extracts import RegisterExtract
 from ipchain.rights.items import Deposited
 from ipchain.rights.view import RightView
-from ipchain.scenario_driver.office_clock import ClockError
-from ipchain.trace import Event
-from ipchain.trace.events import KINDS
+from ipchain.scenario.driver.office_clock import ClockError
 
 LENGTH_BYTES: Final = 4
 MAX_REQUEST_BYTES: Final = 1024 * 1024

@@ -11,7 +11,8 @@ from typing import Final, assert_never
 
 from msgspec import Struct
 
-from ipchain.names import Height, OfficeId, RightId
+from ipchain.foundation.names import Height, OfficeId, RightId
+from ipchain.foundation.trace import BlockCommitted, EntryExecuted, Event, OfficeStarted
 from ipchain.node.control_messages import (
     BlockInfo,
     BlocksReply,
@@ -34,7 +35,6 @@ from ipchain.rights.parts import RegisterPart
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Right
 from ipchain.rights.status import find_status
-from ipchain.trace import BlockCommitted, EntryExecuted, Event, OfficeStarted
 
 MAX_ITEMS: Final = 500
 """The limit of rights or blocks in one reply."""

@@ -19,12 +19,13 @@ from typing import Final, Protocol, assert_never
 
 from msgspec import msgpack, structs
 
-from ipchain.encoding import encode
 from ipchain.errors import ComputerError, EncodingError
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Micros, OfficeId, RightId
+from ipchain.foundation.trace import AdmissionRefused, Event
 from ipchain.governance.motions import Ballot, Motion
 from ipchain.identity.confidential import MAX_TEXT_BYTES, TextCipher
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_connections import ConnectionOwner, ControlConnection, ControlConnections
 from ipchain.node.control_messages import (
@@ -115,7 +116,6 @@ from ipchain.office.state import (
     is_entry_for_request,
     with_endorsements,
 )
-from ipchain.trace import AdmissionRefused, Event
 
 
 class ControlledNode(ConnectionOwner, Protocol):

@@ -7,7 +7,7 @@ A request gets its number only afterwards. So some later requests wait behind it
 `ipchain.office.request_queues`). None waits longer than `TIMEOUT_TICKS`, because those before it time out first.
 
 Not here: counting the signatures (`ipchain.office.endorsements`), and runs of a scenario, whose clients gather them
-(`ipchain.scenario_driver.endorsing`).
+(`ipchain.scenario.driver.endorsing`).
 """
 
 from collections import deque
@@ -16,9 +16,9 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Final
 
-from ipchain.encoding import decode, digest
 from ipchain.errors import EncodingError
-from ipchain.names import Digest, OfficeId
+from ipchain.foundation.encoding import decode, digest
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.node.host import Port
 from ipchain.office.endorsements import Endorsed, EndorsementGiven, EndorsementWanted, encode_endorsed_statement
 from ipchain.office.mempool import MAX_BODY_BYTES

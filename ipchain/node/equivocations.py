@@ -7,9 +7,9 @@ Not here: detection (`ipchain.office.equivocation_detector`), and sanctions, whi
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace.events import EvidenceHeld
 from ipchain.node.log import Log
-from ipchain.trace.events import EvidenceHeld
 
 
 class Equivocation(Struct, frozen=True, array_like=True):

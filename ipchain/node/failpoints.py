@@ -17,12 +17,12 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message, Record
 from ipchain.consensus.plugin_core import PluginRecord
 from ipchain.errors import UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.host import Port
 from ipchain.node.record_writer import OnWritten, RecordWriter
 from ipchain.node.wire.kinds import KINDS as MESSAGES
 from ipchain.node.wire.node_messages import NODE_MESSAGES
-from ipchain.recovery.record_kinds import RECORD_KINDS as RECORDS
+from ipchain.office.recovery.record_kinds import RECORD_KINDS as RECORDS
 
 STEP_FAILPOINTS: Final = ("open-store", "count-life", "begin", "answer")
 """The steps that are neither records nor messages."""

@@ -16,7 +16,7 @@ from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import create_store
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_chain import StoreIdentity
 
 _MARKER_PREFIX: Final = "had-a-store."
 _MARKER_TEXT: Final = "This key was given a store in '{}'. Should that be lost, the key must not get an empty one.\n"

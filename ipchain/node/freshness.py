@@ -16,7 +16,7 @@ from msgspec import Struct
 
 from ipchain.consensus.tolerance import FaultTolerance
 from ipchain.errors import ComputerError
-from ipchain.names import SECOND, Height, Micros, OfficeId
+from ipchain.foundation.names import SECOND, Height, Micros, OfficeId
 from ipchain.sentences.sentence import Section, Sentence
 
 MAX_AGE_S: Final = 10

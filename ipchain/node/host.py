@@ -27,15 +27,15 @@ from msgspec import Struct
 
 from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Message, Observe, Persist, Record, Send, SetTimer
 from ipchain.errors import invariant
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import Event
 from ipchain.node.clock import RunClock
 from ipchain.node.input_handlers import CorruptibleOffice, LiveInputHandler
 from ipchain.node.record_writer import RecordWriter
 from ipchain.office.office import Office
 from ipchain.office.state import Request
 from ipchain.office.timer_holding import RECHECK_US, TimerHolder
-from ipchain.scenario_driver.office_clock import TRUE_RATE_PPM, ClockError, OfficeClock, to_true_duration
-from ipchain.trace import Event
+from ipchain.scenario.driver.office_clock import TRUE_RATE_PPM, ClockError, OfficeClock, to_true_duration
 
 
 class _Timer:

@@ -3,7 +3,7 @@
 Only an office of a scenario's run can be corruptible. Its keys follow from the seed, so they protect nothing. A
 deployed office has no code path that applies a behaviour.
 
-Not here: the behaviours (`ipchain.adversary`), and what a deployed office does with evidence (`equivocations`).
+Not here: the behaviours (`ipchain.office.adversary`), and what a deployed office does with evidence (`equivocations`).
 """
 
 from collections.abc import Sequence
@@ -11,18 +11,18 @@ from dataclasses import replace
 from datetime import date
 from typing import Final, Literal, assert_never
 
-from ipchain.adversary.byzantine_office import ByzantineOffice
-from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.consensus.catalogue import model_of
 from ipchain.consensus.core import Effect, Message, Persist, Record
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.office.adversary.byzantine_office import ByzantineOffice
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.office.config import OfficeConfig
 from ipchain.office.equivocation_detector import EquivocationDetector
 from ipchain.office.office import Office
 from ipchain.office.state import Request
 from ipchain.scenario.completing.guarantees import has_byzantine_faults
+from ipchain.scenario.driver.office_setup import make_byzantine, with_equivocation_detector
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_setup import make_byzantine, with_equivocation_detector
 
 Wrapper = Literal["", "detector", "corruptible"]
 """What wraps an office. A recording names it, so that a replay builds the same."""

@@ -5,7 +5,8 @@
 | instances | the latest numbers; any other number among them was used by a copy of the folder |
 | location | computer, boot and inode of the folder when its office last began to vote |
 
-A missing or unreadable file counts as empty. Not here: what follows from the numbers (`ipchain.recovery.restart`).
+A missing or unreadable file counts as empty. Not here: what follows from the numbers
+(`ipchain.office.recovery.restart`).
 """
 
 import os
@@ -20,7 +21,7 @@ from ipchain.errors import ComputerError
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.wire.sealing import next_instance
-from ipchain.recovery.restart import OBJECTION_STEP
+from ipchain.office.recovery.restart import OBJECTION_STEP
 
 _NEWEST: Final = "life"
 _LATEST: Final = "instances"

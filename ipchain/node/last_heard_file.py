@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.wire.last_heard import FRAME_PROOF_BYTES
 
 LAST_HEARD_FILE: Final = "last-heard"

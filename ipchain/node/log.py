@@ -17,7 +17,7 @@ from types import MappingProxyType
 from typing import Final, Literal
 
 from ipchain.errors import invariant
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 
 Level = Literal["info", "warning", "error"]
 

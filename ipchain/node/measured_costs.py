@@ -19,12 +19,12 @@ from typing import Final, Literal
 
 from ipchain.consensus.core import Message
 from ipchain.consensus.raft.messages import AppendAccepted
-from ipchain.encoding import encode, size_bytes
 from ipchain.errors import invariant
+from ipchain.foundation.encoding import encode, size_bytes
+from ipchain.foundation.names import MINUTE, Micros, OfficeId, PartyId, RightId
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulated_seed
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
-from ipchain.names import MINUTE, Micros, OfficeId, PartyId, RightId
 from ipchain.node.broker.server import running_broker
 from ipchain.node.mqtt.connection import BrokerLogin, create_mqtt_client
 from ipchain.node.storage.opening import create_store, open_store
@@ -33,8 +33,8 @@ from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
 from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.messages import Relay
-from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_kinds import StoredRecord
 from ipchain.rights.actions import Register, encode_action
 from ipchain.rights.register import Registers
 from ipchain.scenario.data.offices import load_profile

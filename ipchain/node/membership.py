@@ -13,6 +13,7 @@ from typing import cast
 
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.consensus.tolerance import build_tolerance
+from ipchain.foundation.names import Height, OfficeId
 from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.council import Council
 from ipchain.governance.motions import AdmitOffice, Ballot, Content, ExpelOffice, Motion, ReadmitOffice, SuspendOffice
@@ -20,7 +21,6 @@ from ipchain.governance.tally import Choice, decide_outcome, find_certain_outcom
 from ipchain.governance.voting_record import Poll, check_motion_content
 from ipchain.governance.voting_record import cast as cast_ballot
 from ipchain.identity.roster import Roster
-from ipchain.names import Height, OfficeId
 from ipchain.node.control_messages import MotionInfo
 from ipchain.node.network_view import NetworkView
 from ipchain.sentences.reasons import VOTE_REASONS

@@ -9,7 +9,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.consensus.tolerance import FaultTolerance
-from ipchain.names import Height, OfficeId
+from ipchain.foundation.names import Height, OfficeId
 from ipchain.node.log import Log
 
 _ROTATING_PROTOCOLS: Final = frozenset({"authority", "hotstuff", "tendermint"})

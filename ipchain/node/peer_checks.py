@@ -24,8 +24,8 @@ from typing import Final
 
 from ipchain.consensus.core import Message
 from ipchain.errors import ComputerError, IpchainError
+from ipchain.foundation.names import SECOND, Digest, Height, Micros, OfficeId
 from ipchain.ledger.block import GENESIS
-from ipchain.names import SECOND, Digest, Height, Micros, OfficeId
 from ipchain.node.freshness import FreshnessTracker
 from ipchain.node.host import Port
 from ipchain.node.log import Log

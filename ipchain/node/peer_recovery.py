@@ -1,4 +1,4 @@
-"""Drives `ipchain.recovery.restart` in a node: signed frames for its questions, the store's thread for its writes.
+"""Drives `office.recovery.restart` in a node: signed frames for its questions, the store's thread for its writes.
 
 It also serves records to peers that repair their stores. Under Raft all offices store the same bytes for a block;
 other records can be repaired only if a peer happens to have the same bytes.
@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Final, Protocol, TypeVar, assert_never
 
 from ipchain.errors import ComputerError, IpchainError
-from ipchain.names import SECOND, OfficeId
+from ipchain.foundation.names import SECOND, OfficeId
 from ipchain.node.instances import InstanceNumbers
 from ipchain.node.last_heard_file import LastHeardFile
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
@@ -23,7 +23,7 @@ from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.last_heard import Recall, Recalled, SignedHeader, verify_frame_proof
 from ipchain.node.wire.members import Consortium
 from ipchain.node.wire.node_messages import RecordGiven, RecordWanted, StartHints
-from ipchain.recovery import restart
+from ipchain.office.recovery import restart
 
 LOOKUP_PAUSE_S: Final = 0.05
 """The pause after each lookup for a peer, so that no peer can keep the disk busy."""

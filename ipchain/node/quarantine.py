@@ -10,7 +10,7 @@ entries. Four independent guards ensure this:
 
 It therefore fetches the newer blocks again after every start.
 
-Not here: what leads to quarantine (`ipchain.recovery`).
+Not here: what leads to quarantine (`ipchain.office.recovery`).
 """
 
 from collections.abc import Sequence
@@ -18,7 +18,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message, Record
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.host import Port
 from ipchain.node.record_writer import OnWritten
 from ipchain.node.wire.node_messages import NODE_MESSAGES

@@ -12,11 +12,11 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Protocol
 
 from ipchain.consensus.core import Record
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.node.clock import RunClock
 from ipchain.node.storage.ledger_reader import StoredLedger
 from ipchain.node.storage.store import Store
-from ipchain.recovery.record_kinds import encode_for_store
+from ipchain.office.recovery.record_kinds import encode_for_store
 
 OnWritten = Callable[[BaseException | None], None]
 """Called on the host's loop when a group is durable, or with the error, after which nothing may be sent."""

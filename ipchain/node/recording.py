@@ -24,12 +24,12 @@ from zlib import crc32
 from msgspec import MsgspecError, Struct, ValidationError, convert, inspect, msgpack
 
 from ipchain.consensus.core import Effect, Message
-from ipchain.encoding import encode, encode_trimmed
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.encoding import encode, encode_trimmed
+from ipchain.foundation.names import Height, Micros, OfficeId, Signature
 from ipchain.governance import motions as governance
 from ipchain.identity import key_changes as key_entries
 from ipchain.identity.keys import Signer, Verifier
-from ipchain.names import Height, Micros, OfficeId, Signature
 from ipchain.node.host import BehavioursSet, Heard, Input, Started, Submitted, TimerFired, WallClockSet
 from ipchain.node.input_handlers import Wrapper
 from ipchain.node.wire.kinds import KINDS

@@ -15,8 +15,8 @@ from datetime import UTC, date, datetime
 from itertools import count
 from typing import Final
 
-from ipchain.encoding import digest_of
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.node.control_client import ControlClient, RequestRefused
 from ipchain.node.control_messages import RequestAccepted
 from ipchain.node.control_readings import MAX_ITEMS

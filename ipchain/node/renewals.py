@@ -13,9 +13,9 @@ from typing import Final
 from ipchain.consensus.catalogue import proves
 from ipchain.consensus.model import Model
 from ipchain.errors import ComputerError
+from ipchain.foundation.names import Height
 from ipchain.identity.key_history import KeyRenewal, apply_renewal
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import Height
 from ipchain.node.keys.event_keys import EventKeys
 from ipchain.office.office import Office
 

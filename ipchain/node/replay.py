@@ -4,7 +4,7 @@ This reproduces a real run in a debugger, and shows the first input at which cha
 difference under the same code is a bug in ipchain.
 
 A run in which the office lacked its current event key cannot be replayed, because a recording does not list the keys
-that were held. Nor can a run with the placeholder signatures of `ipchain.adversary.blank_signatures`, which the
+that were held. Nor can a run with the placeholder signatures of `ipchain.office.adversary.blank_signatures`, which the
 offices share in memory.
 """
 
@@ -19,9 +19,9 @@ from msgspec import MsgspecError, structs
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Effect
 from ipchain.errors import EncodingError, UsageError
+from ipchain.foundation.names import Height, Micros, OfficeId, Signature
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import forged_one_by_one
-from ipchain.names import Height, Micros, OfficeId, Signature
 from ipchain.node.config import configure_for_deployment
 from ipchain.node.host import Input, deliver_input
 from ipchain.node.input_handlers import LiveInputHandler, wrap_office
@@ -38,11 +38,11 @@ from ipchain.node.storage.record_codec import decode_stored_record
 from ipchain.node.wire.kinds import find_payload_type, list_message_kinds
 from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.office import Office
-from ipchain.recovery.new_store import configure_for_new_store
+from ipchain.office.recovery.new_store import configure_for_new_store
+from ipchain.scenario.driver.office_setup import build_office_configs, build_start_config
 from ipchain.scenario.files import ScenarioText, make_source_from_code
 from ipchain.scenario.loader import load, load_as_recorded
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_setup import build_office_configs, build_start_config
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
 from msgspec import Struct
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 
 
 class TransferState(Struct, frozen=True, array_like=True):

@@ -15,6 +15,7 @@ from pathlib import Path
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Record
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange
 from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.key_ring import KeyRing
@@ -22,7 +23,6 @@ from ipchain.identity.keys import SEED_BYTES, Ed25519Signer
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.block import GENESIS
 from ipchain.ledger.key_registry import KeyRegistry
-from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.node.config import configure_for_deployment
 from ipchain.node.first_store import create_first_store
 from ipchain.node.keys.changes import state_members
@@ -37,10 +37,10 @@ from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.office.history import list_block_records
 from ipchain.office.messages import BlockRecord, SubmissionRecord
 from ipchain.office.office import ReplayMismatch
-from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.recovery.record_kinds import encode_for_store
-from ipchain.recovery.replayed_events import build_office_without_consensus
-from ipchain.scenario_driver.office_setup import build_office_configs
+from ipchain.office.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_kinds import encode_for_store
+from ipchain.office.recovery.replayed_events import build_office_without_consensus
+from ipchain.scenario.driver.office_setup import build_office_configs
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,9 +28,9 @@ from ipchain.node.renewals import CORRECT_HEIGHT_ADVICE
 from ipchain.node.storage.errors import RecordDamaged, StorageStopped
 from ipchain.node.storage.opening import OpenedStore, create_store, open_store
 from ipchain.office.office import ReplayMismatch
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.scenario.data.law_editions import get_edition
-from ipchain.scenario_driver.gc_pause import gc_reduced
+from ipchain.scenario.driver.gc_pause import gc_reduced
 
 SWITCH_INTERVAL_S: Final = 0.0001
 """The thread switch interval. With the default of 5 ms, a write beside a busy office takes 50 ms instead of 15."""

@@ -18,7 +18,7 @@ from ipchain.node.listening import ACCEPTS_PER_TURN, ConnectionLimiter, extend_b
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.node.network_view import NetworkView
 from ipchain.node.store_files import describe_missing_files
-from ipchain.recovery.restart import RestartState
+from ipchain.office.recovery.restart import RestartState
 from ipchain.version import VERSION
 
 Labels = Mapping[str, str]

@@ -7,7 +7,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Mapping
 from typing import Final
 
-from ipchain.names import MINUTE, Micros, OfficeId
+from ipchain.foundation.names import MINUTE, Micros, OfficeId
 
 CLOCK_BOUND_US: Final[Micros] = MINUTE
 

@@ -5,8 +5,8 @@ Not here: deriving it from a scenario (`ipchain.scenario.commit_times`).
 
 from msgspec import Struct
 
+from ipchain.foundation.names import Micros
 from ipchain.ledger.block import Batch
-from ipchain.names import Micros
 from ipchain.office.mempool import BATCH_BYTES, ENTRY_OVERHEAD_BYTES, MAX_BODY_BYTES
 
 

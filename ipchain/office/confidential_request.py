@@ -11,7 +11,8 @@ from hmac import compare_digest
 
 from msgspec import Struct
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.confidential import (
     DepositContents,
     DepositFingerprint,
@@ -21,7 +22,6 @@ from ipchain.identity.confidential import (
     TextCipher,
 )
 from ipchain.ledger.transaction import Endorsements, Transaction
-from ipchain.names import OfficeId
 from ipchain.office.endorsements import Endorsed
 from ipchain.rights.actions import Action, Identified, encode_action
 from ipchain.rights.confidential_action import ConfidentialAction, decode_confidential_action, encode_binding

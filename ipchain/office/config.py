@@ -1,6 +1,6 @@
 """The configuration with which an office starts or restarts.
 
-Not here: building it (`ipchain.scenario_driver.office_setup`, `ipchain.node.config`).
+Not here: building it (`ipchain.scenario.driver.office_setup`, `ipchain.node.config`).
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -11,6 +11,11 @@ from msgspec import Struct, field
 
 from ipchain.consensus.core import Core, CoreContext, Record
 from ipchain.errors import invariant
+from ipchain.foundation.names import SECOND, Height, Micros, OfficeId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.voting_days import NO_VOTING_DAYS, VotingDays
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.settings import INITIAL_SETTINGS, LedgerSettings
 from ipchain.identity.key_history import KeyHistory, KeyRenewal
@@ -21,15 +26,10 @@ from ipchain.identity.roster import Roster
 from ipchain.interop.link import Link
 from ipchain.ledger.chain import BlockCache
 from ipchain.ledger.key_registry import NextEpoch
-from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.commit_timing import CommitTiming
 from ipchain.office.history import Archive
 from ipchain.office.state import LawReader, SharedExecutions
-from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import LegalProfile
-from ipchain.run_clock import CONTINUOUS, RunClock
-from ipchain.structs import replaceable
-from ipchain.voting_days import NO_VOTING_DAYS, VotingDays
 
 RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
 """The interval at which an office resends its overdue entries."""

@@ -24,16 +24,16 @@ from ipchain.consensus.core import (
 )
 from ipchain.consensus.message_table import field_of
 from ipchain.consensus.safety_kernel import HaltingCore
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import VotesCounted
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.block import Batch
 from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, ConsensusVerifier, KeyRecordingVerifier
 from ipchain.ledger.key_registry import KeyRegistry
-from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.epochs import Epochs
 from ipchain.office.state import KeyChangeApplied, StateEvent
-from ipchain.trace import VotesCounted
 
 _MESSAGE_KINDS: Final = {
     struct: kind for model in MODELS.values() for struct, kind in model.message_table.kinds.items()

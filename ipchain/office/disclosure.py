@@ -13,6 +13,7 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.confidential import (
     DepositContents,
     DepositFingerprint,
@@ -22,7 +23,6 @@ from ipchain.identity.confidential import (
     UnreadableReason,
 )
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import OfficeId
 from ipchain.office.office import Office
 from ipchain.rights.confidential_action import find_confidential_contents
 from ipchain.rights.view import EntryAt

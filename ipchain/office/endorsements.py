@@ -17,13 +17,13 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.encoding import digest, encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import digest, encode
+from ipchain.foundation.names import Digest, Height, OfficeId
 from ipchain.identity.keys import Verifier
 from ipchain.ledger.digest_set import DigestSet
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.transaction import Endorsements
-from ipchain.names import Digest, Height, OfficeId
 from ipchain.rights.actions import ALL_VERBS
 from ipchain.rights.confidential_action import decode_confidential_action
 

@@ -16,11 +16,11 @@ from types import MappingProxyType
 from typing import Final
 
 from ipchain.errors import invariant
+from ipchain.foundation.names import Height, OfficeId
 from ipchain.identity.key_changes import RotateKey
 from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.roster import Membership, Roster
 from ipchain.ledger.key_registry import NextEpoch
-from ipchain.names import Height, OfficeId
 
 
 class Epochs:

@@ -21,13 +21,13 @@ from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.consensus.core import NOTHING, Broadcast, Effect, Message, Observe, SetTimer
 from ipchain.consensus.evidence import Asked, Evidence, Heard, asked, proven
 from ipchain.consensus.message_table import MembersRef, field_of
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import SECOND, Micros, OfficeId
+from ipchain.foundation.trace import Rejected
+from ipchain.foundation.trace.events import EvidenceHeld
 from ipchain.identity.keys import Verifier
-from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.office import Office
 from ipchain.office.state import Request
-from ipchain.trace import Rejected
-from ipchain.trace.events import EvidenceHeld
 
 COMPARE_TIMER: Final = "vigilance:compare"
 COMPARE_EVERY_US: Final[Micros] = 5 * SECOND

@@ -10,11 +10,11 @@ from struct import Struct as Layout
 from typing import Final
 
 from ipchain.consensus.core import Record
-from ipchain.encoding import size_bytes
+from ipchain.foundation.encoding import size_bytes
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace.meter import ByteMeter
 from ipchain.identity.keys import SIGNATURE_BYTES
-from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
-from ipchain.trace.meter import ByteMeter
 
 FRAME_HEADER: Final = Layout(">4sBBB8sIHHQQQI")
 """The fields of `node.wire.frame.Header`."""

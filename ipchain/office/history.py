@@ -15,9 +15,9 @@ from msgspec import Struct
 
 from ipchain.consensus.core import Proof, Record
 from ipchain.errors import invariant
+from ipchain.foundation.names import Digest, Height
 from ipchain.ledger.block import Batch, Block
 from ipchain.ledger.chain import BlockCache, Chain
-from ipchain.names import Digest, Height
 from ipchain.office.messages import BlockRecord
 
 MIN_ENTRIES_IN_MEMORY: Final = 256

@@ -8,8 +8,8 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.encoding import size_bytes
-from ipchain.names import RightId
+from ipchain.foundation.encoding import size_bytes
+from ipchain.foundation.names import RightId
 from ipchain.rights.actions import Holding, Import, Particulars
 
 ENTRY_BYTES: Final = 16 * 1024

@@ -13,12 +13,12 @@ from collections import OrderedDict
 from collections.abc import Collection, Container
 from typing import Final, Literal, NamedTuple
 
+from ipchain.foundation.names import Digest, Micros, OfficeId
 from ipchain.identity.keys import Verifier
 from ipchain.ledger.block import Batch
 from ipchain.ledger.entry_order import EntryOrder
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.transaction import UNORDERED_VERBS, SequenceId, SignedTransaction
-from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.mempool import CAPACITY, DEFERRED, KNOWN, NEW, Mempool
 from ipchain.office.parked_entries import ParkedEntries
 

@@ -4,8 +4,8 @@ from collections import OrderedDict
 from collections.abc import Iterator
 from typing import Final
 
+from ipchain.foundation.names import OfficeId
 from ipchain.ledger.transaction import SequenceId, SignedTransaction
-from ipchain.names import OfficeId
 
 MAX_PARKED_ENTRIES: Final = 4096
 """Per office, and apart from the mempool's capacity, so that they keep out neither a predecessor nor another office."""

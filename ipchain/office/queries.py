@@ -5,11 +5,11 @@ from datetime import date
 
 from msgspec import Struct
 
+from ipchain.foundation.names import Digest, Height, OfficeId, RightId
 from ipchain.identity.confidential import TextCipher
 from ipchain.interop.certificate import Certificate
 from ipchain.interop.link import LinkView
 from ipchain.interop.proofs import Proof
-from ipchain.names import Digest, Height, OfficeId, RightId
 from ipchain.office.disclosure import Disclosure, check_disclosure, read_confidential
 from ipchain.office.endorsements import NOT_ENDORSED, Endorsed
 from ipchain.office.office import Office

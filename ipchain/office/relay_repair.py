@@ -11,8 +11,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from ipchain.consensus.core import NOTHING, Core, Effect, Send, SetTimer
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.messages import Relay
 from ipchain.office.ordered_mempool import OrderedMempool

@@ -15,9 +15,9 @@ from typing import Final, NamedTuple
 
 from ipchain.consensus.core import Message
 from ipchain.consensus.raft.messages import AppendEntries
-from ipchain.encoding import digest_of, size_bytes
+from ipchain.foundation.encoding import digest_of, size_bytes
+from ipchain.foundation.names import MILLISECOND, SECOND, Micros
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.office.messages import Relay
 from ipchain.office.relay import MAX_RELAYED_ENTRIES
 

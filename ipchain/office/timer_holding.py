@@ -12,7 +12,7 @@ from typing import Final, NamedTuple, Protocol
 
 from ipchain.consensus.block_timing import BATCH
 from ipchain.consensus.tendermint.timeouts import BLOCK
-from ipchain.names import MILLISECOND, SECOND, Height, Micros
+from ipchain.foundation.names import MILLISECOND, SECOND, Height, Micros
 from ipchain.office.equivocation_detector import COMPARE_TIMER
 
 RECHECK_US: Final[Micros] = 200 * MILLISECOND

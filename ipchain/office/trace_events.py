@@ -3,6 +3,19 @@
 from collections.abc import Callable, Iterator
 from typing import assert_never
 
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.trace import (
+    BallotTaken,
+    ConstitutionChanged,
+    DecisionEnacted,
+    DecisionScheduled,
+    EntryExecuted,
+    Event,
+    KeyChanged,
+    MotionDecided,
+    MotionOpened,
+    MotionRecounted,
+)
 from ipchain.governance.constitution import Constitution, get_chamber_weights
 from ipchain.governance.council import Amended, CouncilEvent, Enacted, MotionClosed, Opened, Recounted, Scheduled, Taken
 from ipchain.governance.electorate import Electorate, Rule
@@ -25,21 +38,8 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Height, OfficeId
 from ipchain.office.state import KeyChangeApplied, try_decode_content
 from ipchain.rights.receipt import Receipt
-from ipchain.trace import (
-    BallotTaken,
-    ConstitutionChanged,
-    DecisionEnacted,
-    DecisionScheduled,
-    EntryExecuted,
-    Event,
-    KeyChanged,
-    MotionDecided,
-    MotionOpened,
-    MotionRecounted,
-)
 
 
 def build_entry_event(

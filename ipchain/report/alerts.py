@@ -6,7 +6,7 @@ A register may fail while the verdict is HOLDS, and a run may exit non-zero whil
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
-from ipchain.answers.model import RegisterState
+from ipchain.report.answers.model import RegisterState
 from ipchain.report.markdown import EARLY_END_MESSAGES
 from ipchain.report.summary import CheckVerdictName, RunVerdictName, Summary, shows_violation
 from ipchain.scenario.sections.expectations import decides_verdict

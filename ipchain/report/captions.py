@@ -5,10 +5,9 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from ipchain.answers.ballots import BallotOutcomes, find_ballot_outcomes, keep_counted_ballots
-from ipchain.answers.holder_names import name_renamed_parties
-from ipchain.answers.recordal_requests import is_unsent
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.ballots import BallotOutcomes, find_ballot_outcomes, keep_counted_ballots
+from ipchain.report.answers.holder_names import name_renamed_parties
+from ipchain.report.answers.recordal_requests import is_unsent
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.scenario.completing.captions import (
     format_added_steps_caption,
@@ -22,6 +21,7 @@ from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 def caption_step(

@@ -6,14 +6,13 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.assumed import find_unmarked_clause
-from ipchain.answers.model import Tone
-from ipchain.answers.recordal_requests import find_earlier_request_day
-from ipchain.answers.short_grounds import case_clause
-from ipchain.answers.statements import list_joined_clauses
-from ipchain.answers.suspects import find_related_steps
-from ipchain.answers.table_rows import format_short_date
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.assumed import find_unmarked_clause
+from ipchain.report.answers.model import Tone
+from ipchain.report.answers.recordal_requests import find_earlier_request_day
+from ipchain.report.answers.short_grounds import case_clause
+from ipchain.report.answers.statements import list_joined_clauses
+from ipchain.report.answers.suspects import find_related_steps
+from ipchain.report.answers.table_rows import format_short_date
 from ipchain.report.captions import caption_finished_step
 from ipchain.report.timeline.outcomes import describe_outcome
 from ipchain.scenario.completing.questions import has_written_question, list_questions
@@ -21,6 +20,7 @@ from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
 from ipchain.sentences.clauses import join_with_and
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
 
 _EXPECTED_OUTCOMES: Final = frozenset({"line-entered", "line-accepted-by", "line-accepted-by-all"})
 

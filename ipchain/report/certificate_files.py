@@ -14,8 +14,8 @@ from typing import Final
 from msgspec import DecodeError, Struct, structs
 
 from ipchain.errors import ComputerError, UsageError, require_posix
-from ipchain.experiment.certificates import export_certificates
-from ipchain.folder_search import list_files
+from ipchain.foundation.folder_search import list_files
+from ipchain.foundation.user_files import Output, write_files
 from ipchain.interop import certificate_file, consortium_keys
 from ipchain.interop.certificate_file import (
     CertificateFile,
@@ -30,7 +30,7 @@ from ipchain.report.run_folder import read_scenario, read_summary
 from ipchain.report.verification import ASSUMED_LAW_WARNING, Verification, read_limited_bytes, verify_certificate
 from ipchain.scenario.loader import AdviceHandler, load
 from ipchain.scenario.model import Scenario
-from ipchain.user_files import Output, write_files
+from ipchain.simulator.certificates import export_certificates
 
 _MAX_NAME_BYTES: Final = 100
 

@@ -2,15 +2,15 @@
 
 from typing import Final, NamedTuple
 
-from ipchain.checkers.guarantees import build_window
-from ipchain.checkers.values import build_check_values
-from ipchain.checkers.verdict import CheckValues, Finding, Verdict
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import Sample
-from ipchain.metrics.requests import collect_waits, find_commit_time
+from ipchain.analysis.checkers.guarantees import build_window
+from ipchain.analysis.checkers.values import build_check_values
+from ipchain.analysis.checkers.verdict import CheckValues, Finding, Verdict
+from ipchain.analysis.metrics.metric import Sample
+from ipchain.analysis.metrics.requests import collect_waits, find_commit_time
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
+from ipchain.simulator.facts.run_facts import RunFacts
 
 LABELS: Final = Section("check-labels")
 

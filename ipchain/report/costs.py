@@ -4,11 +4,11 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Final
 
-from ipchain.experiment.runner import Result
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.sentences.sentence import Section, Sentence
+from ipchain.simulator.runner import Result
 
 say: Final = Section("terminal")
 

@@ -5,12 +5,12 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.figures import get_outcomes
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.outcome_metrics import list_target_offices, measure_outcome
-from ipchain.metrics.outcomes import Transaction
+from ipchain.analysis.metrics.outcome_metrics import list_target_offices, measure_outcome
+from ipchain.analysis.metrics.outcomes import Transaction
+from ipchain.report.answers.figures import get_outcomes
 from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
 from ipchain.sentences.localized import LocalizedText
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class TransactionEffects(Struct, frozen=True, kw_only=True):

@@ -17,7 +17,7 @@ from pathlib import Path, PurePath
 from typing import Final, Literal, NamedTuple
 
 from ipchain.errors import UsageError
-from ipchain.user_files import (
+from ipchain.foundation.user_files import (
     PROVENANCE,
     Output,
     Permissions,

@@ -19,10 +19,10 @@ from typing import Final, Literal
 import msgspec
 from msgspec import Struct
 
+from ipchain.foundation.user_files import PROVENANCE
 from ipchain.report.folder import INPUTS, SUMMARY, FolderTarget
 from ipchain.report.result_folder import Checksums, read_unverified_json
 from ipchain.report.summary import Differs, MadeFrom
-from ipchain.user_files import PROVENANCE
 
 MAX_NAME_LENGTH: Final = 64
 

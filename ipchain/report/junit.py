@@ -20,8 +20,8 @@ from xml.etree.ElementTree import Element, SubElement, fromstring, indent, tostr
 
 from msgspec import Struct
 
-from ipchain.answers.layout import lay_out_answer
 from ipchain.report.alerts import Alert, find_run_alerts
+from ipchain.report.answers.layout import lay_out_answer
 from ipchain.report.markdown import (
     describe_expectations,
     describe_unmet_check,

@@ -4,11 +4,11 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.metrics.packets import JOURNEY_STAGES, LinkDirection, list_directions
+from ipchain.analysis.metrics.request_counts import RequestCounts
 from ipchain.interop.layers import compute_interoperability_score
-from ipchain.metrics.packets import JOURNEY_STAGES, LinkDirection, list_directions
-from ipchain.metrics.request_counts import RequestCounts
 from ipchain.report.metric_summary import Measured
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class LedgerRun(Struct, frozen=True, kw_only=True):

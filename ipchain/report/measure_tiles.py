@@ -8,12 +8,11 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.figures import get_outcomes
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.outcome_metrics import break_down_outcome, list_target_offices, measure_outcome
-from ipchain.metrics.outcomes import Outcomes
-from ipchain.names import OfficeId
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.outcome_metrics import break_down_outcome, list_target_offices, measure_outcome
+from ipchain.analysis.metrics.outcomes import Outcomes
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.figures import get_outcomes
 from ipchain.report.measures import (
     Topic,
     find_consensus_measures,
@@ -26,6 +25,7 @@ from ipchain.scenario.sections.expectations import Limit
 from ipchain.sentences.clauses import round_duration
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
 
 _measures: Final = Section("measures")
 _values: Final = Section("tile-value")

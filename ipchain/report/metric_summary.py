@@ -4,7 +4,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.metrics.metric import has_too_few_samples
+from ipchain.analysis.metrics.metric import has_too_few_samples
 from ipchain.scenario.sections.metric_words import restore_metric_term
 from ipchain.sentences.moments import format_terminal_metric
 

@@ -6,15 +6,15 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import BlockCommitted, FaultBegan, KeyChanged, OfficeStarted, Sent, Trace
+from ipchain.foundation.trace.packed_messages import PackedMessages
 from ipchain.identity.keys import fingerprint
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.report.live.offices import LedgerStatus
 from ipchain.sentences.localized import LocalizedText
-from ipchain.trace import BlockCommitted, FaultBegan, KeyChanged, OfficeStarted, Sent, Trace
-from ipchain.trace.packed_messages import PackedMessages
+from ipchain.simulator.facts.run_facts import RunFacts
 
 _KEY_EVENTS: Final = (KeyChanged, FaultBegan, BlockCommitted, OfficeStarted)
 

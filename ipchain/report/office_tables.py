@@ -7,17 +7,17 @@ from bisect import bisect_left, insort
 from collections import Counter
 from collections.abc import Iterator
 
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.metrics.entries import FinalEntries
+from ipchain.analysis.metrics.leadership import Leadership
+from ipchain.foundation.names import SECOND, Micros, OfficeId
+from ipchain.foundation.trace import Contradicted, OfficeStopped, QuietSkipped, Requested, Sent
 from ipchain.governance.constitution import KINDS, Constitution, build_electorate
 from ipchain.governance.power import compute_mean_shapley_shubik, compute_power_over_turns
-from ipchain.metrics.entries import FinalEntries
-from ipchain.metrics.leadership import Leadership
-from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.report.costs import tabulate_office_payments
 from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.sections.metric_words import METRICS, OFFICE_COST_METRICS
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
-from ipchain.trace import Contradicted, OfficeStopped, QuietSkipped, Requested, Sent
+from ipchain.simulator.facts.run_facts import RunFacts
 
 _SERIES_COLUMNS = (
     Column("office", "text", "the office"),

@@ -2,8 +2,8 @@
 
 from typing import Final
 
-from ipchain.metrics.outcome_metrics import describe_effective_targets, measure_outcome
-from ipchain.metrics.outcomes import Outcomes
+from ipchain.analysis.metrics.outcome_metrics import describe_effective_targets, measure_outcome
+from ipchain.analysis.metrics.outcomes import Outcomes
 from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
 from ipchain.sentences.clauses import join_clauses
 from ipchain.sentences.sentence import Count, Section, Sentence

@@ -7,10 +7,10 @@ decide whether a run has repeated. Times, metrics and wording are not compared.
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from ipchain.answers.model import OutcomeDifference
-from ipchain.experiment.advice.advice import Advice
+from ipchain.report.answers.model import OutcomeDifference
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.summary import Summary
+from ipchain.tools.advice.advice import Advice
 
 _ABSENT: Final = "absent"
 

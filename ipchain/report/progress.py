@@ -10,8 +10,7 @@ from contextlib import AbstractContextManager, contextmanager
 from functools import partial
 from typing import Final, NamedTuple, TextIO, TypeVar
 
-from ipchain.experiment.runner import Progress, RunObserver
-from ipchain.names import MINUTE, SECOND, Micros
+from ipchain.foundation.names import MINUTE, SECOND, Micros
 from ipchain.report.document.blocks import HangingLine
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
 from ipchain.scenario.checking.estimate import format_rough_time
@@ -19,6 +18,7 @@ from ipchain.sentences.amounts import translate_units
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.moments import format_run_time, format_wall_time
 from ipchain.sentences.sentence import Count, Section
+from ipchain.simulator.runner import Progress, RunObserver
 
 say: Final = Section("progress")
 

@@ -17,7 +17,8 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.folder_search import is_archive, is_stored_run
+from ipchain.foundation.folder_search import is_archive, is_stored_run
+from ipchain.foundation.user_files import PROVENANCE
 from ipchain.report.build import describe_python, find_commit, find_dependency_versions
 from ipchain.report.folder import FolderContents
 from ipchain.report.summary import Summary
@@ -27,7 +28,6 @@ from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.user_files import PROVENANCE
 from ipchain.version import VERSION, code_sha256
 
 FORMAT: Final = "ipchain.provenance/1"

@@ -11,12 +11,12 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.runner import Result
+from ipchain.analysis.metrics.following import build_fit_matrix
+from ipchain.analysis.metrics.identities import IdentityMetrics, RevocationProgress
 from ipchain.governance.fit import ConstitutionFit
-from ipchain.metrics.following import build_fit_matrix
-from ipchain.metrics.identities import IdentityMetrics, RevocationProgress
 from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.scenario.sections.identities import Enrol
+from ipchain.simulator.runner import Result
 
 
 class FitCounted(Struct, frozen=True, kw_only=True):

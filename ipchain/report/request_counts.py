@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from ipchain.metrics.request_counts import RequestCounts
+from ipchain.analysis.metrics.request_counts import RequestCounts
 from ipchain.report.tables import Column
 from ipchain.sentences.sentence import Count, Section, Sentence
 

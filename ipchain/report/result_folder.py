@@ -13,11 +13,11 @@ import msgspec
 from msgspec import Struct
 
 from ipchain.errors import UsageError
-from ipchain.folder_search import find_files
+from ipchain.foundation.folder_search import find_files
+from ipchain.foundation.user_files import PROVENANCE
 from ipchain.report.folder import INPUTS, PARSED_REGISTERS, SUMMARY
 from ipchain.scenario.data.parsed_registers import decode_registers
 from ipchain.scenario.files import names_a_folder
-from ipchain.user_files import PROVENANCE
 
 Decoded = TypeVar("Decoded")
 

@@ -8,8 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.advice.advice import Advice
-from ipchain.report.advice.sheet import ADVICE_JSON, render_advice_page
+from ipchain.foundation.user_files import Output, write_files
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.comparison.page import render_comparison_page
@@ -23,7 +22,8 @@ from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import Reader
 from ipchain.report.result_folder import ResultFolder, is_comparison
 from ipchain.sentences.catalogue import Language
-from ipchain.user_files import Output, write_files
+from ipchain.tools.advice.advice import Advice
+from ipchain.tools.advice.report.sheet import ADVICE_JSON, render_advice_page
 from ipchain.version import code_sha256
 
 _PageData = ComparisonPageData | ledgers.LedgersData | RunData

@@ -12,18 +12,15 @@ from typing import Any, Final
 
 from msgspec import Struct, json
 
-from ipchain.answers.causes import Causes, find_all_causes
-from ipchain.diagram.model import Diagram
-from ipchain.encoding import encode
+from ipchain.analysis.diagram.model import Diagram
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.consensus_violations import list_consensus_violations
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import Result
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.plugins.mistakes import make_nondeterminism_error
+from ipchain.foundation.plugins.plugin import register_plugins
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
-from ipchain.plugins.mistakes import make_nondeterminism_error
-from ipchain.plugins.plugin import register_plugins
+from ipchain.report.answers.causes import Causes, find_all_causes
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE, RunData, collect_run_data
 from ipchain.report.folder import (
@@ -44,11 +41,14 @@ from ipchain.report.provenance import Invocation, append_provenance
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary, collect_run_inputs, summarise
 from ipchain.scenario.data.parsed_registers import ParsedRegister, encode_registers
 from ipchain.scenario.describing.writer import dump_resolved_yaml, list_files_to_store, select_source_to_store
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.loader import load_all_cells
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.simulator.consensus_violations import list_consensus_violations
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import Result
 from ipchain.version import code_sha256
 
 FORMAT: Final = "ipchain.ledger/1"
@@ -198,7 +198,7 @@ def _try_render_pages(
 def _draw_violation(result: Result) -> Diagram | None:
     if not list_consensus_violations(result):
         return None
-    from ipchain.experiment.explanation import explain_violation  # noqa: PLC0415 - most runs have no violation
+    from ipchain.simulator.explanation import explain_violation  # noqa: PLC0415 - most runs have no violation
 
     return explain_violation(result)
 

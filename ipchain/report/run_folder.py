@@ -13,13 +13,17 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import Event
+from ipchain.foundation.trace.copies import restore_entries
+from ipchain.foundation.trace.events import KINDS
 from ipchain.problems import ScenarioError
 from ipchain.report.folder import INPUTS, SUMMARY
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.summary import Summary
 from ipchain.scenario.byzantine_leaders import with_struck_leaders
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.files import NO_CODE, ScenarioText
 from ipchain.scenario.loader import load_as_recorded, load_cell, load_text, to_scenario_text
 from ipchain.scenario.model import Scenario
@@ -29,10 +33,6 @@ from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import MapNode, Node
 from ipchain.scenario.yaml.writing import format_inline_yaml
-from ipchain.scenario_driver.random_faults import expand_random_faults
-from ipchain.trace import Event
-from ipchain.trace.copies import restore_entries
-from ipchain.trace.events import KINDS
 from ipchain.version import code_sha256
 
 EVENTS: Final = "data/events.jsonl"

@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.errors import UsageError
-from ipchain.folder_search import is_stored_run
+from ipchain.foundation.folder_search import is_stored_run
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.report.folder import resolve_latest
 from ipchain.scenario.files import find_scenario
-from ipchain.suggestions import format_short_list
 
 DEFAULT_RUNS: Final = Path("runs")
 

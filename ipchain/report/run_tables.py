@@ -9,9 +9,8 @@ from typing import Final
 
 import msgspec
 
-from ipchain.experiment.facts.records import Ballot, FaultSpan, Motion
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import Requested
 from ipchain.report.data.stored import restore_facts
 from ipchain.report.figure_columns import move_new_metrics_last, sort_metric_columns
 from ipchain.report.office_tables import build_offices_table, build_series_table
@@ -22,7 +21,8 @@ from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
 from ipchain.report.tables import Column, Table, Value, mark_assumed_law, merge_ledger_tables
 from ipchain.rights.receipt import name_outcome
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
-from ipchain.trace import Requested
+from ipchain.simulator.facts.records import Ballot, FaultSpan, Motion
+from ipchain.simulator.facts.run_facts import RunFacts
 
 _VOTE_COLUMNS = (
     Column("proposal", "text", "the motion: the id of the step that proposed it"),

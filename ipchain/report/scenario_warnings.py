@@ -8,7 +8,6 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.transports import PROCESS_TRANSPORTS, Transport
 from ipchain.problems import OVERRIDE_SOURCE, Position, Problem, Source
 from ipchain.report.document.blocks import Block, BulletList, Heading
 from ipchain.scenario.checking.single_seed import drop_single_seed_warning
@@ -20,6 +19,7 @@ from ipchain.scenario.modes.live import find_live_warnings
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.translation import load_translations
+from ipchain.simulator.transports import PROCESS_TRANSPORTS, Transport
 
 
 class ScenarioWarning(Struct, frozen=True, kw_only=True):

@@ -4,9 +4,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.expected import list_expectation_remarks
-from ipchain.answers.faults import describe_missed_faults
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.expected import list_expectation_remarks
+from ipchain.report.answers.faults import describe_missed_faults
 from ipchain.report.costs import describe_costs
 from ipchain.report.timeline.wording import get_protocol_name
 from ipchain.rights.legal_profile import RegisterMode
@@ -15,6 +14,7 @@ from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.localized import LocalizedText
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class LedgerSetup(Struct, frozen=True, kw_only=True):

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.report.outcomes import compare_outcomes
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_summary
@@ -14,7 +15,6 @@ from ipchain.scenario.yaml.tree import MapNode
 from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section
-from ipchain.vocabulary import to_name
 
 _RESOLVED_SCENARIO: Final = "scenario.resolved.yaml"
 _say: Final = Section("summaries")

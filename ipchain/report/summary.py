@@ -13,23 +13,21 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta, Struct
 
-from ipchain.answers.causes import Causes
-from ipchain.answers.compose import build_answer, build_draft
-from ipchain.answers.model import Answer
-from ipchain.answers.recordal_requests import is_unsent
-from ipchain.checkers.consensus.lost_votes import LostVote, describe_lost_votes
-from ipchain.checkers.dated_findings import add_dates
-from ipchain.checkers.ledger.true_dates import describe_skipped_time
-from ipchain.checkers.verdict import CheckValues, Finding, Verdict
+from ipchain.analysis.checkers.consensus.lost_votes import LostVote, describe_lost_votes
+from ipchain.analysis.checkers.dated_findings import add_dates
+from ipchain.analysis.checkers.ledger.true_dates import describe_skipped_time
+from ipchain.analysis.checkers.verdict import CheckValues, Finding, Verdict
+from ipchain.analysis.metrics.metric import Measurement
+from ipchain.analysis.metrics.request_counts import RequestCounts
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.facts.bottlenecks import Bottleneck, list_bottlenecks
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import Result
-from ipchain.experiment.transports import LiveRun, Transport
-from ipchain.metrics.metric import Measurement
-from ipchain.metrics.request_counts import RequestCounts
-from ipchain.names import Micros
-from ipchain.plugins.plugin import Plugin
+from ipchain.foundation.names import Micros
+from ipchain.foundation.plugins.plugin import Plugin
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
+from ipchain.foundation.trace import QuietSkipped
+from ipchain.report.answers.causes import Causes
+from ipchain.report.answers.compose import build_answer, build_draft
+from ipchain.report.answers.model import Answer
+from ipchain.report.answers.recordal_requests import is_unsent
 from ipchain.report.captions import caption_finished_step
 from ipchain.report.case_facts import CaseFacts, gather_case_facts
 from ipchain.report.check_values import collect_check_values, join_values
@@ -46,13 +44,13 @@ from ipchain.report.setup_summary import RunSetup, summarise_setup
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.timeline.model import Timeline
 from ipchain.report.vote_summary import LedgerVotes, summarise_votes
-from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.completing.expected_values import name_limited_metric
 from ipchain.scenario.completing.guarantees import (
     are_links_within_fault_bound,
     is_within_fault_bound,
 )
 from ipchain.scenario.describing.writer import select_source_to_store
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import (
     describe_tolerance_by_ledger,
@@ -67,12 +65,14 @@ from ipchain.scenario.sections.metric_words import find_metric_term
 from ipchain.scenario.sections.steps import Step
 from ipchain.scenario.sections.steps.ids import find_generated_number
 from ipchain.scenario.terms import find_check_term, restore_check_term
-from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND, NO_BYZANTINE_OFFICE, describe_model_caution
 from ipchain.sentences.sentence import Section, translate
-from ipchain.trace import QuietSkipped
+from ipchain.simulator.facts.bottlenecks import Bottleneck, list_bottlenecks
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import Result
+from ipchain.simulator.transports import LiveRun, Transport
 from ipchain.version import VERSION
 
 FORMAT: Final = "ipchain.summary/1"

@@ -17,8 +17,10 @@ import msgspec
 from msgspec import Struct, structs
 
 from ipchain.consensus.catalogue import MODELS, certified_by
-from ipchain.encoding import encode
 from ipchain.errors import UsageError
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.text_files import decode_text
 from ipchain.interop import certificate_file
 from ipchain.interop.certificate import NOT_PROVEN
 from ipchain.interop.certificate_file import (
@@ -41,18 +43,16 @@ from ipchain.interop.consortium_keys import (
     parse_keys_file,
 )
 from ipchain.interop.extract_check import decode_right_action, find_act_about_right
-from ipchain.names import OfficeId
 from ipchain.node.keys.cards import fingerprint
 from ipchain.node.keys.consortium import parse_consortium
 from ipchain.problems import ScenarioError, truncate
 from ipchain.rights.actions import Assign
 from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX
-from ipchain.scenario_driver.known_keys import export_initial_keys
+from ipchain.scenario.driver.known_keys import export_initial_keys
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import format_date
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.text_files import decode_text
 
 Verdict = Literal["genuine", "demonstration", "not-proven", "not-genuine", "unreadable"]
 """`demonstration` means that all signatures are valid, but under the keys of a simulation, which anybody can use."""

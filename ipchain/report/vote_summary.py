@@ -6,10 +6,10 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.vote_model import VoteCount
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.vote_model import VoteCount
 from ipchain.report.data.governance import NoticeData, gather_governance
 from ipchain.sentences.localized import LocalizedText
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class ProposedMotion(Struct, frozen=True, kw_only=True):

@@ -10,7 +10,7 @@ from typing import Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.duties import CURRENCY, DutySchedule, find_next_instalment
 from ipchain.rights.family import RightLookup
 from ipchain.rights.items import RENEWAL_FEE, Duty, Royalty

@@ -15,9 +15,9 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import DAY, Micros
+from ipchain.foundation.names import DAY, Micros
+from ipchain.foundation.run_clock import MAX_SCENARIO_TIME_US, UNIX_EPOCH
 from ipchain.rights.legal_profile import Term
-from ipchain.run_clock import MAX_SCENARIO_TIME_US, UNIX_EPOCH
 
 LAST_DAY: Final = date.max
 """The calendar's end, where terms that are too long stop."""

@@ -10,7 +10,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.names import Digest, OfficeId
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, HandOver
 from ipchain.rights.parts import RegisterPart

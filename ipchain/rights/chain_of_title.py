@@ -12,7 +12,7 @@ from fractions import Fraction
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import PartyId
+from ipchain.foundation.names import PartyId
 from ipchain.rights.deal_history import Deal, Shares, build_shares
 from ipchain.rights.dealing_law import MissingFacts, find_effect_rule, merge_missing_facts
 from ipchain.rights.legal_effect import NO_LIMIT, LegalEffect, cite_rule, limit_effect

@@ -12,7 +12,7 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, Assign, EndLicence, Extend, License, Record
 from ipchain.rights.calendar import day_before

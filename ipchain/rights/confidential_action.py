@@ -8,11 +8,11 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.confidential import DepositFingerprint, SealedContents
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import OfficeId
 
 
 class ConfidentialAction(Struct, frozen=True, array_like=True, tag=82):

@@ -7,7 +7,7 @@ consent to an assignment (`interests`). Each office's law still decides whether 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from ipchain.names import PartyId
+from ipchain.foundation.names import PartyId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, License, Pledge
 from ipchain.rights.dealing_law import Rule, find_rule

@@ -10,8 +10,8 @@ from datetime import date
 
 from msgspec import Struct
 
-from ipchain.encoding import digest_of
-from ipchain.names import Digest, OfficeId, PartyId, RightId
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, OfficeId, PartyId, RightId
 from ipchain.rights.actions import NO_IDENTITY, Action, Assign, Discharge, EndLicence, License, Pay, Pledge, Record
 from ipchain.rights.contract_terms import ContractAct, Recordal, digest_terms
 from ipchain.rights.divisions import find_division, get_grantor

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from ipchain.names import Digest, OfficeId
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.rights.actions import Assign, License, Pledge, Record
 from ipchain.rights.reasons import ALREADY_RECORDED
 from ipchain.rights.recorded_act import RecordedAct

@@ -9,9 +9,9 @@ from math import gcd
 
 from msgspec import Struct
 
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.identity.confidential import TermLength
-from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import VERB_OF, Assign, License, Pay, Pledge
 
 ContractAct = Assign | License | Pledge | Pay

@@ -11,7 +11,7 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from ipchain.names import Digest, OfficeId
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.rights.actions import NO_IDENTITY, Action, Assign, Correct, Extend, License, Pay, Pledge, Record
 from ipchain.rights.contract_matching import (
     ContractRequest,

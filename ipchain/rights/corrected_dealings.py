@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import Digest, OfficeId, PartyId, RightId
+from ipchain.foundation.names import Digest, OfficeId, PartyId, RightId
 from ipchain.rights.actions import Assign, Correct, License, Pledge, Record
 from ipchain.rights.deal_history import Shares, build_shares
 from ipchain.rights.recorded_act import RecordedAct

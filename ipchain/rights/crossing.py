@@ -16,7 +16,8 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import Digest, OfficeId, PartyId, RightId
+from ipchain.foundation.names import Digest, OfficeId, PartyId, RightId
+from ipchain.foundation.structs import Renamed, StructAcceptsReleasedKeywords
 from ipchain.rights import clauses
 from ipchain.rights.actions import License
 from ipchain.rights.calendar import is_ordinal
@@ -30,7 +31,6 @@ from ipchain.rights.parts import open_part
 from ipchain.rights.right import CrossLedgerState, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.title import ShareToken, Title, build_sole_title
-from ipchain.structs import Renamed, StructAcceptsReleasedKeywords
 
 Cargo = Literal["extension", "licence", "title"]
 

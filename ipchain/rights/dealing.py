@@ -15,7 +15,7 @@ from operator import attrgetter
 
 from msgspec.structs import replace
 
-from ipchain.names import PartyId, RightId
+from ipchain.foundation.names import PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, EndLicence, License
 from ipchain.rights.calendar import add_term, is_term

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Final
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.rights import actions
 from ipchain.rights.actions import Action
 from ipchain.rights.family import RightLookup, find_encumbered_classes, has_designations_kept_by, is_at, walk_family

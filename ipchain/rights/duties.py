@@ -18,7 +18,7 @@ from typing import Any, Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.calendar import LAST_DAY, add_term, combine_terms, day_after, day_before, end_of_month
 from ipchain.rights.grounds import Grounds

@@ -12,7 +12,7 @@ from collections.abc import Callable, Container, Iterator
 from datetime import date
 from unicodedata import normalize
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.right import Right
 

@@ -1,7 +1,7 @@
 """Builds the trace event for a legal effect. The offices' reports, the answers and the metrics share it."""
 
+from ipchain.foundation.trace import EffectShown
 from ipchain.rights.recorded_dealings import EffectView
-from ipchain.trace import EffectShown
 
 
 def build_effect_event(dealing: EffectView) -> EffectShown:

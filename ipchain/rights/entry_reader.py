@@ -5,12 +5,12 @@ from datetime import date
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import decode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import decode
+from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.identity.confidential import DepositFingerprint
 from ipchain.ledger.interned import interned
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import (
     CONTRACT_VERBS,

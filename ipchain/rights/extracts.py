@@ -10,7 +10,8 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
+from ipchain.foundation.structs import Renamed, StructAcceptsReleasedKeywords
 from ipchain.rights import clauses
 from ipchain.rights.accounts import DutyAccount, list_accounts
 from ipchain.rights.calendar import day_after
@@ -24,7 +25,6 @@ from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.status import find_status
 from ipchain.rights.view import Owners
-from ipchain.structs import Renamed, StructAcceptsReleasedKeywords
 
 UNKNOWN_OFFICE: Final = "XX"
 """The WIPO ST.3 code for an unknown office."""

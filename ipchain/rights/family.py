@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterator
 from datetime import date
 from itertools import count
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.right import Right
 

@@ -7,8 +7,8 @@ same way.
 
 from msgspec.structs import replace
 
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.ledger.interned import interned
-from ipchain.names import OfficeId, RightId
 from ipchain.rights import clauses, priority, routes
 from ipchain.rights.actions import Answer, Extend, Register
 from ipchain.rights.duties import start_tracking_duty

@@ -8,7 +8,7 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.calendar import day_after
 from ipchain.rights.lifecycle import PHASE, Phase, State

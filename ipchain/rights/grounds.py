@@ -8,7 +8,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights.clauses import Clause
 from ipchain.rights.legal_profile import Confidence, Fact, Kind
 

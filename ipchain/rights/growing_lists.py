@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from msgspec import Raw
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 
 LONG: Final = 16
 """From this length on, MessagePack writes the length of an array in two or four bytes."""

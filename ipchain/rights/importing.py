@@ -18,7 +18,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.rights.actions import HeldLicence, Holding, Import, Particulars
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.items import Interest

@@ -13,7 +13,7 @@ from datetime import date
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId
+from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, Discharge, Insolvency, License, Pledge, Seize, Surrender
 from ipchain.rights.barred_dealings import is_barred_pledge

@@ -11,8 +11,8 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
+from ipchain.foundation.names import Digest, OfficeId, PartyId, RightId
 from ipchain.identity.confidential import TermLength
-from ipchain.names import Digest, OfficeId, PartyId, RightId
 
 CHALLENGE_GROUNDS: Final = ("opposition", "non-use", "invalidity", "title")
 """The grounds on which a right can be challenged."""

@@ -9,7 +9,7 @@ from typing import Protocol, TypeVar
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.licences import Licence, renumber_licences
 from ipchain.rights.right import InternationalRegistration, Right

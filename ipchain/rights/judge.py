@@ -4,8 +4,8 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.foundation.names import RightId
 from ipchain.identity.confidential import DepositFingerprint
-from ipchain.names import RightId
 from ipchain.rights import clauses, divisions, maintenance
 from ipchain.rights.act_kind import ActKind
 from ipchain.rights.actions import (

@@ -6,7 +6,7 @@ whole territory on the record: its ends are computed on reading, and a restorati
 
 from datetime import date
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import License
 from ipchain.rights.right import Right

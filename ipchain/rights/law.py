@@ -13,7 +13,8 @@ from typing import Any, Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights import clauses
 from ipchain.rights.calendar import ClosingDays, add_term, compute_last_day, day_after, day_before, end_of_month
 from ipchain.rights.design import DESIGN
@@ -46,7 +47,6 @@ from ipchain.rights.patent import PATENT
 from ipchain.rights.trademark import TRADE_MARK_CYCLES
 from ipchain.rights.unknown_law import build_unknown_law_cycle
 from ipchain.rights.unregistered import UNREGISTERED_CYCLES
-from ipchain.structs import replaceable
 
 LIFE_CYCLE_TABLES: Final[Mapping[Kind, Mapping[OppositionMode, LifeCycle]]] = MappingProxyType(
     {

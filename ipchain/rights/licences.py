@@ -15,9 +15,9 @@ from types import MappingProxyType
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import Digest, OfficeId, PartyId
+from ipchain.foundation.names import Digest, OfficeId, PartyId
+from ipchain.foundation.structs import Renamed, StructAcceptsReleasedKeywords
 from ipchain.rights.calendar import ends_by, spans_overlap, to_last_day
-from ipchain.structs import Renamed, StructAcceptsReleasedKeywords
 
 NO_ENTRY = Digest(b"")
 """The `entry` of a licence that is not on a ledger."""

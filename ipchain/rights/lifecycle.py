@@ -19,7 +19,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.errors import invariant
-from ipchain.structs import replaceable
+from ipchain.foundation.structs import replaceable
 
 
 class State(Enum):

@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId
+from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Record
 from ipchain.rights.grounds import Grounds

@@ -13,7 +13,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId
+from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.rights.actions import Assign, License, Pledge
 from ipchain.rights.deal_history import Deal, split_history
 from ipchain.rights.legal_profile import LegalProfile

@@ -7,7 +7,7 @@ licences and pledges count as contested.
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
-from ipchain.names import Digest, PartyId, RightId
+from ipchain.foundation.names import Digest, PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Assign
 from ipchain.rights.deal_history import Deal, build_shares, split_history

@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.actions import Action, Assign, Challenge, Discharge, EndLicence, Extend, License, Pledge
 from ipchain.rights.contract_matching import find_concerned_right
 from ipchain.rights.divisions import ACTS_ON_NAMED_RIGHT, find_division

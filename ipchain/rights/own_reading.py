@@ -19,7 +19,7 @@ from datetime import date
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import Digest, RightId
+from ipchain.foundation.names import Digest, RightId
 from ipchain.rights.actions import OWNER_FIELD, Answer, Assign, Challenge, Correct, Extend, License, Pledge
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.deal_history import build_shares

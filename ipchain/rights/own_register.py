@@ -20,8 +20,8 @@ from typing import Any, Final, cast
 
 from msgspec.structs import replace
 
+from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.identity.confidential import DepositFingerprint
-from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import (
     OWNER_FIELD,
     Action,

@@ -10,7 +10,7 @@ from typing import Protocol
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.family import has_designations_kept_by
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, RecordalRoute, choose_decisive_flaw
 from ipchain.rights.legal_profile import LegalProfile

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from ipchain.names import PartyId, RightId
+from ipchain.foundation.names import PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, Correct
 from ipchain.rights.corrected_dealings import Acquisition, RecordedChain, build_chains, list_title_claimants

@@ -16,9 +16,9 @@ from typing import Any, Final, cast, get_type_hints, overload
 from msgspec import Struct, defstruct, msgpack, structs
 from msgspec.structs import astuple
 
-from ipchain.encoding import decode, encode, trim_empty_fields
 from ipchain.errors import EncodingError, InvariantViolation
-from ipchain.names import Digest, OfficeId, RightId
+from ipchain.foundation.encoding import decode, encode, trim_empty_fields
+from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import (
     LATER_ACTION_FIELDS,
     Answer,

@@ -12,7 +12,7 @@ from fractions import Fraction
 
 from msgspec.structs import replace
 
-from ipchain.names import RightId
+from ipchain.foundation.names import RightId
 from ipchain.rights import clauses, periods
 from ipchain.rights.actions import Assign, Register
 from ipchain.rights.deal_history import build_shares

@@ -13,9 +13,9 @@ from typing import Any, Final, get_args, get_type_hints
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import decode, encode, trim_empty_fields
 from ipchain.errors import EncodingError
-from ipchain.names import Digest, OfficeId, RightId
+from ipchain.foundation.encoding import decode, encode, trim_empty_fields
+from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import Answer, Assign, Challenge, Correct, Extend, License, Pledge, Record
 from ipchain.rights.calendar import is_term
 from ipchain.rights.contract_terms import Recordal

@@ -11,7 +11,7 @@ from datetime import date
 from fractions import Fraction
 from typing import Final
 
-from ipchain.names import Digest, PartyId
+from ipchain.foundation.names import Digest, PartyId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Assign
 from ipchain.rights.corrected_dealings import list_title_claimants

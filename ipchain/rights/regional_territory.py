@@ -9,7 +9,7 @@ regional part. In the regional office's own register it means both.
 
 from collections.abc import Collection
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import License
 from ipchain.rights.items import MissingFact

@@ -12,7 +12,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights import clauses, crossing, filing, routes
 from ipchain.rights.actions import Answer, Extend, License
 from ipchain.rights.crossing import Cargo, Dossier, LicenceTerms

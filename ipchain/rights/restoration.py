@@ -12,7 +12,7 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from ipchain.names import PartyId
+from ipchain.foundation.names import PartyId
 from ipchain.rights import clauses, periods
 from ipchain.rights.calendar import LAST_DAY, day_before
 from ipchain.rights.duties import CURRENCY, DutySchedule, find_next_instalment, find_tracked_duty

@@ -13,8 +13,8 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 from msgspec.structs import astuple, replace
 
-from ipchain.encoding import encode
-from ipchain.names import Digest, OfficeId, PartyId, RightId
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Digest, OfficeId, PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.contract_terms import Recordal

@@ -20,7 +20,7 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.rights import clauses, periods, priority
 from ipchain.rights.actions import Extend, Homes, Register
 from ipchain.rights.calendar import LAST_DAY, add_term, day_after, day_before, find_last_day

@@ -17,7 +17,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import Digest, OfficeId
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import RoyaltyTerms
 from ipchain.rights.calendar import LAST_DAY, add_term, combine_terms, is_term

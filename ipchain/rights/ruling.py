@@ -6,7 +6,7 @@ from typing import Literal, Protocol
 
 from msgspec import Struct
 
-from ipchain.names import Digest, OfficeId, PartyId, RightId
+from ipchain.foundation.names import Digest, OfficeId, PartyId, RightId
 from ipchain.rights.actions import NO_IDENTITY, Action, ContractIdentity
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import Deposited

@@ -10,12 +10,12 @@ from datetime import date
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights.calendar import find_last_day
 from ipchain.rights.legal_profile import Confidence, Kind, OppositionMode
 from ipchain.rights.lifecycle import OPPOSED_STATES, PHASE, Phase, State
 from ipchain.rights.parts import RegisterPart
-from ipchain.structs import replaceable
 
 _CHALLENGED = frozenset({State.CHALLENGED, State.POST_GRANT_CHALLENGE})
 

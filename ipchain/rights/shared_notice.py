@@ -9,7 +9,7 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from ipchain.names import Digest
+from ipchain.foundation.names import Digest
 from ipchain.rights.legal_effect import COUNTS_AS_NOTICE
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.recorded_act import RecordedAct

@@ -19,8 +19,8 @@ from typing import Any, Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import encode
-from ipchain.names import Digest, OfficeId, RightId
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.rights.crossing import flatten_title, get_cross_ledger_state, parse_title
 from ipchain.rights.items import Deposited, RightItems
 from ipchain.rights.licences import (

@@ -8,7 +8,7 @@ such an entry in its register (`own_register`).
 
 from datetime import date
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, Assign, License
 from ipchain.rights.legal_effect import COUNTS_AS_RECORDAL, IB_LICENCE_EFFECT, INTERNATIONAL_BUREAU

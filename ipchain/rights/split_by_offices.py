@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.lifecycle import State

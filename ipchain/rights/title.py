@@ -12,8 +12,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import invariant
+from ipchain.foundation.names import PartyId
 from ipchain.ledger.interned import interned
-from ipchain.names import PartyId
 
 FULL_SHARE = Fraction(1)
 

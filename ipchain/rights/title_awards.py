@@ -9,7 +9,7 @@ Not here: what follows for later deals (`deal_history`), and for earlier ones (`
 
 from collections.abc import Sequence
 
-from ipchain.names import Digest, OfficeId, PartyId
+from ipchain.foundation.names import Digest, OfficeId, PartyId
 from ipchain.rights.actions import Challenge, Extend, Record
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.recorded_act import RecordedAct

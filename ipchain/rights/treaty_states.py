@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 
 EPO: Final = OfficeId("EP")
 

@@ -14,7 +14,7 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.design import DESIGN
 from ipchain.rights.legal_profile import (

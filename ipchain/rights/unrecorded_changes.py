@@ -10,7 +10,7 @@ from fractions import Fraction
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.rights.actions import Assign, Challenge, Correct, Extend, License
 from ipchain.rights.family import has_designations_kept_by
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU

@@ -10,7 +10,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.names import PartyId, RightId
+from ipchain.foundation.names import PartyId, RightId
 from ipchain.rights.actions import Assign, License
 from ipchain.rights.deal_history import Shares, build_shares
 from ipchain.rights.divisions import get_grantor

@@ -6,12 +6,12 @@ from typing import Literal
 
 from msgspec import Struct
 
-from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
+from ipchain.foundation.names import Digest, Height, OfficeId, PartyId, RightId
+from ipchain.foundation.structs import reads_old_pickles
 from ipchain.rights.dealing_law import MissingFacts
 from ipchain.rights.items import Challenge, Deposited, Interest, MissingFact, RecordedUse
 from ipchain.rights.legal_effect import CitedFact
 from ipchain.rights.legal_profile import Effect, Kind
-from ipchain.structs import reads_old_pickles
 
 TitlePlace = Literal["here", "moving", "elsewhere"]
 """Where the title to a right is: on this ledger, on its way from it, or on another."""

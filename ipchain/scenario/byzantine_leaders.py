@@ -4,12 +4,12 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from ipchain.consensus.hub.settings import HubSettings
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import Event, FaultBegan
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import NO_OFFICE, Byzantine, Fault
 from ipchain.scenario.sections.steps import Refound
 from ipchain.scenario.tolerance import ValidatorHistory
-from ipchain.trace import Event, FaultBegan
 
 
 def list_leader_faults(scenario: Scenario) -> list[Fault]:

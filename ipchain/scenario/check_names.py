@@ -1,8 +1,8 @@
 """Find the expectations that state an invariant. Their results have their own ids, not the invariant's."""
 
+from ipchain.foundation.vocabulary import to_id
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Always, Expectation
-from ipchain.vocabulary import to_id
 
 
 def find_invariant_expectations(scenario: Scenario, invariant: str) -> list[Expectation]:

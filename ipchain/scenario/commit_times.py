@@ -8,7 +8,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.office.commit_timing import CommitTiming
 from ipchain.scenario.message_delays import (
     compute_route_delays,

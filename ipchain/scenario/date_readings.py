@@ -13,7 +13,7 @@ from itertools import pairwise
 
 from msgspec import Struct, structs
 
-from ipchain.names import DAY, Micros
+from ipchain.foundation.names import DAY, Micros
 from ipchain.problems import Position, Problem
 from ipchain.rights.clauses import NAMED_CHANGES
 from ipchain.scenario.checking.step_dates import find_earliest_step_times

@@ -12,12 +12,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import product
 from typing import Final, NamedTuple
 
+from ipchain.foundation.names import Micros
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import KIND_OF, AmendRule, ChangeRules, ExpelOffice, SuspendOffice, Upgrade
 from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.settings import parse_settings_change
-from ipchain.names import Micros
 from ipchain.rights.clauses import NAMED_CHANGES
 from ipchain.rights.law import parse_law_version
 from ipchain.scenario.checking.step_dates import find_earliest_step_times

@@ -23,13 +23,13 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import ComputerError, UsageError
-from ipchain.folder_search import find_files, list_resources
+from ipchain.foundation.folder_search import find_files, list_resources
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.suggestions import find_nearest_word, format_short_list
+from ipchain.foundation.user_files import note_input
 from ipchain.problems import truncate
-from ipchain.register_files.records import MAX_REGISTER_BYTES, is_data_file, select_data_files
+from ipchain.rights.register_files.records import MAX_REGISTER_BYTES, is_data_file, select_data_files
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
-from ipchain.structs import replaceable
-from ipchain.suggestions import find_nearest_word, format_short_list
-from ipchain.user_files import note_input
 
 SUFFIX = ".ipchain.yaml"
 """The suffix of scenario files. The part before it is the scenario's name."""

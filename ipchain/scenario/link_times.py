@@ -8,7 +8,7 @@ Not here: the deadlines of hash locks (`deadlines`), and the windows (`windows`)
 
 from typing import Final, NamedTuple
 
-from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros
+from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND, Micros
 from ipchain.scenario.commit_times import estimate_commit_timing
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger

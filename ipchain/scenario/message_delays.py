@@ -14,7 +14,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.foundation.names import SECOND, Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.network import OfficePair, compute_delays
 

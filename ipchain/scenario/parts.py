@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from fractions import Fraction
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.law import build_office_laws, clear_kinds_of_courts, parse_law_version
 from ipchain.rights.legal_profile import LegalProfile

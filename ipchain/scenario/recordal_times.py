@@ -2,9 +2,9 @@
 
 from datetime import datetime, time
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.foundation.run_clock import MICROSECOND
 from ipchain.rights.calendar import add_term
-from ipchain.run_clock import MICROSECOND
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Step
 

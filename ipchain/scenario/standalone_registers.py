@@ -5,10 +5,10 @@ Each entry is a block of its own. Certificates are not issued, and deposited tex
 
 from collections.abc import Sequence
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Height, OfficeId
 from ipchain.identity.confidential import IdealCiphers
 from ipchain.ledger.transaction import SignedTransaction, Transaction
-from ipchain.names import Height, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, seal_confidential_request
 from ipchain.office.state import Request, encode_request
 from ipchain.rights.calendar import add_term

@@ -1,11 +1,11 @@
-"""Choose the name under which results print a check (`ipchain.vocabulary`).
+"""Choose the name under which results print a check (`ipchain.foundation.vocabulary`).
 
 What the author named is never translated. If the author has taken a name, the built-in is printed under its id, which
 is then also the only way to type it. The same holds for metrics (`sections.metric_words`).
 """
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.model import Scenario
-from ipchain.vocabulary import to_name
 
 
 def find_invariant_term(guarantee: str, scenario: Scenario) -> str:

@@ -7,7 +7,7 @@ from typing import Any
 from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.scenario.message_delays import compute_route_delays
 from ipchain.scenario.model import Scenario
 

@@ -8,8 +8,8 @@ The draws depend only on the scenario, so a metric can repeat them for the offic
 from fractions import Fraction
 from typing import NamedTuple
 
-from ipchain.names import OfficeId
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.scenario.sections.voters import RANDOM_VOTER_MODEL, Voting
 
 

@@ -11,9 +11,9 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, Micros
+from ipchain.foundation.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, Micros
+from ipchain.foundation.structs import replaceable
 from ipchain.sentences.catalogue import Language, load_section
-from ipchain.structs import replaceable
 
 Unit = Literal["time", "entries", "count", "share", "per second", "bytes", "kappa", "days"]
 

@@ -13,7 +13,7 @@ from importlib.resources.abc import Traversable
 from typing import Final
 
 from ipchain.errors import InvariantViolation, UsageError
-from ipchain.folder_search import list_resources
+from ipchain.foundation.folder_search import list_resources
 
 Language = str
 """The code of a language: the name of its folder, or of its file without `.toml`."""

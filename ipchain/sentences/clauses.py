@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from datetime import date, datetime
 from typing import Final
 
-from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros
-from ipchain.run_clock import RunClock
+from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND, Micros
+from ipchain.foundation.run_clock import RunClock
 from ipchain.sentences.catalogue import Language, get_template
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.reasons import REQUEST_REASONS, VOTE_REASONS, find_step_reason

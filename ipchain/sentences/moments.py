@@ -3,8 +3,8 @@
 from fractions import Fraction
 from typing import Final
 
-from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, Micros
-from ipchain.run_clock import CONTINUOUS, RunClock
+from ipchain.foundation.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, Micros
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
 from ipchain.sentences.amounts import SINGULAR_UNITS, format_metric_value, format_readable_time, translate_units
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import format_date, format_period, round_duration

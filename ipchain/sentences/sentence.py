@@ -17,10 +17,10 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final, Self
 
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.structs import Renamed
 from ipchain.sentences.amounts import Amount, format_readable_time, translate_units
 from ipchain.sentences.catalogue import ENGLISH, Language, find_template, get_template, load_section, translate_word
 from ipchain.sentences.localized import LocalizedText, in_every_language
-from ipchain.structs import Renamed
 
 if TYPE_CHECKING:
     from markupsafe import Markup

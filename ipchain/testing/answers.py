@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Final, Literal
 import pytest
 
 if TYPE_CHECKING:  # pytest loads this module at every start
-    from ipchain.answers.model import Answer
     from ipchain.problems import Problem
+    from ipchain.report.answers.model import Answer
 
 _COUNTED_AS: Final = {state: f"with a {state} register" for state in ("split", "broken", "stalled")}
 """pytest's last line has these counts beside its own: `181 passed, 60 with a split register`."""

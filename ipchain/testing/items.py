@@ -14,17 +14,10 @@ from typing import Any, Final
 
 import pytest
 
-from ipchain.answers.faults import describe_missed_faults
 from ipchain.api.failure_messages import describe_comparison_failure, describe_failure, describe_unmet_should_checks
 from ipchain.errors import IpchainError, NothingToRun
-from ipchain.experiment import runner
-from ipchain.experiment.comparisons import comparison
-from ipchain.experiment.comparisons.tally import find_worst_verdict
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.explanation import explain_violation
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.plan import is_stored_input, parse_seeds, select_cells
 from ipchain.report.alerts import find_run_alerts
+from ipchain.report.answers.faults import describe_missed_faults
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.provenance import format_command_for_summary
@@ -37,6 +30,13 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.simulator import runner
+from ipchain.simulator.comparisons import comparison
+from ipchain.simulator.comparisons.tally import find_worst_verdict
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.explanation import explain_violation
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.plan import is_stored_input, parse_seeds, select_cells
 from ipchain.testing.answers import SOURCE, build_answer_properties, record_warnings
 from ipchain.testing.lock import describe_difference, format_update_command
 from ipchain.testing.unmet import MustCheckFailed, WishUnmet

@@ -12,8 +12,8 @@ from typing import Final, NamedTuple
 import pytest
 
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.user_files import Output, check_outputs, write_files
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.user_files import Output, check_outputs, write_files
 from ipchain.version import VERSION
 
 LOCK_FILE_NAME: Final = "ipchain.lock"

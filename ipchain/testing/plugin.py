@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from ipchain.folder_search import is_foreign_folder, is_metadata_file
+from ipchain.foundation.folder_search import is_foreign_folder, is_metadata_file
 from ipchain.testing.answers import SOURCE, AnswerReporter, build_answer_properties, record_warnings
 from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
 from ipchain.version import VERSION
@@ -67,7 +67,7 @@ def pytest_configure(config: pytest.Config) -> None:
     if not config.getoption("ipchain_seeds"):
         return
     from ipchain.errors import UsageError  # noqa: PLC0415 - see above
-    from ipchain.experiment.plan import parse_seeds  # noqa: PLC0415 - see above
+    from ipchain.simulator.plan import parse_seeds  # noqa: PLC0415 - see above
 
     try:
         parse_seeds(config.getoption("ipchain_seeds"))

@@ -6,10 +6,10 @@ offices, of which two may lie or be down.
 
 from collections import Counter
 
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import Contradicted, Rejected
+from ipchain.foundation.trace.events import Lied
 from ipchain.scenario.loader import parse
-from ipchain.trace import Contradicted, Rejected
-from ipchain.trace.events import Lied
+from ipchain.simulator.runner import run
 
 NEAR = {"QM": "EM", "QN": "RU", "QP": "AU", "QR": "KR", "QS": "MA", "QT": "BR", "QX": "SG"}
 FALLS = "QT"

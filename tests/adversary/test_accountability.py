@@ -4,12 +4,12 @@ import pytest
 from liars import broken, lies, play, refusals, story
 from wording import as_sentence, wording
 
-from ipchain.checkers.consensus.accusations import SoundAccusationsGuarantee
+from ipchain.analysis.checkers.consensus.accusations import SoundAccusationsGuarantee
+from ipchain.foundation.trace import Contradicted, FaultBegan, LedgerShown
+from ipchain.foundation.trace.events import EvidenceHeld
 from ipchain.identity.keys import IdealSignatures
 from ipchain.office import equivocation_detector
 from ipchain.scenario.loader import parse
-from ipchain.trace import Contradicted, FaultBegan, LedgerShown
-from ipchain.trace.events import EvidenceHeld
 
 BEAR_LIARS = ("pbft", "hotstuff", "tendermint")
 HONEST = {"QM", "QN", "QP", "QR", "QS", "QT"}

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from liars import accused, broken, lies, play, refusals, story
 
-from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 
 BEAR_LIARS = ("pbft", "hotstuff", "tendermint")
 

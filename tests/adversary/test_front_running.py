@@ -5,7 +5,7 @@ from liars import broken, lies, play, story
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import MILLISECOND
+from ipchain.foundation.names import MILLISECOND
 
 RACE = """\
 ipchain: 1

@@ -5,11 +5,11 @@ from dataclasses import replace
 import pytest
 from liars import broken, lies, play, story
 
-from ipchain.experiment.runner import run
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import Byzantine, Fault
-from ipchain.search.fuzz.schedule import draw_schedule
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 pytestmark = pytest.mark.slow
 

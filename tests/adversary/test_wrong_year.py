@@ -5,13 +5,13 @@ from datetime import date
 import pytest
 from liars import broken, play
 
-from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.licence_conflicts import find_licence_conflicts
-from ipchain.metrics.priority import list_priority_claims
+from ipchain.analysis.metrics.interoperability import Interoperability
+from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.analysis.metrics.priority import list_priority_claims
+from ipchain.foundation.trace import EntryExecuted, RegisterShown
 from ipchain.office.own_entries import OwnEntries
 from ipchain.scenario.checking.step_dates import find_latest_start_date
-from ipchain.scenario_driver import office_setup as furnishing
-from ipchain.trace import EntryExecuted, RegisterShown
+from ipchain.scenario.driver import office_setup as furnishing
 
 STORY = """\
 ipchain: 1

@@ -13,15 +13,15 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.cli.app import main
 from ipchain.cli.schema import build_advice_schema
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.advice import wording
-from ipchain.report.advice.sheet import render_advice_lines, render_advice_page
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.loader import load_text
-from ipchain.scenario.needs.model import Trial
-from ipchain.scenario.needs.reading import parse_needs
-from ipchain.scenario.needs.trials import build_comparison_text
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.advice.needs.model import Trial
+from ipchain.tools.advice.needs.reading import parse_needs
+from ipchain.tools.advice.needs.trials import build_comparison_text
+from ipchain.tools.advice.report import wording
+from ipchain.tools.advice.report.sheet import render_advice_lines, render_advice_page
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_needs import against_arithmetic, against_replays

@@ -9,17 +9,17 @@ import pytest
 from wording import pattern, wording
 
 import ipchain
-from ipchain.experiment.advice.tuning import TimerSearch
-from ipchain.names import SECOND, YEAR
-from ipchain.report.advice.sheet import render_advice_lines, render_advice_page
-from ipchain.report.advice.wording import describe_need_result, describe_recommendation, list_key_facts
+from ipchain.foundation.names import SECOND, YEAR
 from ipchain.scenario.loader import load_text
-from ipchain.scenario.needs import model
-from ipchain.scenario.needs.model import MODELS_BY_PREFERENCE, CandidateDesign, Trial
-from ipchain.scenario.needs.reading import load_needs
-from ipchain.scenario.needs.table import NEEDS
-from ipchain.scenario.needs.timers import build_timeout_keys
-from ipchain.scenario.needs.trials import build_comparison_text
+from ipchain.tools.advice.needs import model
+from ipchain.tools.advice.needs.model import MODELS_BY_PREFERENCE, CandidateDesign, Trial
+from ipchain.tools.advice.needs.reading import load_needs
+from ipchain.tools.advice.needs.table import NEEDS
+from ipchain.tools.advice.needs.timers import build_timeout_keys
+from ipchain.tools.advice.needs.trials import build_comparison_text
+from ipchain.tools.advice.report.sheet import render_advice_lines, render_advice_page
+from ipchain.tools.advice.report.wording import describe_need_result, describe_recommendation, list_key_facts
+from ipchain.tools.advice.tuning import TimerSearch
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_needs import advise, against_replays, ask

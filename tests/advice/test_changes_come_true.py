@@ -9,17 +9,17 @@ import pytest
 from ruamel.yaml import YAML
 from wording import wording
 
-from ipchain.experiment.advice import trial_runs
-from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.register import RegisterChooser, choose_register
-from ipchain.names import SECOND
-from ipchain.report.advice.wording import describe_sensitivity
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.data.offices import list_offices_with_file
-from ipchain.scenario.needs import model
-from ipchain.scenario.needs.model import CandidateDesign, Trial
-from ipchain.scenario.needs.table import NEEDS, SimulatedNeed
-from ipchain.scenario.needs.trials import build_trial_keys
 from ipchain.sentences.amounts import format_metric_value, truncate_metric_value
+from ipchain.tools.advice import trial_runs
+from ipchain.tools.advice.choice import Adviser
+from ipchain.tools.advice.needs import model
+from ipchain.tools.advice.needs.model import CandidateDesign, Trial
+from ipchain.tools.advice.needs.table import NEEDS, SimulatedNeed
+from ipchain.tools.advice.needs.trials import build_trial_keys
+from ipchain.tools.advice.register import RegisterChooser, choose_register
+from ipchain.tools.advice.report.wording import describe_sensitivity
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_needs import advise, against_changes, ask, parse_file

@@ -11,9 +11,9 @@ from ipchain.cli.app import main
 from ipchain.errors import UsageError
 from ipchain.scenario.data.offices import list_real_offices
 from ipchain.scenario.files import list_shipped_needs
-from ipchain.scenario.needs.reading import build_needs_schema, load_needs, parse_needs
-from ipchain.scenario.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed
 from ipchain.sentences.catalogue import LANGUAGES, load_section
+from ipchain.tools.advice.needs.reading import build_needs_schema, load_needs, parse_needs
+from ipchain.tools.advice.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed
 
 THREE = "filings: {EM: 900, IT: 90, MT: 9}\n"
 

@@ -7,16 +7,16 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.judge import CandidateJudge
-from ipchain.experiment.advice.register import meets_needs
-from ipchain.report.advice import wording
-from ipchain.report.advice.sheet import render_advice_page
 from ipchain.scenario.loader import load_text
-from ipchain.scenario.needs.model import CandidateDesign, Trial
-from ipchain.scenario.needs.reading import load_needs
-from ipchain.scenario.needs.table import NEEDS
-from ipchain.scenario.needs.trials import build_comparison_text
+from ipchain.tools.advice.choice import Adviser
+from ipchain.tools.advice.judge import CandidateJudge
+from ipchain.tools.advice.needs.model import CandidateDesign, Trial
+from ipchain.tools.advice.needs.reading import load_needs
+from ipchain.tools.advice.needs.table import NEEDS
+from ipchain.tools.advice.needs.trials import build_comparison_text
+from ipchain.tools.advice.register import meets_needs
+from ipchain.tools.advice.report import wording
+from ipchain.tools.advice.report.sheet import render_advice_page
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_needs import against_replays, ask

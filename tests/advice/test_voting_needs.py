@@ -8,20 +8,20 @@ from msgspec.structs import replace
 
 import ipchain
 from ipchain.api.scenario_data import to_yaml_data
-from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.decisions import VotingRuleEvaluator
-from ipchain.experiment.advice.search import advise
-from ipchain.experiment.advice.trial_runs import TrialRuns
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.advice.sheet import render_advice_page
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.loader import load_text
-from ipchain.scenario.needs.model import Trial
-from ipchain.scenario.needs.reading import parse_needs
-from ipchain.scenario.needs.table import NEEDS as NEEDS_TABLE
-from ipchain.scenario.needs.trials import VOTING_PERIOD_US, build_comparison_text
 from ipchain.scenario.yaml.writing import format_yaml_document
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.advice.choice import Adviser
+from ipchain.tools.advice.decisions import VotingRuleEvaluator
+from ipchain.tools.advice.needs.model import Trial
+from ipchain.tools.advice.needs.reading import parse_needs
+from ipchain.tools.advice.needs.table import NEEDS as NEEDS_TABLE
+from ipchain.tools.advice.needs.trials import VOTING_PERIOD_US, build_comparison_text
+from ipchain.tools.advice.report.sheet import render_advice_page
+from ipchain.tools.advice.search import advise
+from ipchain.tools.advice.trial_runs import TrialRuns
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_quotas import against_quotas, drawn_votes

@@ -7,10 +7,10 @@ import re
 
 from wording import pattern
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import EffectShown, EntrySkipped, RegisterShown, StepDecided, StoreOpened, VoteCast
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.sentences.catalogue import load_section
-from ipchain.trace import EffectShown, EntrySkipped, RegisterShown, StepDecided, StoreOpened, VoteCast
 
 IN_EFFECT = re.compile(r"^(?!.*not known whether).* is effective")
 LATIN_SENTENCE = re.compile(r"[a-z]+ [a-z]+ [a-z]+")

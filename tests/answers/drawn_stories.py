@@ -8,8 +8,8 @@ import json
 import random
 from datetime import date, timedelta
 
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 OFFICES = ["EM", "DE", "US", "RU", "CN", "JP", "IB"]
 LEDGERS = {"west": {"offices": ["EM", "DE", "IB"]}, "east": {"offices": ["US", "RU", "CN", "JP"]}}

@@ -14,14 +14,12 @@ from drawn_stories import on_two_ledgers, played, questions_on, story_of, until
 from legal_model import Model, claims, contradicted
 from msgspec import structs
 
-from ipchain.answers import compose, on_rights, on_run, queries, replies, vote_counts
-from ipchain.answers.compose import build_answer, build_draft
-from ipchain.answers.items import describe_items
-from ipchain.answers.replies import reply_to
-from ipchain.answers.statements import state_answer
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.run_law import LegalState
-from ipchain.metrics.flaws import FlawedEntries
+from ipchain.analysis.metrics.flaws import FlawedEntries
+from ipchain.report.answers import compose, on_rights, on_run, queries, replies, vote_counts
+from ipchain.report.answers.compose import build_answer, build_draft
+from ipchain.report.answers.items import describe_items
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.statements import state_answer
 from ipchain.rights import recorded_dealings
 from ipchain.rights.right import Right
 from ipchain.scenario.completing.questions import list_questions
@@ -29,6 +27,8 @@ from ipchain.scenario.loader import build_question
 from ipchain.scenario.sections.questions import encode_question
 from ipchain.sentences import clauses, sentence
 from ipchain.sentences.clauses import question_clause, with_as_of_date
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.facts.run_law import LegalState
 
 
 def list_notes_on_owners(run):

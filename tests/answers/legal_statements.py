@@ -18,14 +18,12 @@ from dealing_stories import ROOT
 from legal_model import PENDING, PROTECTED, clauses_in, day_of, offices_of, parties, tags
 from legal_properties import list_notes_on_owners
 
-from ipchain.answers.compose import build_draft
-from ipchain.answers.replies import reply_to
 from ipchain.api.moment import Moment, SharedExecutions
 from ipchain.api.right import right_of
 from ipchain.cli.showing import _describe_right
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.gateway.answers import Right as GatewayRight
 from ipchain.node.control_readings import build_right_reply
+from ipchain.report.answers.compose import build_draft
+from ipchain.report.answers.replies import reply_to
 from ipchain.report.data.legal import gather_legal
 from ipchain.report.data.rights import gather_rights
 from ipchain.report.data.story import Story, _list_steps
@@ -34,6 +32,8 @@ from ipchain.report.register_tables import build_licences_table, build_rights_ta
 from ipchain.rights.legal_effect import OVERTURNED
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import build_question
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.tools.gateway.answers import Right as GatewayRight
 
 ONE_DAY = timedelta(days=1)
 PHASE_BY_ANSWER = {"yes": "protected", "if-renewed": "protected", "not-yet": "pending", "no": "ended"}

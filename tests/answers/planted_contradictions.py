@@ -9,14 +9,14 @@ from drawn_stories import played
 from legal_statements import find_contradictions
 from msgspec.structs import replace
 
-from ipchain.answers import on_rights
-from ipchain.experiment.facts import run_law
 from ipchain.node import control_readings
-from ipchain.register_files import st96
+from ipchain.report.answers import on_rights
 from ipchain.report.data import rights as report_rights
 from ipchain.rights import recorded_dealings
+from ipchain.rights.register_files import st96
 from ipchain.rights.status import find_status
 from ipchain.sentences.clauses import question_clause
+from ipchain.simulator.facts import run_law
 
 
 @contextmanager

@@ -1,7 +1,7 @@
 """A plain reading of a run: its steps and its raw trace, with the days and the law of dealings that follow from them.
 
-It uses nothing of `ipchain.report`, `ipchain.metrics`, `ipchain.rights` or `RunFacts`. Several ledgers are read as one,
-in the order of time.
+It uses nothing of `ipchain.report`, `ipchain.analysis.metrics`, `ipchain.rights` or `RunFacts`. Several ledgers are
+read as one, in the order of time.
 """
 
 from collections import defaultdict

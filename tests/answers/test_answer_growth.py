@@ -4,10 +4,10 @@ import sys
 
 import pytest
 
-from ipchain.answers.compose import build_answer
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.compose import build_answer
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 HEAD = """
 ipchain: 1
@@ -37,7 +37,11 @@ def lines_run(later, rights):
     def trace(frame, event, _argument):
         nonlocal count
         count += event == "line"
-        return trace if frame.f_globals["__name__"].startswith(("ipchain.answers", "ipchain.metrics")) else None
+        return (
+            trace
+            if frame.f_globals["__name__"].startswith(("ipchain.report.answers", "ipchain.analysis.metrics"))
+            else None
+        )
 
     sys.settrace(trace)
     try:

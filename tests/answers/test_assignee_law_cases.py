@@ -5,8 +5,8 @@ from test_later_assignees import MONTH, PARTIES, assign, find_falsehoods, licens
 from test_statements import ask, run_steps
 from wording import pattern
 
-from ipchain.answers.later_assignees import list_assignee_clauses
-from ipchain.answers.replies import reply_to
+from ipchain.report.answers.later_assignees import list_assignee_clauses
+from ipchain.report.answers.replies import reply_to
 from ipchain.scenario.loader import build_question
 
 pytestmark = pytest.mark.slow

@@ -6,9 +6,9 @@ from itertools import combinations
 
 import pytest
 
-from ipchain.answers.vote_counts import find_smallest_blocking_groups
 from ipchain.governance.electorate import Chamber, Electorate, Rule, votes
 from ipchain.governance.tally import decide_outcome
+from ipchain.report.answers.vote_counts import find_smallest_blocking_groups
 
 OFFICES = ("CN", "DE", "EP", "JP", "US")
 

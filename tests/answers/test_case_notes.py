@@ -10,10 +10,8 @@ from drawn_stories import played, questions_on, story_of
 from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
 from wording import pattern, wording
 
-from ipchain.answers.compose import build_answer, build_draft
-from ipchain.answers.short_grounds import case_clause
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.compose import build_answer, build_draft
+from ipchain.report.answers.short_grounds import case_clause
 from ipchain.report.case_facts import gather_case_facts
 from ipchain.report.document.terminal import TerminalRenderer, count_columns
 from ipchain.report.summary import collect_run_inputs, summarise
@@ -25,6 +23,8 @@ from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.sentence import Section
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 YEAR = {"jump": "1 year"}
 PARTIES = ["Ann", "Bob", "Cem"]

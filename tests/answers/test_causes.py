@@ -9,14 +9,11 @@ from msgspec import structs
 from wording import as_sentence, pattern, wording
 
 import ipchain
-from ipchain.answers import replays
-from ipchain.answers.causes import find_all_causes, find_listed_causes, search_causes
-from ipchain.answers.replies import reply_to
 from ipchain.cli import play
 from ipchain.cli.exit_codes import Exit
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.plan import PlannedRun
-from ipchain.experiment.runner import run
+from ipchain.report.answers import replays
+from ipchain.report.answers.causes import find_all_causes, find_listed_causes, search_causes
+from ipchain.report.answers.replies import reply_to
 from ipchain.report.data.stored import restore_facts
 from ipchain.report.run_folder import read_run
 from ipchain.scenario.loader import load, load_all_cells, parse
@@ -24,6 +21,9 @@ from ipchain.scenario.sections.faults import FaultKind, KeyEvent, RelayFaultMode
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.sentence import Section
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.plan import PlannedRun
+from ipchain.simulator.runner import run
 
 HEAD = """
 ipchain: 1

@@ -6,8 +6,8 @@ from test_later_assignees import assign, find_falsehoods, license_to_cleo, run_d
 from test_statements import MARK, ask
 from wording import as_sentence, pattern, wording
 
-from ipchain.answers.causes import find_all_causes
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.causes import find_all_causes
+from ipchain.simulator.facts.run_facts import RunFacts
 
 pytestmark = pytest.mark.slow
 

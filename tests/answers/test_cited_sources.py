@@ -11,13 +11,13 @@ from test_assignee_law_cases import ELSEWHERE, MARK, run_in
 from test_later_assignees import MONTH, PARTIES, assign, license_to_cleo
 from test_statements import ask, run_steps
 
-from ipchain.answers.grounds import find_traced_facts
-from ipchain.answers.replies import reply_to
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.grounds import find_traced_facts
+from ipchain.report.answers.replies import reply_to
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_profile import Confidence
 from ipchain.scenario.loader import build_question
 from ipchain.sentences.sentence import iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
 
 pytestmark = pytest.mark.slow
 

@@ -7,26 +7,26 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.answers.licensees import list_current_licences
-from ipchain.answers.owners_in_law import list_assignments
-from ipchain.answers.steps import describe_step
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.final_effects import FinalEffects
+from ipchain.analysis.metrics.final_ledger import FinalLedger
+from ipchain.analysis.metrics.law_at_end import LawAtEnd
+from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.analysis.metrics.transactions import group_requests
 from ipchain.cli.check import check
 from ipchain.cli.exit_codes import Exit
-from ipchain.experiment.certificates import export_certificates
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.interop.certificate_file import format_certificate
 from ipchain.interop.consortium_keys import format_keys_file
-from ipchain.metrics.final_effects import FinalEffects
-from ipchain.metrics.final_ledger import FinalLedger
-from ipchain.metrics.law_at_end import LawAtEnd
-from ipchain.metrics.licence_conflicts import find_licence_conflicts
-from ipchain.metrics.transactions import group_requests
+from ipchain.report.answers.licensees import list_current_licences
+from ipchain.report.answers.owners_in_law import list_assignments
+from ipchain.report.answers.steps import describe_step
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.verification import verify_certificate
 from ipchain.scenario.checking.contract_matches import list_contract_matches
 from ipchain.scenario.loader import parse
+from ipchain.simulator.certificates import export_certificates
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 EXAMPLE_VERIFIER = Path(__file__).parents[2] / "examples" / "verify_certificate.py"
 SALE = "from: Ann, to: Bob, contract: sale"

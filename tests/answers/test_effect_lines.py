@@ -6,8 +6,8 @@ from test_never_in_force import LATER, act, file_at
 from test_statements import ASSIGNMENT, FILING, ask, run_steps
 from wording import any_pattern, pattern, wording
 
-from ipchain.answers.compose import build_answer
-from ipchain.answers.effects import describe_unexpected_effects
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.effects import describe_unexpected_effects
 
 pytestmark = pytest.mark.slow
 

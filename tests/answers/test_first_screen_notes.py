@@ -8,10 +8,10 @@ from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
 from wording import pattern, wording
 
 import ipchain
-from ipchain.answers.compose import build_answer
-from ipchain.answers.first_screen import choose_main_grounds
-from ipchain.answers.layout import lay_out_answer
-from ipchain.answers.model import QuestionReply
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.first_screen import choose_main_grounds
+from ipchain.report.answers.layout import lay_out_answer
+from ipchain.report.answers.model import QuestionReply
 from ipchain.report.terminal.answer import format_answers
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import question_clause

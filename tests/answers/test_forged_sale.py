@@ -7,13 +7,13 @@ from drawn_stories import played
 from legal_properties import falsehoods_in
 from wording import pattern, wording
 
-from ipchain.answers.compose import build_answer
-from ipchain.answers.members import describe_key_theft
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment import runner
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.members import describe_key_theft
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
+from ipchain.simulator import runner
+from ipchain.simulator.facts.run_facts import RunFacts
 
 KEYS = {"yes": "in", "no": "not_in", "unknown": "unknown_in"}
 

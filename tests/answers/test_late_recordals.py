@@ -8,10 +8,10 @@ from test_statements import ask
 from wording import any_pattern, pattern, wording
 
 import ipchain
-from ipchain.answers.compose import build_answer
-from ipchain.answers.layout import lay_out_answer
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.layout import lay_out_answer
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -11,10 +11,10 @@ from legal_properties import wrong_in
 from test_statements import MARK, ask, run_steps
 from wording import as_sentence, pattern, wording
 
-from ipchain.answers import later_assignees
-from ipchain.answers.compose import build_answer
-from ipchain.answers.layout import lay_out_answer
-from ipchain.answers.replies import reply_to
+from ipchain.report.answers import later_assignees
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.layout import lay_out_answer
+from ipchain.report.answers.replies import reply_to
 from ipchain.scenario.loader import build_question
 
 PARTIES = ["Ann", "Bob", "Cleo", "Dan"]

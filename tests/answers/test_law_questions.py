@@ -7,8 +7,8 @@ import pytest
 from wording import capitalize, wording
 
 import ipchain
-from ipchain.answers.law_questions import list_replies
 from ipchain.problems import InvalidValue
+from ipchain.report.answers.law_questions import list_replies
 from ipchain.report.document.terminal_layout import lay_out_block
 from ipchain.report.terminal.answer import format_explained_question
 from ipchain.rights.legal_profile import Kind

@@ -3,15 +3,14 @@
 import pytest
 from drawn_stories import played
 
-from ipchain.answers.compose import build_draft
-from ipchain.answers.deciding_facts import explain_tolerated_conflict
-from ipchain.answers.legal_names import is_regional_office, name_law, name_place
-from ipchain.answers.owners_in_law import add_missing_recordals
-from ipchain.answers.refusals import describe_refusal_reason
-from ipchain.answers.replies import reply_to
-from ipchain.answers.statements import state_answer
-from ipchain.answers.states import describe_right_state, list_parts_ended_with_basis
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.compose import build_draft
+from ipchain.report.answers.deciding_facts import explain_tolerated_conflict
+from ipchain.report.answers.legal_names import is_regional_office, name_law, name_place
+from ipchain.report.answers.owners_in_law import add_missing_recordals
+from ipchain.report.answers.refusals import describe_refusal_reason
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.statements import state_answer
+from ipchain.report.answers.states import describe_right_state, list_parts_ended_with_basis
 from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.data.offices import list_offices_with_file
@@ -19,6 +18,7 @@ from ipchain.scenario.loader import build_question
 from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.clauses import describe_reason_code
 from ipchain.sentences.reasons import REQUEST_REASONS
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MARK = {"kind": "trade-mark", "owner": "ann", "words": "NOVA", "nice_classes": [9]}
 

@@ -15,13 +15,11 @@ from drawn_stories import played, story_of
 from legal_properties import MISTAKES, WRONG_ANSWERS, WRONG_WORDS, falsehoods_in, falsehoods_of, finds
 from wording import pattern, wording
 
-from ipchain.answers.compose import build_answer
-from ipchain.answers.replies import reply_to
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.check import check
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.replies import reply_to
 from ipchain.report.data import interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
@@ -30,6 +28,8 @@ from ipchain.scenario.checking.left_out import LAW_SIMPLIFICATIONS, describe_law
 from ipchain.scenario.loader import build_question, examine, load, parse
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.sentences.catalogue import load_section
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 FOLDER = Path(__file__).with_name("stories")
 LAWS = ("2026-12", "2027-01")

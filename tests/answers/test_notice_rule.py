@@ -5,7 +5,7 @@ from test_later_assignees import MONTH, assign, find_falsehoods, license_to_cleo
 from test_statements import EXTENSION, FILING, ask, run_steps
 from wording import pattern, wording
 
-from ipchain.answers.asking import answer_question, build_question
+from ipchain.report.answers.asking import answer_question, build_question
 
 pytestmark = pytest.mark.slow
 

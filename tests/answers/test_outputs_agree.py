@@ -11,11 +11,11 @@ from planted_contradictions import PLANTED_BUGS, finds_planted_bug, keep_sold_de
 from wording import as_sentence, pattern, wording
 
 import ipchain
-from ipchain.answers.compose import build_answer
-from ipchain.answers.replies import reply_to
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.replies import reply_to
 from ipchain.report.export import build_st96_export
 from ipchain.scenario.loader import build_question
+from ipchain.simulator.facts.run_facts import RunFacts
 
 SOLD_DESIGNATION = "designation-sold-then-basic-invalid"
 FIRST_SEEDS = {

@@ -3,11 +3,11 @@
 import pytest
 
 import ipchain
-from ipchain.answers.compose import build_answer
-from ipchain.experiment.facts.bottlenecks import list_bottlenecks
-from ipchain.experiment.facts.overload import find_overload
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.compose import build_answer
+from ipchain.simulator.facts.bottlenecks import list_bottlenecks
+from ipchain.simulator.facts.overload import find_overload
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

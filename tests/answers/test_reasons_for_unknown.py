@@ -11,7 +11,7 @@ from test_later_assignees import assign
 from test_statements import ask, run_steps
 from wording import pattern
 
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.simulator.facts.run_facts import RunFacts
 
 pytestmark = pytest.mark.slow
 

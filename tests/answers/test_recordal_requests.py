@@ -8,15 +8,15 @@ import pytest
 from wording import any_pattern, pattern
 
 import ipchain
-from ipchain.answers.rows import list_rows_of_run
-from ipchain.answers.suspects import list_candidate_changes
 from ipchain.api.result import reading_of
+from ipchain.report.answers.rows import list_rows_of_run
+from ipchain.report.answers.suspects import list_candidate_changes
 from ipchain.report.measure_tiles import build_measure_tiles
 from ipchain.report.timeline.condense import condense_timeline
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.switches import locate_switchable_items
-from ipchain.workbench.calls import Workbench
+from ipchain.tools.workbench.calls import Workbench
 
 STORY = """\
 ipchain: 1

@@ -9,14 +9,14 @@ from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
 from wording import pattern, wording
 
 import ipchain
-from ipchain.answers.compose import build_draft
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.compose import build_draft
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.data.title_places import list_title_locations
 from ipchain.report.page.render import render_run_page
 from ipchain.report.timeline.build import build_timeline
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

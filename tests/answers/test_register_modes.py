@@ -6,14 +6,14 @@ import pytest
 from wording import pattern, wording
 
 import ipchain
-from ipchain.answers.figures import get_outcomes
 from ipchain.api.result import reading_of
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run as run_scenario
 from ipchain.interop.certificate_file import read_certificate
+from ipchain.report.answers.figures import get_outcomes
 from ipchain.report.data.tracks import TrackBuilder
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run as run_scenario
 
 MARK = (
     "{at: 2026-01-13, register: {right: nova, kind: trade-mark, at_office: GB, owner: Alder, nice_classes: [9, 25]}}",

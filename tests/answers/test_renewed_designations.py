@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 SCENARIO = """\
 ipchain: 1

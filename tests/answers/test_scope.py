@@ -6,11 +6,11 @@ import pytest
 from wording import any_pattern, as_sentence, pattern, wording
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.gateway.answers import Right
 from ipchain.node.control_readings import build_right_reply
 from ipchain.problems import ScenarioError
 from ipchain.report.data.tracks import TrackBuilder
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.tools.gateway.answers import Right
 
 pytestmark = pytest.mark.slow
 

@@ -6,12 +6,10 @@ import pytest
 from drawn_stories import played
 from wording import pattern, wording
 
-from ipchain.answers.compose import build_answer, build_draft
-from ipchain.answers.replies import localize_reply, reply_to
-from ipchain.answers.statements import state_counterfactual
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import DAY, HOUR, MINUTE, SECOND
+from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND
+from ipchain.report.answers.compose import build_answer, build_draft
+from ipchain.report.answers.replies import localize_reply, reply_to
+from ipchain.report.answers.statements import state_counterfactual
 from ipchain.report.measures import describe_measures
 from ipchain.report.timeline.build import build_timeline
 from ipchain.scenario.loader import build_question
@@ -20,6 +18,8 @@ from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.clauses import round_duration
 from ipchain.sentences.moments import describe_run_length
 from ipchain.sentences.sentence import PLACEHOLDER
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 MARK = {"right": "nova", "kind": "trade-mark", "at_office": "DE", "owner": "ann", "words": "NOVA"}
 FILING = {"id": "filing", "register": MARK}

@@ -8,16 +8,16 @@ from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
 from wording import as_sentence, mentions, pattern, wording
 
 import ipchain
-from ipchain.answers.compose import build_answer
-from ipchain.answers.replies import reply_to
-from ipchain.answers.statements import state_counterfactual
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.statements import state_counterfactual
 from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_single_run
 from ipchain.scenario.loader import build_question
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 CASES = Path(__file__).parents[2] / "cases"
 FORK = """\

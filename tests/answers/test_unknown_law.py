@@ -11,8 +11,7 @@ from legal_properties import falsehoods_in
 from wording import pattern, wording
 
 import ipchain
-from ipchain.answers.compose import build_answer
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.compose import build_answer
 from ipchain.rights import legal_effect
 from ipchain.rights.legal_effect import LegalEffect
 from ipchain.scenario.checking.limits import list_validator_delays
@@ -20,6 +19,7 @@ from ipchain.scenario.data.law_editions import EDITIONS, load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file, list_real_offices, load_profile
 from ipchain.scenario.data.st3 import load_st3_offices
 from ipchain.scenario.loader import load, parse
+from ipchain.simulator.facts.run_facts import RunFacts
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 

@@ -9,12 +9,12 @@ import pytest
 import yaml
 
 import ipchain
-from ipchain.answers.standard_questions import match_steps
-from ipchain.answers.what_changed import what_changed
 from ipchain.api.result import reading_of
 from ipchain.errors import UsageError
-from ipchain.experiment import runner
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.standard_questions import match_steps
+from ipchain.report.answers.what_changed import what_changed
+from ipchain.simulator import runner
+from ipchain.simulator.facts.run_facts import RunFacts
 
 HEAD = """\
 ipchain: 1

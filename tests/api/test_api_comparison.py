@@ -8,10 +8,10 @@ from shared_runs import TWO, compared, two
 import ipchain
 from ipchain.api.errors import NoSuchName
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons import comparison as experiment
-from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.simulator.comparisons import comparison as experiment
+from ipchain.simulator.comparisons.finished_runs import RunCache
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 CELLS = ("raft+equal", "raft+weighted", "pbft+equal", "pbft+weighted")
 

@@ -8,9 +8,16 @@ from shared_runs import played
 from ipchain.api.errors import NoSuchName
 from ipchain.api.moment import Moment
 from ipchain.errors import InvariantViolation, UsageError
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import (
+    BlockCommitted,
+    EntryExecuted,
+    LedgerShown,
+    OfficeStarted,
+    OfficeStopped,
+    RegisterShown,
+)
 from ipchain.office.state import SharedExecutions
-from ipchain.trace import BlockCommitted, EntryExecuted, LedgerShown, OfficeStarted, OfficeStopped, RegisterShown
 
 SCENARIOS = [
     "cable-cut",

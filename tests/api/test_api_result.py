@@ -12,15 +12,15 @@ from shared_runs import SMALL, played, small
 from wording import wording
 
 import ipchain
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.api import export
 from ipchain.api.errors import DoesNotHold, NoSuchName
 from ipchain.api.table import Table
-from ipchain.checkers.verdict import Finding
 from ipchain.errors import UsageError
-from ipchain.experiment import runner
 from ipchain.report.run_folder import read_run
 from ipchain.report.run_tables import build_saved_run_tables
 from ipchain.scenario.sections.metric_words import METRICS
+from ipchain.simulator import runner
 
 NOT_TESTED = SMALL + "  - id: fast\n    limit: {metric: decision_time, stat: max, below: 1 s}\n"
 

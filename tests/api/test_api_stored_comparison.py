@@ -7,8 +7,8 @@ import pytest
 import ipchain
 from ipchain.cli.app import main
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons import comparison as experiment
 from ipchain.report.result_folder import DamagedRun
+from ipchain.simulator.comparisons import comparison as experiment
 
 STUDY = """\
 ipchain: 1

@@ -32,15 +32,15 @@ from fractions import Fraction
 from pathlib import Path
 from types import FrameType
 
+from ipchain.experiment.runner import Result, run
+from ipchain.names import MILLISECOND, SECOND
+from ipchain.trace import BlockCommitted, Requested, Sent
 from sides import FIRST_RELEASE, ROOT, checkout
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import Result, run
-from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.trace import BlockCommitted, Requested, Sent
 
 try:
     from ipchain.experiment import generated_scenarios

@@ -16,6 +16,7 @@ import time
 from pathlib import Path
 
 from ipchain.experiment.runner import run
+
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.report.provenance import Stopwatch

@@ -10,8 +10,9 @@ mark crosses every link. Both are judged and keep their messages, as in `ipchain
 import argparse
 import time
 
-from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
+
+from ipchain.consensus.catalogue import MODELS
 from ipchain.scenario.data.offices import INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.loader import parse
 

@@ -17,10 +17,10 @@ from pathlib import Path
 
 import pytest
 from bench_madrid import list_overrides
-
 from ipchain.experiment import runner
 from ipchain.metrics import interoperability, table
 from ipchain.metrics.outcomes import Outcomes
+
 from ipchain.report import measures
 from ipchain.report.data import run as run_data
 from ipchain.report.page import transactions as transactions_page

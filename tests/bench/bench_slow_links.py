@@ -20,8 +20,9 @@ from typing import NamedTuple
 
 from ipchain.experiment.runner import run
 from ipchain.names import SECOND
-from ipchain.scenario.loader import parse
 from ipchain.trace import EntryExecuted, Sent
+
+from ipchain.scenario.loader import parse
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("EM", "JP", "KR", "US")

@@ -19,13 +19,14 @@ from collections.abc import Callable
 from pathlib import Path
 from unittest.mock import patch
 
+from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.recovery.record_kinds import StoredRecord
+
 from ipchain.node.storage import tables
 from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.store import Store
 from ipchain.node.storage.witness import WitnessFile
-from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.recovery.record_kinds import StoredRecord
 
 IDENTITY = StoreIdentity("bench", "EM", b"k" * 32)
 LIMITS = ReserveLimits(min_free_bytes=0)

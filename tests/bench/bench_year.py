@@ -12,6 +12,7 @@ from tempfile import TemporaryDirectory
 
 from ipchain.experiment.runner import run
 from ipchain.metrics.yearly import forecast
+
 from ipchain.scenario.loader import parse
 
 STORY = "ipchain: 1\ntitle: A year\noffices: [EM, JP, US, AU, GB, CH]\nconsensus: raft\nexpect: [always: same-ledger]\n"

@@ -38,6 +38,7 @@ def prepare_imports():
 
 def prepare_tiny_runs(*, reads_metrics):
     from ipchain.experiment.runner import run
+
     from ipchain.scenario.loader import parse
 
     def run_once():
@@ -58,7 +59,6 @@ def prepare_tiny_runs(*, reads_metrics):
 
 def prepare_decisions(model):
     from bench_engine import build_busy_scenario
-
     from ipchain.experiment.runner import run
 
     return partial(run, build_busy_scenario(model, 4, DECISIONS, DECISIONS), measured=False)

@@ -19,21 +19,21 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
 
 from answer_oracle import falsehoods
 
-from ipchain.adversary.catalogue import is_possible_under
-from ipchain.answers.compose import build_answer
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.plan import parse_seeds
-from ipchain.experiment.runner import run
+from ipchain.office.adversary.catalogue import is_possible_under
+from ipchain.report.answers.compose import build_answer
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import examine, load
 from ipchain.scenario.sections.faults import Byzantine, Fault
-from ipchain.search.fuzz.overlay import with_random_faults
-from ipchain.search.fuzz.schedule import draw_schedule
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.plan import parse_seeds
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.overlay import with_random_faults
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 
 def shipped():

@@ -17,6 +17,7 @@ from functools import cache
 
 from msgspec import structs
 
+from ipchain.foundation.trace import EffectShown, LifeShown
 from ipchain.problems import Position, Source
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.dealing_law import find_rule
@@ -30,10 +31,9 @@ from ipchain.scenario.data.office_law import ALL_FACT_PATHS
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.sections.steps import Register
-from ipchain.search.fuzz.campaign import play_alone
-from ipchain.search.fuzz.law import execute_story
-from ipchain.search.fuzz.schedule import draw_story_schedule
-from ipchain.trace import EffectShown, LifeShown
+from ipchain.tools.search.fuzz.campaign import play_alone
+from ipchain.tools.search.fuzz.law import execute_story
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule
 
 POSITION = Position(Source("campaign", ("",)), 1, 1)
 

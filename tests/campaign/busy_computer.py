@@ -17,11 +17,11 @@ import sys
 from contextlib import ExitStack, contextmanager
 from fractions import Fraction
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import StepDecided
 from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.sentences.sentence import iter_clauses
-from ipchain.trace import StepDecided
+from ipchain.simulator.runner import run
 
 SCENARIOS = (
     "tour",

@@ -27,7 +27,7 @@ from tempfile import TemporaryDirectory
 
 from searching import files_below, search
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.broker.server import running_broker

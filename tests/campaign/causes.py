@@ -18,17 +18,17 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from ipchain.answers.causes import find_all_causes
-from ipchain.answers.replies import reply_to
-from ipchain.answers.statements import state_counterfactual
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.causes import find_all_causes
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.statements import state_counterfactual
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.search.shrinking.plain_data import format_scenario_data, parse_scenario_data
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.clauses import join_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.tools.search.shrinking.plain_data import format_scenario_data, parse_scenario_data
 
 FILES = {name.rpartition("/")[2]: Path(str(file)) for name, file in list_shipped_scenarios()}
 DAY = re.compile(r"\d+ [A-Z][a-z]+ \d{4}")

@@ -24,14 +24,14 @@ from derived_vectors import derive_byte_cases, derive_extract_cases, derive_text
 from msgpack import packb, unpackb
 from msgspec.structs import replace
 
-from ipchain.experiment.certificates import export_certificates
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.certificate_file import CertificateExtract, format_certificate
 from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.node.keys.consortium import parse_consortium
 from ipchain.report.verification import verify_certificate
+from ipchain.scenario.driver import known_keys, office_keys
 from ipchain.scenario.loader import load, parse
-from ipchain.scenario_driver import known_keys, office_keys
+from ipchain.simulator.certificates import export_certificates
 
 ROOT = Path(__file__).parents[2]
 NETWORK = "test-vectors"

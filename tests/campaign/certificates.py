@@ -17,13 +17,13 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "node"))
 from certified_at_offices import play
 
 from ipchain.errors import UsageError
-from ipchain.experiment.certificates import export_certificates
 from ipchain.interop.certificate_file import format_certificate
 from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.node.keys import read_consortium
 from ipchain.report.verification import verify_certificate
+from ipchain.scenario.driver.known_keys import export_initial_keys
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.known_keys import export_initial_keys
+from ipchain.simulator.certificates import export_certificates
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 SCENARIOS = Path(__file__).parents[2] / "scenarios"

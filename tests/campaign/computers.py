@@ -25,7 +25,6 @@ from signed_votes import SignedVotes
 
 from ipchain.cli import node_run
 from ipchain.errors import ComputerError
-from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.node.broker.address import parse_broker_address
 from ipchain.node.clock import RunClock
 from ipchain.node.config import NodeConfig
@@ -38,6 +37,7 @@ from ipchain.node.start import run_node
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
 
 _FORKS = multiprocessing.get_context("forkserver")
 

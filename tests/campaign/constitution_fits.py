@@ -14,8 +14,7 @@ from dataclasses import replace
 from fractions import Fraction
 from itertools import combinations
 
-from ipchain.experiment.generated_scenarios import generate_office_codes
-from ipchain.experiment.runner import run
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.governance.constitution import (
     Constitution,
     LeadOffice,
@@ -29,9 +28,10 @@ from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, v
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.fit import FOLLOWING_TESTS, compute_fit, find_remedies
 from ipchain.governance.tally import decide_outcome
-from ipchain.random_streams import RandomStream
 from ipchain.scenario.describing.explain import describe_votes
 from ipchain.scenario.loader import parse
+from ipchain.simulator.generated_scenarios import generate_office_codes
+from ipchain.simulator.runner import run
 
 KIND = "suspend-office"
 

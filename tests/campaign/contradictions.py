@@ -20,7 +20,7 @@ from drawn_stories import played
 from legal_statements import find_contradictions
 from planted_contradictions import PLANTED_BUGS, finds_planted_bug
 
-from ipchain.experiment.plan import parse_seeds
+from ipchain.simulator.plan import parse_seeds
 
 
 def report_planted_bugs(seeds):

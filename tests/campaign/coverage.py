@@ -15,8 +15,8 @@ from concurrent.futures import ProcessPoolExecutor
 from fractions import Fraction
 from multiprocessing import get_context
 
-from ipchain.metrics.binomial import BinomialCount, compute_bounds
-from ipchain.metrics.bootstrap import (
+from ipchain.analysis.metrics.binomial import BinomialCount, compute_bounds
+from ipchain.analysis.metrics.bootstrap import (
     CONFIDENCE,
     MEAN,
     compute_bca_levels,
@@ -24,9 +24,9 @@ from ipchain.metrics.bootstrap import (
     score_resamples,
     select_interval_scores,
 )
-from ipchain.metrics.statistics import Why
-from ipchain.portable_math import normal_quantile
-from ipchain.random_streams import RandomStream
+from ipchain.analysis.metrics.statistics import Why
+from ipchain.foundation.portable_math import normal_quantile
+from ipchain.foundation.random_streams import RandomStream
 
 WORDS = 1 << 16
 SCALE = 1_000_000

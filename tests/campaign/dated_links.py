@@ -16,12 +16,12 @@ from typing import NamedTuple
 
 from dated_stories import FIRST_DAY, compare_forms, run_campaign
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import MINUTE, SECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import MINUTE, SECOND
+from ipchain.foundation.trace import TitleShown
 from ipchain.scenario.loader import parse
-from ipchain.trace import TitleShown
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 LENGTH_MINUTES = 60
 MODELS = ("raft", "raft", "authority", "hub", "pbft", "tendermint", "hotstuff")

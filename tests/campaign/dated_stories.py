@@ -18,13 +18,13 @@ import time
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from ipchain.answers.replays import find_submission_days
-from ipchain.answers.replies import reply_to
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.report.answers.replays import find_submission_days
+from ipchain.report.answers.replies import reply_to
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.questions import Question
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 FIRST_DAY = datetime(2026, 7, 13)  # noqa: DTZ001 - scenarios have no time zones
 START = FIRST_DAY + timedelta(hours=23, minutes=40)

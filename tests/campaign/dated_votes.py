@@ -15,12 +15,12 @@ import time
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from ipchain.answers.replays import find_submission_days
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.report.answers.replays import find_submission_days
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 FIRST_DAY = datetime(2026, 7, 13)  # noqa: DTZ001 - scenarios have no time zones
 MIDNIGHT = FIRST_DAY + timedelta(days=1)

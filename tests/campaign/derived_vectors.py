@@ -11,9 +11,9 @@ from datetime import date
 from damaged_certificates import ENTRY, HEADER, PROPOSED_AT, Copy
 from msgpack import packb, unpackb
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import DAY, MINUTE
 from ipchain.interop.certificate_file import MAX_FILE_BYTES, CertificateExtract
-from ipchain.names import DAY, MINUTE
 from ipchain.rights import actions
 
 GENUINE = ("genuine", "")

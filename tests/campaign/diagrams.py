@@ -16,19 +16,19 @@ sys.path[:0] = [str(Path(__file__).parents[1] / folder) for folder in ("consensu
 
 from registry import ALL, BY_ID  # noqa: E402 - found by the line above
 
+from ipchain.analysis.diagram.rows import MAX_LINES  # noqa: E402
 from ipchain.cli.deadline import Deadline  # noqa: E402
 from ipchain.consensus.catalogue import MODELS  # noqa: E402
-from ipchain.diagram.rows import MAX_LINES  # noqa: E402
 from ipchain.errors import InvariantViolation  # noqa: E402
-from ipchain.experiment.comparisons.workers import WorkerPool  # noqa: E402
-from ipchain.experiment.explanation import explain_violation  # noqa: E402
-from ipchain.experiment.runner import run, run_without_metrics  # noqa: E402
-from ipchain.names import SECOND  # noqa: E402
+from ipchain.foundation.names import SECOND  # noqa: E402
 from ipchain.report.data.run import collect_run_data  # noqa: E402
 from ipchain.report.page.render import render_run_page  # noqa: E402
 from ipchain.scenario.loader import parse  # noqa: E402
-from ipchain.search.fuzz.schedule import draw_schedule  # noqa: E402
-from ipchain.search.shrinking.shrink import shrink  # noqa: E402
+from ipchain.simulator.comparisons.workers import WorkerPool  # noqa: E402
+from ipchain.simulator.explanation import explain_violation  # noqa: E402
+from ipchain.simulator.runner import run, run_without_metrics  # noqa: E402
+from ipchain.tools.search.fuzz.schedule import draw_schedule  # noqa: E402
+from ipchain.tools.search.shrinking.shrink import shrink  # noqa: E402
 
 
 def first_explained(mutant, schedules):

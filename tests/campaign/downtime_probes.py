@@ -14,11 +14,11 @@ from dataclasses import replace
 from itertools import product
 from typing import NamedTuple
 
-from ipchain.experiment.runner import run
-from ipchain.metrics.downtime import find_downtime
-from ipchain.names import SECOND
+from ipchain.analysis.metrics.downtime import find_downtime
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BlockCommitted, EntryExecuted, FaultBegan
 from ipchain.scenario.loader import parse
-from ipchain.trace import BlockCommitted, EntryExecuted, FaultBegan
+from ipchain.simulator.runner import run
 
 OFFICES = ("EM", "GB", "JP", "US", "AU", "CN", "KR")
 PROTOCOLS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")

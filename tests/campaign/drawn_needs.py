@@ -25,22 +25,22 @@ from msgspec.structs import replace
 
 import ipchain
 from ipchain.api.scenario_data import to_yaml_data
-from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.judge import CandidateJudge
-from ipchain.experiment.advice.register import choose_register
-from ipchain.experiment.advice.trial_runs import RunsMissing, TrialRuns
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.plan import parse_seeds
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.files import list_shipped_needs
 from ipchain.scenario.loader import load_text
-from ipchain.scenario.needs import timers
-from ipchain.scenario.needs.reading import parse_needs
-from ipchain.scenario.needs.table import NEEDS
-from ipchain.scenario.needs.trials import build_comparison_text, build_trial_keys
 from ipchain.scenario.yaml.writing import format_yaml_document
 from ipchain.sentences.amounts import Amount
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.plan import parse_seeds
+from ipchain.tools.advice.choice import Adviser
+from ipchain.tools.advice.judge import CandidateJudge
+from ipchain.tools.advice.needs import timers
+from ipchain.tools.advice.needs.reading import parse_needs
+from ipchain.tools.advice.needs.table import NEEDS
+from ipchain.tools.advice.needs.trials import build_comparison_text, build_trial_keys
+from ipchain.tools.advice.register import choose_register
+from ipchain.tools.advice.trial_runs import RunsMissing, TrialRuns
 
 GOALS_S = {"six-offices": 15, "twelve-offices": 30, "madrid": 120}
 SAFETY = {"same-ledger", "one-owner", "nothing-lost", "signed-by-its-office"}

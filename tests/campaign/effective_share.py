@@ -18,19 +18,19 @@ from fractions import Fraction
 
 from msgspec import structs
 
-from ipchain.answers.replies import reply_to
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.metrics.flaws import find_grantor_and_grantee
+from ipchain.analysis.metrics.outcome_metrics import break_down_outcome, measure_outcome
+from ipchain.foundation.trace import CalendarJumped, Requested, StepDecided, Trace
 from ipchain.interop.layers import ReasonFamily, get_layer
-from ipchain.metrics.flaws import find_grantor_and_grantee
-from ipchain.metrics.outcome_metrics import break_down_outcome, measure_outcome
+from ipchain.report.answers.replies import reply_to
 from ipchain.rights.legal_effect import END_REASONS, classify_standing
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.questions import Question
-from ipchain.search.fuzz.schedule import draw_story_schedule
-from ipchain.trace import CalendarJumped, Requested, StepDecided, Trace
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule
 
 RESULTS = {
     "in-effect": "effective",

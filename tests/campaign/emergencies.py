@@ -14,16 +14,16 @@ from collections import Counter
 from itertools import combinations
 from unittest import mock
 
-from ipchain.answers.compose import build_draft
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run_without_metrics
 from ipchain.office.history import list_block_records
-from ipchain.search.fuzz.settings import draw_emergency_schedule
-from ipchain.simulation.office_host import OfficeHost
-from ipchain.simulation.refounding import Refoundings
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.report.answers.compose import build_draft
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run_without_metrics
+from ipchain.simulator.virtual.office_host import OfficeHost
+from ipchain.simulator.virtual.refounding import Refoundings
+from ipchain.simulator.virtual.world import SimulatedWorld
+from ipchain.tools.search.fuzz.settings import draw_emergency_schedule
 
 
 class Oracle:

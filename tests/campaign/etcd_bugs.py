@@ -18,12 +18,12 @@ from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 from typing import NamedTuple
 
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.names import SECOND
-from ipchain.plugins.mistakes import PluginError
-from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.search.shrinking.reproduction import PLUGIN_CRASH
-from ipchain.search.shrinking.shrink import shrink
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.plugins.mistakes import PluginError
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
+from ipchain.tools.search.shrinking.reproduction import PLUGIN_CRASH
+from ipchain.tools.search.shrinking.shrink import shrink
 
 ROOT = Path(__file__).resolve().parents[2]
 LIBRARY = Path(os.environ.get("GOCODE", "/usr/share/gocode"), "src/go.etcd.io/etcd")

@@ -11,11 +11,11 @@ import argparse
 import sys
 from itertools import product
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import examine, load
+from ipchain.simulator.runner import run
 
 STORIES = tuple(name for name, file in list_shipped_scenarios() if b"\ncompare:" not in file.read_bytes())
 """Found without loading the files: every worker of pytest imports this module."""

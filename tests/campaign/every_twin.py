@@ -21,11 +21,11 @@ from unittest.mock import patch
 from ipchain.consensus.hotstuff import committee as hotstuff
 from ipchain.consensus.pbft import committee as pbft
 from ipchain.consensus.tendermint import proposer_rotation as tendermint
-from ipchain.experiment.validation.running import Running, usual
-from ipchain.experiment.validation.seats import Lines
-from ipchain.experiment.validation.twins import build_partition_filter, list_partitions
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.simulation.scheduler import StopScheduler
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.simulator.virtual.scheduler import StopScheduler
+from ipchain.tools.validation.running import Running, usual
+from ipchain.tools.validation.seats import Lines
+from ipchain.tools.validation.twins import build_partition_filter, list_partitions
 
 MEMBERS, ROUNDS = 4, 3
 SIDES = list_partitions(MEMBERS + 1)

@@ -18,9 +18,9 @@ sys.path[:0] = [str(Path(__file__).parents[1] / folder) for folder in ("consensu
 
 from registry import BY_ID  # noqa: E402 - found by the line above
 
-from ipchain.search.exploration.explore import build_exploration  # noqa: E402
-from ipchain.search.exploration.global_state import ExplorationLimits  # noqa: E402
-from ipchain.search.exploration.search import SearchResult  # noqa: E402
+from ipchain.tools.search.exploration.explore import build_exploration  # noqa: E402
+from ipchain.tools.search.exploration.global_state import ExplorationLimits  # noqa: E402
+from ipchain.tools.search.exploration.search import SearchResult  # noqa: E402
 
 PLANTED = {"R04": 3, "R33": 4, "m07": 3, "m33": 4, "m40": 4, "m46": 4, "m47": 4, "R39": 3, "R17": 3}
 """By the ids of `tests/mutants`, among how many offices. Each shows without any lie, and after a few seconds."""

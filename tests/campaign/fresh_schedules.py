@@ -10,8 +10,8 @@ import sys
 import time
 from typing import get_args
 
-from ipchain.search.fuzz.campaign import find_violations
-from ipchain.search.fuzz.tuning import ModelName
+from ipchain.tools.search.fuzz.campaign import find_violations
+from ipchain.tools.search.fuzz.tuning import ModelName
 
 
 def main():

@@ -18,9 +18,9 @@ from fractions import Fraction
 from itertools import product
 
 import ipchain
-from ipchain.names import DAY, MINUTE, SECOND
+from ipchain.foundation.names import DAY, MINUTE, SECOND
+from ipchain.foundation.trace import BlockCommitted, DecisionEnacted
 from ipchain.problems import ScenarioError
-from ipchain.trace import BlockCommitted, DecisionEnacted
 
 OFFICES = ("EM", "GB", "JP", "US", "KR", "CN")
 LEAD = "EM"

@@ -10,9 +10,9 @@ import sys
 from itertools import combinations
 
 import ipchain
-from ipchain.report.findings.harmonisation.scenarios import DEALING_STEP, RIVAL_STEP, list_table_offices
-from ipchain.report.findings.harmonisation.search import compute_table
-from ipchain.report.findings.harmonisation.texts import localize_table
+from ipchain.tools.findings.harmonisation.scenarios import DEALING_STEP, RIVAL_STEP, list_table_offices
+from ipchain.tools.findings.harmonisation.search import compute_table
+from ipchain.tools.findings.harmonisation.texts import localize_table
 
 ASSUMPTIONS = re.compile(r"^assume:\n  \w+: \{(.*)\}\n", re.MULTILINE)
 LETTERS = {"counts_as_recordal": "A", "transfer.effect": "B", "exclusive_licence_effect": "C"}

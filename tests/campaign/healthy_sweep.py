@@ -33,7 +33,7 @@ import ipchain
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.problems import SHORT_TIMEOUT_CODE, SPELLING_CODE
 from ipchain.scenario.loader import examine
-from ipchain.simulation.office_host import OfficeHost
+from ipchain.simulator.virtual.office_host import OfficeHost
 
 OFFICES = ("EM", "JP", "US", "GB", "AU", "BR", "CN", "KR", "CA", "RU")
 RANDOM_CASE_COUNT = 300

@@ -14,10 +14,10 @@ import time
 from collections import Counter, defaultdict
 from dataclasses import dataclass, replace
 
+from ipchain.analysis.metrics.identities import count_linkage_pairs
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.identity.holder_names import Spelling, transliterate
 from ipchain.identity.holders import EnrolHolder, HolderRegistry, MergeHolders, SplitHolder
-from ipchain.metrics.identities import count_linkage_pairs
-from ipchain.random_streams import RandomStream
 
 OFFICES = ("QM", "QN", "QP", "QR", "QS")
 SYLLABLES = re.findall(

@@ -21,12 +21,12 @@ from dealing_stories import draw_dealing_story
 from drawn_stories import story_of
 from msgpack import unpackb
 
-from ipchain.encoding import encode
-from ipchain.experiment.transports import build_worlds
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.interop.extract_check import find_contradiction
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.loader import load, parse
-from ipchain.scenario_driver.random_faults import expand_random_faults
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.transports import build_worlds
 
 DELAYS = (timedelta(0), timedelta(days=400), timedelta(days=4_000))
 

@@ -13,12 +13,12 @@ from random import Random
 from statistics import fmean, median
 
 import ipchain
-from ipchain.experiment.comparisons.estimates import BootstrapSettings, estimate_metrics
-from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.report.comparison.build_summary import summarize_metrics
 from ipchain.report.comparison.leading import get_leading_estimate
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
+from ipchain.simulator.comparisons.estimates import BootstrapSettings, estimate_metrics
+from ipchain.simulator.comparisons.finished_runs import FinishedRun
 
 LOAD = {"register": {"kind": "trade-mark"}, "rate": "2 / s", "share": "equal", "from": "4 s", "until": "19 s"}
 SCENARIO = {

@@ -21,12 +21,12 @@ from itertools import count
 
 from signed_votes import SignedVotes
 
-from ipchain.live.processes.world import ProcessWorld
-from ipchain.recovery.replayed_events import replay_block_events
+from ipchain.foundation.trace import BlockCommitted, EntryExecuted, OfficeStarted, OfficeStopped, RunEnded
+from ipchain.office.recovery.replayed_events import replay_block_events
+from ipchain.scenario.driver.host import StopRun
+from ipchain.scenario.driver.office_setup import build_office_configs, build_signers_and_verifier
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.host import StopRun
-from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier
-from ipchain.trace import BlockCommitted, EntryExecuted, OfficeStarted, OfficeStopped, RunEnded
+from ipchain.simulator.live.processes.world import ProcessWorld
 
 OFFICES = {"raft": ("EM", "RU", "AU"), "pbft": ("EM", "RU", "AU", "JP")}
 SECOND = 1_000_000

@@ -10,9 +10,9 @@ import sys
 from fractions import Fraction
 from math import comb, exp, lgamma, log
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 TURNOUTS = (Fraction(1, 3), Fraction(2, 3), Fraction(9, 10))
 

@@ -20,8 +20,8 @@ from drawn_stories import story_of
 from legal_model import CHECKS
 from legal_properties import MISTAKES, WRONG_ANSWERS, WRONG_WORDS, falsehoods_in, falsehoods_of, finds
 
-from ipchain.experiment.plan import parse_seeds
-from ipchain.experiment.runner import run
+from ipchain.simulator.plan import parse_seeds
+from ipchain.simulator.runner import run
 
 CASES = Path(__file__).resolve().parents[2] / "cases"
 

@@ -24,8 +24,8 @@ from ipchain.interop.sharing import RecordSharing
 from ipchain.rights import crossing, judge
 from ipchain.rights.ruling import Entered, Refused
 from ipchain.rights.shared_record import SharedRecord
-from ipchain.search.fuzz.campaign import find_violations
-from ipchain.search.fuzz.schedule import LATEST_DRAW
+from ipchain.tools.search.fuzz.campaign import find_violations
+from ipchain.tools.search.fuzz.schedule import LATEST_DRAW
 
 MOST_SEEDS = 1000
 

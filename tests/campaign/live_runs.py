@@ -17,9 +17,9 @@ from fractions import Fraction
 from pathlib import Path
 
 from ipchain.errors import IpchainError
-from ipchain.experiment.transports import PROCESS_TRANSPORTS, check_can_run_live
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load, load_all_cells
+from ipchain.simulator.transports import PROCESS_TRANSPORTS, check_can_run_live
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "live"))
 

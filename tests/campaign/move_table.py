@@ -13,12 +13,12 @@ import time
 from collections import Counter
 from statistics import median
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.plan import parse_seeds
-from ipchain.experiment.runner import run
-from ipchain.metrics.packets import PacketJourneys, list_directions
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.packets import PacketJourneys, list_directions
+from ipchain.foundation.trace import EntryExecuted, OnLedger, ProofRefused
 from ipchain.scenario.loader import parse
-from ipchain.trace import EntryExecuted, OnLedger, ProofRefused
+from ipchain.simulator.plan import parse_seeds
+from ipchain.simulator.runner import run
 
 FILE = """\
 ipchain: 1

@@ -25,15 +25,15 @@ import sold_twice
 from msgspec import MsgspecError, Struct
 from msgspec.structs import replace
 
-from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.governance.motions import ExpelOffice
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.proofs import Proof, build_submission
 from ipchain.ledger import merkle
 from ipchain.node.control_messages import decode_certificate
 from ipchain.office.office import Office
-from ipchain.random_streams import RandomStream
 
 PER_SEED = 1000
 ACCEPTED = "ACCEPTED"

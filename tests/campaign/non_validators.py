@@ -9,8 +9,8 @@ import sys
 from itertools import count, islice
 from typing import get_args
 
-from ipchain.search.fuzz.campaign import find_violations, schedule_of
-from ipchain.search.fuzz.tuning import ModelName
+from ipchain.tools.search.fuzz.campaign import find_violations, schedule_of
+from ipchain.tools.search.fuzz.tuning import ModelName
 
 
 def seeds_from(first, model):

@@ -18,13 +18,13 @@ from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 import ipchain
-from ipchain.experiment.runner import run
-from ipchain.live.processes import world
-from ipchain.live.processes.broker_proxy import BrokerProxy
-from ipchain.metrics.yearly import forecast
-from ipchain.names import HOUR, SECOND, YEAR
+from ipchain.analysis.metrics.yearly import forecast
+from ipchain.foundation.names import HOUR, SECOND, YEAR
 from ipchain.node.broker.program import Make, find_program
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE, WAL_FILE
+from ipchain.simulator.live.processes import world
+from ipchain.simulator.live.processes.broker_proxy import BrokerProxy
+from ipchain.simulator.runner import run
 
 MODELS = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 FILINGS = {"EM": 160_000, "IT": 50_000, "PL": 15_000, "LT": 2_000, "EE": 1_200, "MT": 800}

@@ -13,14 +13,14 @@ import sys
 from collections import Counter, defaultdict
 from typing import NamedTuple, get_args
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run_without_metrics
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import EntryExecuted, EntrySkipped, Requested
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.scenario.completing.guarantees import find_acts_needing_endorsement, find_byzantine_offices
 from ipchain.scenario.sections.expectations import decides_verdict
-from ipchain.search.fuzz.campaign import schedule_of
-from ipchain.search.fuzz.tuning import ModelName
-from ipchain.trace import EntryExecuted, EntrySkipped, Requested
+from ipchain.simulator.runner import run_without_metrics
+from ipchain.tools.search.fuzz.campaign import schedule_of
+from ipchain.tools.search.fuzz.tuning import ModelName
 
 VOID_REASONS = {*KEY_FAULTS, "number-used", "reference-used"}
 COLUMNS = ("schedules", "violations", "other alarms", "requests", "overtaken", "not ready", "with a skip")

@@ -11,13 +11,13 @@ import sys
 from dataclasses import replace
 from itertools import combinations_with_replacement
 
-from ipchain.experiment.transports import build_noise
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Budget
-from ipchain.scenario_driver.random_faults import expand_random_faults
-from ipchain.simulation.scheduler import Scheduler
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.transports import build_noise
+from ipchain.simulator.virtual.scheduler import Scheduler
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 
 def digests(*scenarios):

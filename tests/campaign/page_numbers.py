@@ -15,10 +15,10 @@ import request_accounts
 from msgspec.json import encode
 
 import ipchain
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.simulator.runner import run
 
 UNITS_US = {"us": 1, "ms": 10**3, "s": 10**6, "min": 60 * 10**6, "h": 3600 * 10**6, "day": 86400 * 10**6}
 RATE_UNITS_S = {"s": 1, "min": 60, "h": 3600, "day": 86400}

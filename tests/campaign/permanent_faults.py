@@ -12,8 +12,8 @@ import sys
 from collections import Counter
 
 import ipchain
-from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 from ipchain.consensus.tolerance import build_unweighted_tolerance
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 
 PROTOCOLS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("QM", "QN", "QO", "QP", "QQ", "QR", "QS")

@@ -14,9 +14,7 @@ from datetime import timedelta
 from msgspec import structs
 
 import ipchain
-from ipchain.answers.standard_questions import list_further_questions, list_standard_questions
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.standard_questions import list_further_questions, list_standard_questions
 from ipchain.report.data.head import gather_scenario_names
 from ipchain.report.data.picture import gather_picture
 from ipchain.report.data.story import gather_story
@@ -25,6 +23,8 @@ from ipchain.report.page.scenes import PictureSource, SceneDescriber
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 MOST_OF_A_KIND = 3
 

@@ -20,11 +20,11 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "simulation"))
 from judged_runs import broken, judged
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.generated_scenarios import generate_office_codes
-from ipchain.names import SECOND
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.scenario.driver.random_faults import FAULT_DRAWERS
 from ipchain.scenario.sections.faults import Crash, CrashBoundary, DiskFault, DiskFaultMode, Fault
-from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
+from ipchain.simulator.generated_scenarios import generate_office_codes
 
 HEALED_S = 45
 MEMBERS = 5

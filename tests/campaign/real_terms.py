@@ -16,7 +16,7 @@ from collections import Counter
 from datetime import date, timedelta
 from pathlib import Path
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.ledger.transaction import SignedTransaction, Transaction
 from ipchain.rights.actions import Register, Renew, encode_action
 from ipchain.rights.register import Registers

@@ -45,7 +45,7 @@ from ipchain.node.storage.offline_reader import read_stored_records
 from ipchain.node.storage.opening import restore_store
 from ipchain.office.history import list_block_records
 from ipchain.office.queries import RightQuery
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register
 from ipchain.scenario.loader import parse
 

@@ -17,10 +17,12 @@ from statistics import median
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics import identities
+from ipchain.analysis.metrics.packets import PacketJourneys
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.plan import parse_seeds
-from ipchain.experiment.runner import run
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import StepDecided
 from ipchain.governance.council import Council
 from ipchain.identity.holders import HolderRegistry
 from ipchain.interop import following
@@ -29,11 +31,9 @@ from ipchain.interop.following import DecisionFollower
 from ipchain.interop.packets import Decision
 from ipchain.interop.registry import IdentityReplica
 from ipchain.ledger.key_registry import KeyRegistry
-from ipchain.metrics import identities
-from ipchain.metrics.packets import PacketJourneys
-from ipchain.random_streams import RandomStream
 from ipchain.scenario.loader import parse
-from ipchain.trace import StepDecided
+from ipchain.simulator.plan import parse_seeds
+from ipchain.simulator.runner import run
 
 SEATS = {"ids": ("EM", "MT", "JP", "GB"), "west": ("EM", "EE", "LT", "GB"), "east": ("JP", "KR", "LT", "GB")}
 

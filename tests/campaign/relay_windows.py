@@ -12,11 +12,11 @@ from statistics import quantiles
 from unittest.mock import patch
 
 from ipchain.consensus.core import Broadcast, Send
+from ipchain.foundation.trace import EntryExecuted, Requested, Sent
 from ipchain.office.messages import Relay
 from ipchain.office.office import Office
 from ipchain.scenario.loader import parse
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import EntryExecuted, Requested, Sent
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 SCENARIO = """ipchain: 1
 title: Relay windows

@@ -13,7 +13,7 @@ import sys
 from time import process_time
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 
 MOST_GROWTH = 1.5
 """The processor time of one renewal may be so many times that in the smaller storm."""

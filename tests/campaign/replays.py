@@ -17,17 +17,17 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.live.in_process.event_loop import RunTimeLoop
-from ipchain.live.in_process.world import InProcessWorld
-from ipchain.live.processes.world import ProcessWorld
-from ipchain.names import MINUTE
+from ipchain.foundation.names import MINUTE
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import RecordingReplayResult, replay
 from ipchain.problems import ScenarioError
+from ipchain.scenario.driver.host import StopRun
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.host import StopRun
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
+from ipchain.simulator.live.in_process.world import InProcessWorld
+from ipchain.simulator.live.processes.world import ProcessWorld
 
 FASTER = Fraction(10)
 """The speed of runs with processes."""

@@ -19,7 +19,7 @@ from msgspec.structs import asdict
 
 import ipchain
 from ipchain.cli.app import main as run_command
-from ipchain.trace import EntryExecuted, OfficeStarted, Requested
+from ipchain.foundation.trace import EntryExecuted, OfficeStarted, Requested
 
 PROTOCOLS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ["EM", "GB", "JP", "US"]

@@ -20,8 +20,8 @@ from random import Random
 
 from msgspec.structs import replace
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights.actions import CONTRACT_VERBS, ContractIdentity
 from ipchain.rights.legal_profile import Term
@@ -30,8 +30,8 @@ from ipchain.scenario.sections import steps
 from ipchain.scenario.sections.steps.duties import Royalty
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 from ipchain.scenario.yaml.money import Money
-from ipchain.search.fuzz.campaign import play_alone
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import play_alone
 
 OFFICES = ("CN", "DE", "EM", "GB", "JP", "KR", "US")
 OWNERS = ("Ann", "Bob", "Cy")

@@ -128,9 +128,9 @@ def reads_name(text, name):
 
 def measure_cells(name):
     """Run the first and last cell, and return the metrics of each, with the cap that it names."""
-    from ipchain.experiment.comparisons.comparison import compare
-    from ipchain.experiment.comparisons.workers import WorkerPool
     from ipchain.scenario.loader import load
+    from ipchain.simulator.comparisons.comparison import compare
+    from ipchain.simulator.comparisons.workers import WorkerPool
 
     scenario = load(name)
     plan = scenario.compare

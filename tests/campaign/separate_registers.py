@@ -27,9 +27,9 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 import ipchain
-from ipchain.answers.effects import classify_effect
-from ipchain.answers.later_assignees import judge_later_assignees, list_free_assignees
-from ipchain.answers.owners_in_law import find_owners_in_law
+from ipchain.report.answers.effects import classify_effect
+from ipchain.report.answers.later_assignees import judge_later_assignees, list_free_assignees
+from ipchain.report.answers.owners_in_law import find_owners_in_law
 
 OFFICES = ("US", "EM", "JP", "CN", "KR", "GB", "DE", "FR")
 PARTIES = ("Alder", "Birch", "Cedar", "Damson", "Elm", "Fir", "Gorse")

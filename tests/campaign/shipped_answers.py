@@ -11,11 +11,7 @@ import argparse
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
 
-from ipchain.answers.compose import build_answer
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.compose import build_answer
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.document.terminal_layout import lay_out_block
@@ -24,6 +20,10 @@ from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES
 from ipchain.sentences.translation import translate_text
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 def describe_run(scenario, language):

@@ -26,13 +26,13 @@ sys.path[:0] = [str(Path(__file__).parents[1] / folder) for folder in ("consensu
 from registry import BY_ID  # noqa: E402 - found by the line above
 
 from ipchain.errors import InvariantViolation  # noqa: E402
-from ipchain.experiment.comparisons.workers import WorkerPool  # noqa: E402
-from ipchain.names import SECOND  # noqa: E402
+from ipchain.foundation.names import SECOND  # noqa: E402
 from ipchain.scenario.loader import parse  # noqa: E402
-from ipchain.search.fuzz.campaign import play  # noqa: E402
-from ipchain.search.fuzz.schedule import draw_schedule  # noqa: E402
-from ipchain.search.shrinking.search import no_time_limit  # noqa: E402
-from ipchain.search.shrinking.shrink import ShrunkScenario, shrink  # noqa: E402
+from ipchain.simulator.comparisons.workers import WorkerPool  # noqa: E402
+from ipchain.tools.search.fuzz.campaign import play  # noqa: E402
+from ipchain.tools.search.fuzz.schedule import draw_schedule  # noqa: E402
+from ipchain.tools.search.shrinking.search import no_time_limit  # noqa: E402
+from ipchain.tools.search.shrinking.shrink import ShrunkScenario, shrink  # noqa: E402
 
 LEAST = {
     "R31": (2, "two offices; a leader's first entry is enough"),

@@ -8,7 +8,7 @@ from msgspec import msgpack
 from ipchain.consensus.authority.messages import Signed
 from ipchain.consensus.pbft.messages import CommitVote, Prepare, PrePrepare
 from ipchain.consensus.raft.messages import AppendEntries, ClaimLead, RequestVote, RequestVoteReply
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
 from ipchain.node.wire.frame import HEADER_BYTES, unpack
 from ipchain.node.wire.kinds import KINDS
 

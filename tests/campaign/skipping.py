@@ -15,12 +15,12 @@ import sys
 from statistics import mean, median
 from typing import NamedTuple
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import MotionDecided, QuietSkipped
 from ipchain.report.costs import tabulate_office_payments
 from ipchain.scenario.loader import parse
-from ipchain.trace import MotionDecided, QuietSkipped
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 MODELS = ("raft", "pbft", "tendermint", "hotstuff", "authority", "hub")
 OFFICES = ("QM", "QN", "QO", "QP", "QQ", "QR", "QS")

@@ -20,12 +20,12 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
+from ipchain.foundation.trace import EntryExecuted, LeaderChosen
 from ipchain.node.control_client import connect
 from ipchain.node.control_messages import Happened, Spoke, unpacked
 from ipchain.node.local_network.state import require_state
 from ipchain.node.task_group import run_until_one_ends
 from ipchain.rights.actions import Register
-from ipchain.trace import EntryExecuted, LeaderChosen
 
 SUSPICIONS = {"PreVote", "RequestVote", "ViewChange", "Timeout", "GiveUp"}
 SEGMENT_BYTES = 1400

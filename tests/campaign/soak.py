@@ -19,8 +19,8 @@ from statistics import median
 from kills import SECOND, Outcome
 from signed_votes import SignedVotes
 
-from ipchain.live.processes.world import ProcessWorld
 from ipchain.scenario.loader import parse
+from ipchain.simulator.live.processes.world import ProcessWorld
 
 OFFICES = ("AU", "EM", "JP", "RU")
 KILLED = "RU"

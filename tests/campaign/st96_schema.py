@@ -19,10 +19,10 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "rights"))
 from st96_round_trip import drawn_story, round_trip
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.rights.law import build_office_laws
 from ipchain.scenario.files import list_shipped_cases, list_shipped_scenarios
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 def played(names):

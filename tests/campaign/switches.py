@@ -13,17 +13,17 @@ import sys
 from collections import Counter
 
 from ipchain import load_text
-from ipchain.answers.replies import reply_to
-from ipchain.answers.short import format_heading
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.short import format_heading
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import find_scenario, list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.workbench.calls import Workbench
-from ipchain.workbench.loading import load_edited
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.tools.workbench.calls import Workbench
+from ipchain.tools.workbench.loading import load_edited
 
 NAMES = [name.rpartition("/")[2] for name, _ in list_shipped_scenarios()]
 SEEDS = 1

@@ -33,7 +33,7 @@ import ipchain
 from ipchain.cli.app import main as run_command
 from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.scenario.describing.writer import dump_resolved_yaml, list_files_to_store
-from ipchain.search.fuzz.campaign import schedule_of
+from ipchain.tools.search.fuzz.campaign import schedule_of
 
 SCENARIOS = Path(__file__).parents[2] / "scenarios"
 PIPE_WIDTH = 80

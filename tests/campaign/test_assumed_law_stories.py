@@ -7,8 +7,8 @@ from ipchain.rights import register
 from ipchain.rights.legal_effect import COUNTS_AS_RECORDAL
 from ipchain.scenario.data import assumed_law
 from ipchain.scenario.data.assumed_law import Assumption
-from ipchain.search.fuzz.campaign import play_alone
-from ipchain.search.fuzz.schedule import draw_story_schedule
+from ipchain.tools.search.fuzz.campaign import play_alone
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule
 
 pytestmark = pytest.mark.slow
 

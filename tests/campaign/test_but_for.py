@@ -7,7 +7,7 @@ import pytest
 from causes import FILES, judged
 from msgspec import structs
 
-from ipchain.answers import causes, replays
+from ipchain.report.answers import causes, replays
 
 QUICK = (
     "asia-cut-off",

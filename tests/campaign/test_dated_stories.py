@@ -3,7 +3,7 @@
 import pytest
 from dated_stories import compare, draw_story
 
-from ipchain.run_clock import RunClock
+from ipchain.foundation.run_clock import RunClock
 
 
 @pytest.mark.slow

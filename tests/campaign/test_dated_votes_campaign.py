@@ -3,7 +3,7 @@
 import pytest
 from dated_votes import MODELS, draw_story, list_differences
 
-from ipchain.run_clock import RunClock
+from ipchain.foundation.run_clock import RunClock
 from ipchain.scenario import deadlines
 
 STORY_WITH_LATE_BALLOT = 15

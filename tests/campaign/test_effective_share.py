@@ -4,7 +4,7 @@ import pytest
 from effective_share import check_stories
 from mutant import edited
 
-from ipchain.metrics import targets
+from ipchain.analysis.metrics import targets
 
 pytestmark = pytest.mark.slow
 

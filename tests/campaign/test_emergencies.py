@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from emergencies import draw_emergency_schedule, judged
 
-from ipchain.checkers.governance.held_blocks import BlockTree
+from ipchain.analysis.checkers.governance.held_blocks import BlockTree
 from ipchain.consensus.catalogue import MODELS
 
 

@@ -3,8 +3,8 @@
 import healthy_runs
 import pytest
 
-from ipchain.metrics.service import Service
-from ipchain.metrics.waits import WaitClassifier
+from ipchain.analysis.metrics.service import Service
+from ipchain.analysis.metrics.waits import WaitClassifier
 
 pytestmark = pytest.mark.slow
 

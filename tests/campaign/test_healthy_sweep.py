@@ -6,7 +6,7 @@ from healthy_sweep import Case
 
 from ipchain.consensus.pbft.view_timer import ViewTimer
 from ipchain.scenario.checking import consensus_advice
-from ipchain.scenario_driver import office_setup
+from ipchain.scenario.driver import office_setup
 
 pytestmark = pytest.mark.slow
 

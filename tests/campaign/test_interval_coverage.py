@@ -3,7 +3,7 @@
 import pytest
 from interval_coverage import MIN_COVERAGE, STUDY_SIZES, measure_coverage
 
-from ipchain.experiment.comparisons.estimates import BootstrapSettings
+from ipchain.simulator.comparisons.estimates import BootstrapSettings
 
 RARELY_SLOW_US = [200_000 + 500 * index for index in range(97)] + [2_000_000, 2_500_000, 3_000_000]
 

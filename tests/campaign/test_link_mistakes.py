@@ -5,12 +5,12 @@ from ledger_pairs import PAIRS, overrides
 from link_mistakes import MISTAKES, first_catch, planted
 from move_table import row
 
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.runner import run
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
-from ipchain.search.fuzz.campaign import find_violations, play, schedule_of
-from ipchain.search.shrinking.shrink import shrink
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import find_violations, play, schedule_of
+from ipchain.tools.search.shrinking.shrink import shrink
 
 FOUND_AT = {
     "expiry-by-the-senders-clock": 3,

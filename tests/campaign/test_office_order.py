@@ -8,16 +8,23 @@ import pytest
 from office_order import check_schedule, find_overtakings
 from order_mutants import NEVER_HOLDS, NEVER_SKIPS
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run_without_metrics
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import (
+    AdmissionRefused,
+    DecisionEnacted,
+    EntryExecuted,
+    EntrySkipped,
+    Refounded,
+    Requested,
+)
 from ipchain.ledger.block import Batch
-from ipchain.names import SECOND
 from ipchain.office.mempool import Mempool
 from ipchain.office.office import Office
 from ipchain.office.used_references import choose_first_number
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load, parse
-from ipchain.trace import AdmissionRefused, DecisionEnacted, EntryExecuted, EntrySkipped, Refounded, Requested
+from ipchain.simulator.runner import run_without_metrics
 
 pytestmark = pytest.mark.slow
 

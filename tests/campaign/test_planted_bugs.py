@@ -19,12 +19,12 @@ from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.quorum import majority
 from ipchain.consensus.raft import rules
 from ipchain.consensus.tendermint import validators
+from ipchain.foundation.names import MILLISECOND, SECOND
 from ipchain.governance.motions import ExpelOffice
-from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.sections.faults import Crash, Fault, TargetRole
 from ipchain.scenario.sections.steps import Propose, Vote
-from ipchain.search.fuzz.campaign import find_violations, play
-from ipchain.search.fuzz.schedule import draw_schedule
+from ipchain.tools.search.fuzz.campaign import find_violations, play
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 WITHIN = 20
 AT_ONCE = HubSettings(block_interval_us=0)

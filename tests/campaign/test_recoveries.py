@@ -12,7 +12,7 @@ from recoveries import Schedule, mosquitto, play_for_real, simulate
 from tools import require
 
 from ipchain.cli.filing import parse_action
-from ipchain.names import DAY
+from ipchain.foundation.names import DAY
 from ipchain.node.control_client import connect
 from ipchain.node.status_page import describe_health_problem
 from ipchain.node.wire.last_heard import Recalled
@@ -24,7 +24,7 @@ COPY = partial(Schedule.start_copy, office="EM", how="beside")
 UNNOTICED_COPY = partial(Schedule.start_copy, office="EM", how="unnoticed")
 RESTORE = partial(Schedule.restore, office="EM", how="backup")
 FIRST_NUMBER = "ipchain.node.config.NodeConfig.first_number"
-RESTART = "ipchain.recovery.restart.RestartProtocol."
+RESTART = "ipchain.office.recovery.restart.RestartProtocol."
 
 
 @pytest.fixture
@@ -135,7 +135,8 @@ PLANTED = {
     "one range for all starts": (FIRST_NUMBER, lambda *_: 1, LOSE_DISK, "raft", "number was used twice"),
     "no catching up": ("ipchain.node.node.Node.is_catching_up", False, roll_back, "raft", "entered twice"),
     "a hub orders at once": (
-        "ipchain.recovery.new_store._CatchUpFirst", lambda seat, _, make, __: make(seat), LOSE_DISK, "hub", "never",
+        "ipchain.office.recovery.new_store._CatchUpFirst", lambda seat, _, make, __: make(seat),
+        LOSE_DISK, "hub", "never",
     ),
     "a copy does not wait": (RESTART + "_waits_for_original", lambda _: False, COPY, "raft", "voting process ended"),
     "a higher instance is ignored": (RESTART + "_superseded", lambda *_, **__: [], RESTORE, "raft", "EM is heard"),

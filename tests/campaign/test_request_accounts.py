@@ -4,7 +4,7 @@ import pytest
 import request_accounts
 
 import ipchain
-from ipchain.metrics.requests import RequestTracker
+from ipchain.analysis.metrics.requests import RequestTracker
 from ipchain.office.office import Office
 
 pytestmark = pytest.mark.slow

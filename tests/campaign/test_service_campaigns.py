@@ -7,7 +7,7 @@ import permanent_faults
 import pytest
 from downtime_probes import FAULTS, LOADS, PROTOCOLS, Case
 
-from ipchain.metrics.service import Service
+from ipchain.analysis.metrics.service import Service
 
 pytestmark = pytest.mark.slow
 

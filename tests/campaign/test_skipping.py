@@ -5,14 +5,14 @@ from datetime import date
 import pytest
 from skipping import MODELS, NO_JITTER, compared, drawn, played
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.report.office_tables import build_series_table
 from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.scenario.driver.office_clock import ClockError
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.office_clock import ClockError
-from ipchain.simulation.quiet import QuietLedgerMonitor
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.quiet import QuietLedgerMonitor
 
 LATE_FILING = """
 ipchain: 1

@@ -3,8 +3,8 @@
 import pytest
 from switches import judged
 
-from ipchain.workbench import hints as hints_module
-from ipchain.workbench.hints import HintBuilder
+from ipchain.tools.workbench import hints as hints_module
+from ipchain.tools.workbench.hints import HintBuilder
 
 
 @pytest.mark.slow

@@ -15,14 +15,14 @@ from legal_model import clauses_in
 from raw_run import Run
 from wording import with_grounds
 
-from ipchain.answers import queries
-from ipchain.answers.compose import build_draft
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
+from ipchain.report.answers import queries
+from ipchain.report.answers.compose import build_draft
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import build_question, examine, load, load_text, parse, to_scenario_text
 from ipchain.sentences.clauses import answer_clause, format_date, legal_clause
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 WITHOUT_HUB = {"use-cases/office-joins", "governance/who-may-join"}
 """New members need a model that has members."""

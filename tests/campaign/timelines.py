@@ -11,9 +11,9 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "report"))
 from timeline_oracle import find_disagreements
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
-from ipchain.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
-from ipchain.trace import FaultBegan
+from ipchain.foundation.trace import FaultBegan
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
 
 TARGETS = (*MODELS, LEDGERS_TARGET)
 

@@ -13,8 +13,8 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "answers"))
 from drawn_stories import played, story_of
 from legal_properties import falsehoods_in
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.simulator.facts.run_facts import RunFacts
 
 BY_LAW = {"window-closed", "window-open", "not-renewable", "too-early", "no-such-duty", "priority-too-late"}
 

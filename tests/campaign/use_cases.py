@@ -31,14 +31,14 @@ from legal_properties import clauses_of, wrong_in
 from msgspec.structs import replace
 from raw_run import Run
 
-from ipchain.answers.causes import find_listed_causes
-from ipchain.answers.compose import build_answer, build_draft
-from ipchain.answers.replies import reply_to
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.causes import find_listed_causes
+from ipchain.report.answers.compose import build_answer, build_draft
+from ipchain.report.answers.replies import reply_to
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.loader import load, load_all_cells
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 NUMBERS = set(range(1, 29))
 MOST_SECONDS = 5

@@ -43,7 +43,8 @@ from wire_samples import SAMPLES, frame_of, plain
 
 from ipchain.consensus.catalogue import MODELS, core_factory
 from ipchain.consensus.core import CoreContext
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.identity.roster import Roster
 from ipchain.node.wire.fields import (
     FIELDS,
@@ -61,7 +62,6 @@ from ipchain.node.wire.reasons import Reason, WireError
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.mempool import Mempool
 from ipchain.office.messages import Relay
-from ipchain.random_streams import RandomStream
 
 MOST_US = 50_000
 """Of processor time, on a processor that takes `YARDSTICK_US` for the yardstick."""

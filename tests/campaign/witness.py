@@ -5,12 +5,12 @@ python tests/campaign/witness.py [NAME ...]
 
 import sys
 
-from ipchain.answers.compose import build_draft
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.report.answers.compose import build_draft
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 def main(names):

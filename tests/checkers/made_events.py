@@ -2,12 +2,9 @@
 
 from collections.abc import Iterable
 
-from ipchain.checkers.verdict import Guarantee
-from ipchain.identity.keys import IdealSignatures
-from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
-from ipchain.names import SECOND
-from ipchain.rights.actions import Action, Assign, License, Register, encode_action
-from ipchain.trace import (
+from ipchain.analysis.checkers.verdict import Guarantee
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import (
     BlockCommitted,
     EntryExecuted,
     Event,
@@ -20,6 +17,9 @@ from ipchain.trace import (
     RunStarted,
     StepDecided,
 )
+from ipchain.identity.keys import IdealSignatures
+from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
+from ipchain.rights.actions import Action, Assign, License, Register, encode_action
 
 NOTARY = IdealSignatures("hand-made")
 OFFICES = ("AU", "EM", "RU")

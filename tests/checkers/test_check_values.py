@@ -11,10 +11,9 @@ import pytest
 from wording import wording
 
 import ipchain
-import ipchain.checkers
-from ipchain.checkers.values import build_check_values
-from ipchain.checkers.verdict import Finding, Verdict, observation_sentence
-from ipchain.experiment.runner import run
+import ipchain.analysis.checkers
+from ipchain.analysis.checkers.values import build_check_values
+from ipchain.analysis.checkers.verdict import Finding, Verdict, observation_sentence
 from ipchain.report.github import list_annotations
 from ipchain.report.junit import JUnitSuite, format_junit
 from ipchain.report.markdown import format_run_markdown
@@ -23,6 +22,7 @@ from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.sentence import PLACEHOLDER
+from ipchain.simulator.runner import run
 
 STORY = """\
 ipchain: 1
@@ -186,7 +186,7 @@ def test_a_value_uses_only_the_facts_of_its_finding():
 
 
 def test_every_reason_for_not_testing_says_what_is_needed_and_what_to_try():
-    code = "".join(path.read_text() for path in Path(ipchain.checkers.__file__).parent.rglob("*.py"))
+    code = "".join(path.read_text() for path in Path(ipchain.analysis.checkers.__file__).parent.rglob("*.py"))
     keys = set(re.findall(r'(?:untested_result\(|untested_reason =|_gap =)\s*observation_sentence\(\s*"([^"]+)"', code))
     keys |= {f"limit.{metric.no_sample_sentence_key}" for metric in ALL_METRICS.values()}
     assert len(keys) > 50

@@ -2,12 +2,12 @@ import pytest
 from made_events import AURORA, BOREALIS, HALVES, OFFICES, ended, shown, watch
 from wording import wording
 
-from ipchain.checkers.expectations.at_end import AtEndChecker
-from ipchain.checkers.verdict import Finding
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.expectations.at_end import AtEndChecker
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import RegisterShown
 from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.sections.expectations import AtEnd, Expectation
-from ipchain.trace import RegisterShown
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 STATUSES = (("EM", "registered"), ("AU", "published"))

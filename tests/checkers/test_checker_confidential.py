@@ -5,9 +5,9 @@ from made_events import OFFICES
 from test_checker_law import BROKEN, END, HOLDS, UNTESTED, expectation, judged
 from wording import wording
 
-from ipchain.checkers.expectations.law_expectations import ConfidentialityChecker
+from ipchain.analysis.checkers.expectations.law_expectations import ConfidentialityChecker
+from ipchain.foundation.trace import ContentsTried
 from ipchain.scenario.sections.law_expectations import ReadBy
-from ipchain.trace import ContentsTried
 
 
 def tried(office, came_of_it="not-named", act="licence"):

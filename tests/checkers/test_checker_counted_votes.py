@@ -3,17 +3,17 @@
 import pytest
 from made_events import AURORA, block, executed, filing, sale, started, tally_of
 
-from ipchain.checkers.consensus.counted_votes import (
+from ipchain.analysis.checkers.consensus.counted_votes import (
     AuthorityVoteRecord,
     CommitVoteRecord,
     HotStuffVoteRecord,
     HubVoteRecord,
     RaftVoteRecord,
 )
-from ipchain.checkers.consensus.safety import QuorumCommitGuarantee
-from ipchain.checkers.consensus.voters import VoterHistory
-from ipchain.checkers.second_reading.title import OneOwner
-from ipchain.trace import LeaderChosen, NodeProposed, QuorumReached, RoundEntered, VoteCast, VotersChanged
+from ipchain.analysis.checkers.consensus.safety import QuorumCommitGuarantee
+from ipchain.analysis.checkers.consensus.voters import VoterHistory
+from ipchain.analysis.checkers.second_reading.title import OneOwner
+from ipchain.foundation.trace import LeaderChosen, NodeProposed, QuorumReached, RoundEntered, VoteCast, VotersChanged
 
 FOUR = ("AU", "CN", "EM", "RU")
 THREE = FOUR[:3]

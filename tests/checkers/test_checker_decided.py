@@ -4,11 +4,11 @@ import pytest
 from made_events import asked, ended, fault, watch
 from wording import wording
 
-from ipchain.checkers.expectations.decision import DecisionChecker
-from ipchain.checkers.verdict import Finding
-from ipchain.names import MINUTE, SECOND
+from ipchain.analysis.checkers.expectations.decision import DecisionChecker
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import MINUTE, SECOND
+from ipchain.foundation.trace import MotionDecided, MotionOpened, StepDecided
 from ipchain.scenario.sections.expectations import Decision, Expectation
-from ipchain.trace import MotionDecided, MotionOpened, StepDecided
 
 END = 600 * SECOND
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED

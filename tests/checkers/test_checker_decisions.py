@@ -9,18 +9,13 @@ import pytest
 from msgspec.structs import replace as changed
 from wording import wording
 
-from ipchain.checkers.governance.ballot_count import count_result, find_certain_result
-from ipchain.checkers.governance.ballot_recount import BallotRecountGuarantee
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.governance.ballot_count import count_result, find_certain_result
+from ipchain.analysis.checkers.governance.ballot_recount import BallotRecountGuarantee
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import (
-    build_filing_load,
-    build_uniform_network,
-    generate_office_codes,
-    generate_scenario,
-)
-from ipchain.experiment.runner import run
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.foundation.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided, MotionOpened
 from ipchain.governance import council
 from ipchain.governance.constitution import (
     Constitution,
@@ -35,12 +30,17 @@ from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_
 from ipchain.governance.motions import ReadmitOffice, SuspendOffice, Upgrade
 from ipchain.governance.tally import decide_outcome, find_certain_outcome
 from ipchain.governance.voting_record import cast
-from ipchain.names import MILLISECOND, SECOND
 from ipchain.office.state import ReplicatedState
 from ipchain.rights.register import Registers
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.votes import build_proposal_step, build_vote_step
-from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided, MotionOpened
+from ipchain.simulator.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.votes import build_proposal_step, build_vote_step
 
 A, B, C, D = OFFICES = generate_office_codes(4)
 NAME = BallotRecountGuarantee.name
@@ -295,7 +295,7 @@ class Generous(Council):
 
 def test_a_ballot_that_one_office_reads_otherwise_is_caught(monkeypatch):
     only_at_second_office(monkeypatch, Generous)
-    monkeypatch.setattr("ipchain.simulation.world.SharedExecution", lambda: None)
+    monkeypatch.setattr("ipchain.simulator.virtual.world.SharedExecution", lambda: None)
     found = verdict_of(play())
 
     assert found.finding is Finding.DOES_NOT_HOLD
@@ -321,7 +321,7 @@ def test_an_office_whose_registers_do_not_hear_of_a_suspension_is_caught(monkeyp
 
     monkeypatch.setattr(ReplicatedState, "__init__", opened)
     monkeypatch.setattr(ReplicatedState, "apply", deaf)
-    monkeypatch.setattr("ipchain.simulation.world.SharedExecution", lambda: None)
+    monkeypatch.setattr("ipchain.simulator.virtual.world.SharedExecution", lambda: None)
     found = verdict_of(play())
 
     assert found.finding is Finding.DOES_NOT_HOLD
@@ -447,10 +447,10 @@ def test_both_counts_agree_on_every_set_of_ballots(model, of, veto):
 
 def namesakes(field=None, value=None):
     """Findings on a run in which a motion is called like a right; the entries of governance may be altered."""
-    from ipchain.checkers.judge import build_checkers
+    from ipchain.analysis.checkers.judge import build_checkers
     from ipchain.rights.legal_profile import Kind
     from ipchain.scenario.sections.steps import Register, Step
-    from ipchain.simulation.world import SimulatedWorld
+    from ipchain.simulator.virtual.world import SimulatedWorld
 
     filed = Step("file", "register", Register("mark", Kind.TRADE_MARK, A, "anna"), 2 * SECOND, None, "final", "", "", 0)
     again = Step(

@@ -5,12 +5,12 @@ from datetime import date, timedelta
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading.legal_days import add_term
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.second_reading.legal_days import add_term
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.rights import register
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 STORY = """\
 ipchain: 1

@@ -4,12 +4,12 @@ import pytest
 from made_events import AURORA, executed, filing, tally_of
 from msgspec.structs import replace
 
-from ipchain.checkers.ledger.ended_keys import KeyValidityGuarantee
-from ipchain.encoding import encode
+from ipchain.analysis.checkers.ledger.ended_keys import KeyValidityGuarantee
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import KeyChanged, VotesCounted
 from ipchain.identity.key_changes import KeyRevocation, KeyRotation, encode_key_act
 from ipchain.ledger.key_registry import KEY_REPLACED, KEY_REVOKED
 from ipchain.ledger.transaction import KeyedTransaction, Transaction
-from ipchain.trace import KeyChanged, VotesCounted
 
 OLD, NEW, OTHER = (bytes([one]) * 32 for one in (1, 2, 3))
 REPLACED = KeyRotation("EM", "event", OLD, NEW, b"", b"", b"")

@@ -1,12 +1,12 @@
 from made_events import AURORA, OFFICES, block, ended, executed, fault, filing, started, step, watch
 from wording import wording
 
-from ipchain.checkers.expectations.eventually import EventuallyChecker
-from ipchain.checkers.verdict import Finding
-from ipchain.metrics.metric import Folds
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.expectations.eventually import EventuallyChecker
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.metric import Folds
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import FaultBegan, LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped, SteppedDown
 from ipchain.scenario.sections.expectations import Eventually, Expectation
-from ipchain.trace import FaultBegan, LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped, SteppedDown
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 

@@ -1,10 +1,10 @@
 from made_events import block, ended, fault, step, watch
 from wording import wording
 
-from ipchain.checkers.guarantees import GuaranteeChecker
-from ipchain.checkers.ledger.ledgers import AgreementGuarantee
-from ipchain.checkers.verdict import Finding
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.guarantees import GuaranteeChecker
+from ipchain.analysis.checkers.ledger.ledgers import AgreementGuarantee
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.sections.expectations import Always, Expectation
 
 END = 600 * SECOND

@@ -3,8 +3,8 @@
 from made_events import AURORA, BOREALIS, executed, filing, sale, tally_of, watch
 from msgspec.structs import replace
 
-from ipchain.checkers.ledger.one_order import LinearizabilityGuarantee
-from ipchain.trace import Requested, RightRead
+from ipchain.analysis.checkers.ledger.one_order import LinearizabilityGuarantee
+from ipchain.foundation.trace import Requested, RightRead
 
 FILED = executed(filing(), AURORA, height=1, reference="file")
 SOLD = executed(sale(), BOREALIS, height=2, number=2, reference="sell")

@@ -3,9 +3,9 @@
 import pytest
 from made_events import tally_of
 
-from ipchain.checkers.consensus.hotstuff_rules import HotStuffRules
-from ipchain.checkers.consensus.voters import VoterHistory
-from ipchain.trace import DecisionEnacted, NodeProposed, QuorumReached, VoteCast
+from ipchain.analysis.checkers.consensus.hotstuff_rules import HotStuffRules
+from ipchain.analysis.checkers.consensus.voters import VoterHistory
+from ipchain.foundation.trace import DecisionEnacted, NodeProposed, QuorumReached, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")
 FIVE = (*FOUR, "QX")

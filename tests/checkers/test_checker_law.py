@@ -6,12 +6,16 @@ import pytest
 from made_events import OFFICES, ended, shown, step, watch
 from wording import wording
 
-from ipchain.checkers.expectations.law_expectations import DealChecker, LegalEffectChecker, StatusSettlementChecker
-from ipchain.checkers.verdict import Finding
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.expectations.law_expectations import (
+    DealChecker,
+    LegalEffectChecker,
+    StatusSettlementChecker,
+)
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import DealAnnounced, EffectShown, LifeShown
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Settles
-from ipchain.trace import DealAnnounced, EffectShown, LifeShown
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 END = 600 * SECOND

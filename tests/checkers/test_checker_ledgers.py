@@ -12,9 +12,9 @@ from made_events import (
 )
 from msgspec.structs import replace
 
-from ipchain.checkers.ledger.ledgers import AgreementGuarantee, DurabilityGuarantee
-from ipchain.names import SECOND
-from ipchain.trace import LOST_UNHEARD, CopyAsked, CopyConfirmed, StoreOpened
+from ipchain.analysis.checkers.ledger.ledgers import AgreementGuarantee, DurabilityGuarantee
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import LOST_UNHEARD, CopyAsked, CopyConfirmed, StoreOpened
 
 GROWN = [block(office, height) for height in (1, 2, 3) for office in ("EM", "RU")]
 

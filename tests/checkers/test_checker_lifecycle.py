@@ -2,7 +2,7 @@ import pytest
 from made_events import AURORA, BOREALIS, executed, filing, licence, sale, tally_of
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading.lifecycle import LifeCycleGuarantee
+from ipchain.analysis.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.rights.actions import Answer, Decide, Oppose, Renew, Surrender
 from ipchain.scenario.data.offices import load_profile
 

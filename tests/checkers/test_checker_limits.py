@@ -6,12 +6,12 @@ from hypothesis import strategies as st
 from made_events import ended, fault, step, watch
 from wording import wording
 
-from ipchain.checkers.expectations.limit import LimitChecker, is_within_bounds
-from ipchain.checkers.verdict import Finding
-from ipchain.metrics.metric import Reading
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.expectations.limit import LimitChecker, is_within_bounds
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.metric import Reading
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import OfficeResumed
 from ipchain.scenario.sections.expectations import Expectation, Limit
-from ipchain.trace import OfficeResumed
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 MS = 1_000

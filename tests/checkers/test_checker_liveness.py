@@ -4,10 +4,10 @@ import pytest
 from made_events import AURORA, asked, block, executed, fault, filing, started, watch
 from wording import pattern, wording
 
-from ipchain.checkers.ledger.liveness import LivenessGuarantee
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.ledger.liveness import LivenessGuarantee
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import OfficeHalted, OfficeStopped
 from ipchain.scenario.loader import parse
-from ipchain.trace import OfficeHalted, OfficeStopped
 
 OFFICES = ("AU", "EM", "RU")
 SCENARIO, _ = parse(

@@ -11,17 +11,17 @@ from msgspec import structs
 from mutant import around, edited, put
 from wording import pattern
 
-from ipchain.checkers import governance as governance_checkers
-from ipchain.checkers.governance.named_changes import NamedChangesGuarantee
-from ipchain.checkers.judge import combine_verdicts
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run, run_without_metrics
+from ipchain.analysis.checkers import governance as governance_checkers
+from ipchain.analysis.checkers.governance.named_changes import NamedChangesGuarantee
+from ipchain.analysis.checkers.judge import combine_verdicts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import BlockCommitted, ConstitutionChanged, DecisionEnacted
 from ipchain.governance import amendment, council, voting_record
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import AdmitOffice, AmendRule
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.steps import members
-from ipchain.trace import BlockCommitted, ConstitutionChanged, DecisionEnacted
+from ipchain.simulator.runner import run, run_without_metrics
 
 NAME = "only-named-changes"
 ALL_YES = "{EM: yes, GB: yes, JP: yes, US: yes}"

@@ -1,10 +1,10 @@
 from made_events import ended, fault, step, watch
 
-from ipchain.checkers.expectations.outcome import OutcomeChecker
-from ipchain.checkers.verdict import Finding
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.expectations.outcome import OutcomeChecker
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import StepDecided
 from ipchain.scenario.sections.expectations import Expectation, Outcome
-from ipchain.trace import StepDecided
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 

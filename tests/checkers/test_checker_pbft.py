@@ -3,9 +3,9 @@
 import pytest
 from made_events import block, tally_of
 
-from ipchain.checkers.consensus.pbft_rules import PbftRules
-from ipchain.checkers.consensus.voters import VoterHistory
-from ipchain.trace import CheckpointStable, DecisionEnacted, OfficeStarted, QuorumReached, VoteCast
+from ipchain.analysis.checkers.consensus.pbft_rules import PbftRules
+from ipchain.analysis.checkers.consensus.voters import VoterHistory
+from ipchain.foundation.trace import CheckpointStable, DecisionEnacted, OfficeStarted, QuorumReached, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")
 

@@ -9,12 +9,12 @@ import pytest
 from made_events import ended, watch
 from wording import pattern, wording
 
-from ipchain.checkers.expectations.power import PowerChecker
-from ipchain.checkers.verdict import Finding
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.expectations.power import PowerChecker
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import DecisionEnacted
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.expectations import Expectation, Power
-from ipchain.trace import DecisionEnacted
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 SEVEN = ("QM", "QN", "QP", "QR", "QS", "QT", "QX")
@@ -125,7 +125,7 @@ def test_a_run_that_was_cut_short_tells_nothing_about_its_end():
 
 
 def test_a_game_too_large_to_count_is_not_tested_instead_of_guessed(monkeypatch):
-    from ipchain.checkers.expectations import power
+    from ipchain.analysis.checkers.expectations import power
     from ipchain.governance.errors import GameTooLarge
 
     def endless(*_):

@@ -2,8 +2,8 @@
 
 from made_events import tally_of
 
-from ipchain.checkers.consensus.raft_rules import RaftRules
-from ipchain.trace import LeaderChosen, OfficeStarted, QuorumReached, VoteCast, VotersChanged
+from ipchain.analysis.checkers.consensus.raft_rules import RaftRules
+from ipchain.foundation.trace import LeaderChosen, OfficeStarted, QuorumReached, VoteCast, VotersChanged
 
 FOUR = ("AU", "CN", "EM", "RU")
 

@@ -3,9 +3,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 from made_events import block, tally_of
 
-from ipchain.checkers.consensus.safety import QuorumCommitGuarantee, SingleLeaderGuarantee, SingleVoteGuarantee
-from ipchain.checkers.consensus.voters import VoterHistory
-from ipchain.trace import (
+from ipchain.analysis.checkers.consensus.safety import QuorumCommitGuarantee, SingleLeaderGuarantee, SingleVoteGuarantee
+from ipchain.analysis.checkers.consensus.voters import VoterHistory
+from ipchain.foundation.trace import (
     DecisionEnacted,
     LeaderChosen,
     OfficeStarted,
@@ -16,7 +16,7 @@ from ipchain.trace import (
     VoteCast,
     VotersChanged,
 )
-from ipchain.trace.events import NEW_STORE
+from ipchain.foundation.trace.events import NEW_STORE
 
 VOTE = VoteCast("EM", "election", 3, 0, "RU")
 

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 from wording import wording
 
-import ipchain.checkers
-from ipchain.checkers.guarantee_catalogue import GUARANTEES
-from ipchain.checkers.verdict import observation_sentence
+import ipchain.analysis.checkers
+from ipchain.analysis.checkers.guarantee_catalogue import GUARANTEES
+from ipchain.analysis.checkers.verdict import observation_sentence
 from ipchain.scenario.completing.requirements import describe_guarantee
 from ipchain.sentences.amounts import (
     format_as_percentage,
@@ -69,7 +69,7 @@ STORED_ONLY = {"agree.nothing-asked", "agree.go-on", "agree.without-fault", "agr
 
 def test_every_sentence_is_used_and_every_used_one_exists():
     """A key is written out in the code, or begins with a part that is."""
-    code = "".join(path.read_text() for path in Path(ipchain.checkers.__file__).parent.rglob("*.py"))
+    code = "".join(path.read_text() for path in Path(ipchain.analysis.checkers.__file__).parent.rglob("*.py"))
     quoted = set(re.findall(r'f?"([a-z_-]+(?:[.:][a-z_-]+)*[.:]?)(?:"|\{)', code))
     for key in load_section("en", "observed").keys() - STORED_ONLY:
         assert key in quoted or any(key.startswith(part) for part in quoted if part.endswith((".", ":"))), key

@@ -4,10 +4,10 @@ import pytest
 from made_events import AURORA, NOTARY, block, executed, filing, tally_of
 from msgspec.structs import replace
 
-from ipchain.checkers.ledger.signatures import CertificateValidityGuarantee, EntrySignatureGuarantee
+from ipchain.analysis.checkers.ledger.signatures import CertificateValidityGuarantee, EntrySignatureGuarantee
+from ipchain.foundation.trace import CertificateChecked, CertificateIssued, KeyChanged
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.ledger.transaction import PURPOSE
-from ipchain.trace import CertificateChecked, CertificateIssued, KeyChanged
 
 FILED = executed(filing(), AURORA)
 

@@ -5,15 +5,13 @@ from dataclasses import replace
 import pytest
 from made_events import block, watch
 
-from ipchain.checkers.consensus.accusations import HonestProofsGuarantee
-from ipchain.checkers.consensus.hotstuff_rules import HotStuffVoteOrderRules
-from ipchain.checkers.consensus.steady_leader import CALM_AFTER_TIMEOUTS, SteadyLeaderGuarantee
+from ipchain.analysis.checkers.consensus.accusations import HonestProofsGuarantee
+from ipchain.analysis.checkers.consensus.hotstuff_rules import HotStuffVoteOrderRules
+from ipchain.analysis.checkers.consensus.steady_leader import CALM_AFTER_TIMEOUTS, SteadyLeaderGuarantee
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE
-from ipchain.experiment.generated_scenarios import build_uniform_network, generate_scenario
-from ipchain.names import HOUR
-from ipchain.scenario.sections.faults import Crash, Fault
-from ipchain.trace import (
+from ipchain.foundation.names import HOUR
+from ipchain.foundation.trace import (
     Contradicted,
     DecisionEnacted,
     FaultBegan,
@@ -24,6 +22,8 @@ from ipchain.trace import (
     SteppedDown,
     VoteCast,
 )
+from ipchain.scenario.sections.faults import Crash, Fault
+from ipchain.simulator.generated_scenarios import build_uniform_network, generate_scenario
 
 OFFICES = ("QM", "QN", "QO", "QP")
 GIVES_UP = {

@@ -3,9 +3,9 @@
 import pytest
 from made_events import tally_of
 
-from ipchain.checkers.consensus.tendermint_rules import TendermintRules
-from ipchain.checkers.consensus.voters import VoterHistory
-from ipchain.trace import DecisionEnacted, VoteCast
+from ipchain.analysis.checkers.consensus.tendermint_rules import TendermintRules
+from ipchain.analysis.checkers.consensus.voters import VoterHistory
+from ipchain.foundation.trace import DecisionEnacted, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")
 

@@ -3,9 +3,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 from made_events import asked, ended, fault, step, watch
 
-from ipchain.checkers.timeline import CheckTiming, Timeline
-from ipchain.names import SECOND
-from ipchain.trace import StepDecided
+from ipchain.analysis.checkers.timeline import CheckTiming, Timeline
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import StepDecided
 
 END = 100 * SECOND
 

@@ -5,8 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from made_events import AURORA, BOREALIS, HALVES, executed, filing, licence, sale, tally_of
 
-from ipchain.checkers.second_reading.shares import are_shares_complete, sum_shares_by_party
-from ipchain.checkers.second_reading.title import OneOwner
+from ipchain.analysis.checkers.second_reading.shares import are_shares_complete, sum_shares_by_party
+from ipchain.analysis.checkers.second_reading.title import OneOwner
 from ipchain.rights.title import build_sole_title, transfer_share
 
 FILED = executed(filing(), AURORA)

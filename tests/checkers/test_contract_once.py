@@ -3,13 +3,13 @@
 import pytest
 from contract_mutants import DOUBLE_PAYMENT, DOUBLE_ROYALTY, DOUBLE_SHARE, NO_IDENTITY, REVIVAL, SECOND_DIVISION
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights import contracts, dealing, payments
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.campaign import play_alone
-from ipchain.search.fuzz.law import execute_story
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import play_alone
+from ipchain.tools.search.fuzz.law import execute_story
 
 NAME = "contract-once"
 OPENING = """\

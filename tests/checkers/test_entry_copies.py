@@ -4,13 +4,13 @@ import pytest
 from made_events import AURORA, BOREALIS, NOTARY, OFFICES, ended, executed, fault, filing, watch
 from msgspec.structs import replace
 
-from ipchain.checkers import entry_copies
-from ipchain.checkers.guarantees import GuaranteeChecker
-from ipchain.checkers.judge import show_events
-from ipchain.checkers.ledger.signatures import EntrySignatureGuarantee
-from ipchain.checkers.second_reading.title import OneOwner
-from ipchain.checkers.verdict import Finding
-from ipchain.names import SECOND
+from ipchain.analysis.checkers import entry_copies
+from ipchain.analysis.checkers.guarantees import GuaranteeChecker
+from ipchain.analysis.checkers.judge import show_events
+from ipchain.analysis.checkers.ledger.signatures import EntrySignatureGuarantee
+from ipchain.analysis.checkers.second_reading.title import OneOwner
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.sections.expectations import Always, Expectation
 
 FILED = executed(filing(), AURORA)

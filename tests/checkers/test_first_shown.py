@@ -2,9 +2,9 @@
 
 import random
 
-from ipchain.checkers import first_shown
-from ipchain.checkers.first_shown import FirstReports
-from ipchain.trace import RunEnded
+from ipchain.analysis.checkers import first_shown
+from ipchain.analysis.checkers.first_shown import FirstReports
+from ipchain.foundation.trace import RunEnded
 
 
 def test_it_finds_every_record_and_no_other(monkeypatch):

@@ -7,14 +7,16 @@ from tempfile import TemporaryDirectory
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.guarantee_catalogue import GUARANTEES
-from ipchain.checkers.judge import build_checkers, build_listeners, combine_verdicts, show_events, show_messages
-from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.identity.keys import IdealSignatures
-from ipchain.scenario.completing.guarantees import list_built_in_guarantees
-from ipchain.scenario.loader import load
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import (
+from ipchain.analysis.checkers.guarantee_catalogue import GUARANTEES
+from ipchain.analysis.checkers.judge import (
+    build_checkers,
+    build_listeners,
+    combine_verdicts,
+    show_events,
+    show_messages,
+)
+from ipchain.analysis.checkers.verdict import Finding, Verdict
+from ipchain.foundation.trace import (
     BlockCommitted,
     CertificateChecked,
     EntryExecuted,
@@ -29,6 +31,10 @@ from ipchain.trace import (
     Trace,
     VoteCast,
 )
+from ipchain.identity.keys import IdealSignatures
+from ipchain.scenario.completing.guarantees import list_built_in_guarantees
+from ipchain.scenario.loader import load
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 

@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.checkers.judge import combine_verdicts
-from ipchain.checkers.lateness import LatenessReview
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.live.lateness import LatenessMeter
-from ipchain.names import MILLISECOND, SECOND
+from ipchain.analysis.checkers.judge import combine_verdicts
+from ipchain.analysis.checkers.lateness import LatenessReview
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.foundation.trace.lateness import Stall
 from ipchain.scenario.loader import load, load_all_cells
-from ipchain.trace.lateness import Stall
+from ipchain.simulator.live.lateness import LatenessMeter
+from ipchain.simulator.runner import run
 
 README = Path(__file__).parents[2] / "README.md"
 HEADER = """

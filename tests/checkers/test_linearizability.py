@@ -11,14 +11,14 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.ledger.linearizability import (
+from ipchain.analysis.checkers.ledger.linearizability import (
     Linearizable,
     NotLinearizable,
     Operation,
     SearchLimitReached,
     linearize,
 )
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 
 LABELLED = Path(__file__).with_name("labelled_histories.txt")
 

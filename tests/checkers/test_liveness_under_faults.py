@@ -7,10 +7,10 @@ from ipchain.consensus.hotstuff.core import HotStuffCore
 from ipchain.consensus.pbft.view_timer import ViewTimer
 from ipchain.consensus.raft import election
 from ipchain.consensus.tendermint.core import TendermintCore
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.stalls import has_stalled
-from ipchain.experiment.runner import run as simulate
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.facts.stalls import has_stalled
+from ipchain.simulator.runner import run as simulate
 
 LIVENESS = "registers-agree-after-faults"
 FOUR_OFFICES = "offices: [EM, GB, JP, US]\n"

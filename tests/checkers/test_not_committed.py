@@ -4,15 +4,23 @@ import msgspec
 import pytest
 
 import ipchain
-from ipchain.checkers.expectations.outcome import build_outcome_checker
-from ipchain.checkers.ledger.ledgers import AgreementGuarantee
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.expectations.outcome import build_outcome_checker
+from ipchain.analysis.checkers.ledger.ledgers import AgreementGuarantee
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import (
+    EntryExecuted,
+    FaultBegan,
+    FaultEnded,
+    LedgerShown,
+    Requested,
+    RunEnded,
+    StepDecided,
+)
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.summary import Summary
 from ipchain.scenario.loader import parse
-from ipchain.trace import EntryExecuted, FaultBegan, FaultEnded, LedgerShown, Requested, RunEnded, StepDecided
 
 HOLDS, FAILED, NOT_TESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 HEAD = "ipchain: 1\noffices: [EM, GB, JP, US]\nconsensus: pbft\nduration: 1 min\nparties: [Ann]\n"

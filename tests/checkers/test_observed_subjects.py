@@ -2,12 +2,12 @@
 
 import pytest
 
-from ipchain.answers.replies import localize_reply, reply_to
-from ipchain.checkers.verdict import CheckResult, Finding, build_verdict
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import CheckResult, Finding, build_verdict
+from ipchain.report.answers.replies import localize_reply, reply_to
 from ipchain.scenario.loader import parse
 from ipchain.sentences.sentence import iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 

@@ -7,19 +7,19 @@ from functools import cache
 import pytest
 
 import ipchain
-from ipchain.answers.compose import build_draft
-from ipchain.answers.replies import reply_to
-from ipchain.answers.statements import state_counterfactual
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.witness import LedgerHistory
 from ipchain.errors import UsageError
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.metrics.witness import LedgerHistory
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.node.keys.consortium import build_consortium
+from ipchain.report.answers.compose import build_draft
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.statements import state_counterfactual
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.witness import Witness
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 MODELS = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 FILING = {

@@ -2,9 +2,9 @@
 
 import pytest
 
-from ipchain.checkers.faults_strike import FaultImpactGuarantee
-from ipchain.checkers.ledger.ledgers import DurabilityGuarantee
-from ipchain.trace import BlockCommitted, FaultBegan, FaultHit, OfficeStarted, OfficeStopped, StoreOpened
+from ipchain.analysis.checkers.faults_strike import FaultImpactGuarantee
+from ipchain.analysis.checkers.ledger.ledgers import DurabilityGuarantee
+from ipchain.foundation.trace import BlockCommitted, FaultBegan, FaultHit, OfficeStarted, OfficeStopped, StoreOpened
 
 
 def block(office, height):

@@ -6,15 +6,15 @@ import pytest
 from made_events import AURORA, executed, filing, licence, sale, tally_of
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading import refusals, tracker
-from ipchain.checkers.second_reading.record import RecordBook
-from ipchain.checkers.second_reading.title import OneOwner
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.second_reading import refusals, tracker
+from ipchain.analysis.checkers.second_reading.record import RecordBook
+from ipchain.analysis.checkers.second_reading.title import OneOwner
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.rights import actions, dealing, register
 from ipchain.rights.ruling import Refused
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.catalogue import parse_language
+from ipchain.simulator.runner import run
 
 STORY = """\
 ipchain: 1

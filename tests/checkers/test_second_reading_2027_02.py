@@ -3,12 +3,12 @@
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.rights import clauses, register, restoration
 from ipchain.rights.law import KindLaw, OfficeLaw
 from ipchain.rights.right import Right
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 STORY = """\
 ipchain: 1

@@ -161,7 +161,7 @@ def test_damage_and_size_are_named(home, tmp_path, monkeypatch):
     altered = run_changed(home, tmp_path, {"README.md": b""}, resealed=False)
     assert altered.code == 2
     assert mentions(altered.err, "damaged", "README.md", "archived")
-    monkeypatch.setattr("ipchain.report.archive.reading.MAX_ARCHIVE_BYTES", 1000)
+    monkeypatch.setattr("ipchain.tools.archive.reading.MAX_ARCHIVE_BYTES", 1000)
     assert "--allow-large" in run_changed(home, tmp_path, {}).err
     assert run_changed(home, tmp_path, {}, "--allow-large", "--dry-run").code == 0
     whole = (home / "story-9.ipchain.zip").read_bytes()

@@ -8,10 +8,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from ipchain.experiment import processes
-from ipchain.experiment.comparisons import workers
 from ipchain.report.certificate_files import write_certificates
 from ipchain.report.folder import resolve_latest, update_latest_link
+from ipchain.simulator import processes
+from ipchain.simulator.comparisons import workers
 
 
 @pytest.mark.parametrize("links_stay_allowed", [True, False])

@@ -11,9 +11,9 @@ from releases import RELEASED, unpack
 from wording import mentions, pattern, wording
 
 import ipchain as api
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.vocabulary import to_name
 
 STORY = """\
 ipchain: 1

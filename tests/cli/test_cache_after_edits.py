@@ -7,8 +7,8 @@ import sys
 import pytest
 
 from ipchain.cli.app import main
-from ipchain.experiment.comparisons import workers
-from ipchain.experiment.comparisons.finished_runs import MAX_VERSIONS, RunCache
+from ipchain.simulator.comparisons import workers
+from ipchain.simulator.comparisons.finished_runs import MAX_VERSIONS, RunCache
 
 pytestmark = pytest.mark.slow
 
@@ -88,7 +88,7 @@ def test_the_file_keeps_few_versions_of_a_run_and_all_other_seeds(run, tmp_path)
 @pytest.mark.broad
 def test_a_process_with_another_hash_seed_has_the_same_digests():
     program = """
-from ipchain.experiment.comparisons.run_inputs import hash_run_inputs
+from ipchain.simulator.comparisons.run_inputs import hash_run_inputs
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 for name, _ in list_shipped_scenarios():

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.child_processes import build_module_command, build_worker_command, find_executable
+from ipchain.foundation.child_processes import build_module_command, build_worker_command, find_executable
 from ipchain.version import PACKAGE
 
 SCENARIO = "ipchain: 1\ntitle: One office\noffices: [EM]\nduration: 1 s\nconsensus: {model: raft}\n"

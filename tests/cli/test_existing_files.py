@@ -11,7 +11,7 @@ import pytest
 from commands import BROKEN, ipchain
 
 import ipchain as api
-from ipchain.cli import consortium, fuzz
+from ipchain.cli import consortium
 from ipchain.cli.ci_reports import CiReports
 from ipchain.consensus.pbft import committee
 from ipchain.errors import UsageError
@@ -19,8 +19,9 @@ from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.node.disclosure_file import parse_disclosure_file
 from ipchain.node.keys.consortium import encode_consortium, read_consortium, split_last_renewal
 from ipchain.report.certificate_files import is_earlier_keys_file
+from ipchain.scenario.driver.known_keys import export_initial_keys
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.known_keys import export_initial_keys
+from ipchain.tools.search.fuzz import command as fuzz
 
 pytestmark = pytest.mark.slow
 

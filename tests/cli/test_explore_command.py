@@ -11,7 +11,7 @@ from ipchain.consensus.core import Observe
 from ipchain.consensus.pbft import committee
 from ipchain.consensus.raft import rules
 from ipchain.consensus.raft.core import RaftCore
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.trace import CopyConfirmed
 
 
 @pytest.mark.slow

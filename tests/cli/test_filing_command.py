@@ -9,8 +9,8 @@ from wording import mentions, wording
 from ipchain.cli import filing
 from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
-from ipchain.register_files import st96
 from ipchain.rights.actions import Assign, Decide, License, Register, Renew
+from ipchain.rights.register_files import st96
 
 
 @pytest.fixture

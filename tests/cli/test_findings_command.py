@@ -8,12 +8,12 @@ import pytest
 from commands import ipchain
 from msgspec.structs import replace
 
-from ipchain.cli import findings as verb
-from ipchain.report.findings.briefing import render_briefing
-from ipchain.report.findings.file import load_shipped_findings
-from ipchain.report.findings.harmonisation.search import compute_shipped_table
-from ipchain.report.findings.harmonisation.texts import localize_table
-from ipchain.report.findings.shown import localize_findings
+from ipchain.tools.findings import command as verb
+from ipchain.tools.findings.briefing import render_briefing
+from ipchain.tools.findings.file import load_shipped_findings
+from ipchain.tools.findings.harmonisation.search import compute_shipped_table
+from ipchain.tools.findings.harmonisation.texts import localize_table
+from ipchain.tools.findings.shown import localize_findings
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])

@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.errors import ComputerError
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import load
-from ipchain.search.fuzz import campaign
-from ipchain.search.fuzz.campaign import play, schedule_of
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz import campaign
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
 
 
 @pytest.fixture(autouse=True)
@@ -247,7 +247,7 @@ def test_a_disk_that_is_full_for_findings_loses_no_count(monkeypatch, tmp_path):
     def full(output, _content):
         raise ComputerError(f"cannot write {output.path}: No space left on device")
 
-    monkeypatch.setattr("ipchain.cli.fuzz.write_with_backup", full)
+    monkeypatch.setattr("ipchain.tools.search.fuzz.command.write_with_backup", full)
     assert main(["fuzz", "pbft", "--seeds", "0-3", "--jobs", "1", "--record", "record.json"]) == 4
     assert json.loads((tmp_path / "record.json").read_text(encoding="utf-8"))["violating_seeds"]
 

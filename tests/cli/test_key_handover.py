@@ -1,8 +1,8 @@
 """What the command makes of the events that the office tells while a change of a key is on its way."""
 
 from ipchain.cli.key_changes import KeyChangeWatcher
+from ipchain.foundation.trace import AdmissionRefused, EntryExecuted, KeyChanged
 from ipchain.node.control_messages import Happened, pack_event
-from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
 MINE = "key/EM/0123456789abcdef"
 

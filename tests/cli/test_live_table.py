@@ -17,8 +17,8 @@ from commands import HEALTHY, environment, ipchain, write
 
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys.cards import fingerprint
+from ipchain.scenario.driver.office_keys import derive_public_key
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.office_keys import derive_public_key
 
 fcntl = pytest.importorskip("fcntl")
 termios = pytest.importorskip("termios")

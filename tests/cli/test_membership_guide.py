@@ -23,7 +23,7 @@ from forked_command import Forked
 from node_network import PATIENCE_S, mark, until
 from test_operators_guide import ROOT, TYPED, GuideNetwork, wait_for
 
-from ipchain.encoding import decode
+from ipchain.foundation.encoding import decode
 from ipchain.governance.motions import AdmitOffice, ExpelOffice, Motion
 from ipchain.ledger.transaction import Transaction
 from ipchain.node.broker.held_port import ReservedPort

@@ -8,8 +8,8 @@ from commands import write
 
 import ipchain
 from ipchain.cli.app import build_app
-from ipchain.plugins.plugin import list_entry_points
-from ipchain.vocabulary import TERMS
+from ipchain.foundation.plugins.plugin import list_entry_points
+from ipchain.foundation.vocabulary import TERMS
 
 pytestmark = pytest.mark.slow
 

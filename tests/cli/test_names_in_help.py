@@ -7,11 +7,11 @@ from ids import find_ids
 
 from ipchain.cli.app import VERBS, main
 from ipchain.errors import UsageError
+from ipchain.foundation.vocabulary import TERMS, to_name
 from ipchain.scenario.describing.explain import explain
 from ipchain.scenario.describing.lexicon import build_lexicon, load_alarm_entries
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.catalogue import LANGUAGES, load_section
-from ipchain.vocabulary import TERMS, to_name
 
 pytestmark = pytest.mark.slow
 

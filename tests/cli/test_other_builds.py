@@ -12,8 +12,8 @@ from commands import HEALTHY, ipchain, read_reproduction, write
 from wording import mentions, pattern, wording
 
 import ipchain as api
-from ipchain.random_streams import RandomStream
-from ipchain.register_files.records import UnreadableRegister
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.rights.register_files.records import UnreadableRegister
 from ipchain.scenario.completing import holdings
 from ipchain.version import VERSION, is_earlier_release
 

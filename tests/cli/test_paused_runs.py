@@ -10,10 +10,10 @@ import pytest
 from commands import environment, write
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.names import MINUTE, SECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.scenario.loader import load_all_cells
+from ipchain.simulator.runner import run
 
 FILING = """
 ipchain: 1

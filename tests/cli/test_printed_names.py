@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from wording import mentions, pattern, wording
 
 import ipchain
+from ipchain.foundation.vocabulary import TERMS
 from ipchain.report.data.run import FILE, RunData
 from ipchain.report.data.stored_names import name_stored_checks
 from ipchain.report.markdown import format_run_markdown
@@ -19,7 +20,6 @@ from ipchain.report.summary import Summary
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import LANGUAGES, load_catalogue, load_section
 from ipchain.sentences.localized import in_every_language
-from ipchain.vocabulary import TERMS
 
 UNAMBIGUOUS_IDS = {term.id for term in TERMS if re.search("[_-]", term.id)} - {term.name for term in TERMS}
 FORMER_WORDS = (*UNAMBIGUOUS_IDS, "consensus.model", "DOES NOT HOLD", "NOT HELD")

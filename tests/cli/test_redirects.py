@@ -11,9 +11,9 @@ import pytest
 from commands import HEALTHY, WRONG, ipchain, write
 from releases import RELEASED, unpack
 
-from ipchain.live.in_process.event_loop import RunTimeLoop
-from ipchain.live.in_process.world import InProcessWorld
 from ipchain.scenario.loader import load
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
+from ipchain.simulator.live.in_process.world import InProcessWorld
 
 NEEDS = "title: Three offices\nfilings: {JP: 1000, KR: 1000, GB: 1000}\n"
 COMPARISON = """\

@@ -18,7 +18,7 @@ from wording import mentions, pattern, wording
 from ipchain.cli.play import run_and_save
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.report.markdown import DIFFERENCES
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 LINE = BROKEN.splitlines().index("    limit:") + 1
 """Where the expectation stands that does not hold."""

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from ipchain.cli.app import main
-from ipchain.experiment.plan import RunSelection, plan_runs
 from ipchain.scenario.checking.warning_codes import BEARS_ON_RESULT
 from ipchain.scenario.describing.error_pages import load_error_pages
+from ipchain.simulator.plan import RunSelection, plan_runs
 
 SCENARIOS = Path(__file__).parents[2] / "scenarios"
 

@@ -7,8 +7,8 @@ from commands import ipchain as run_command
 from wording import as_sentence, capitalize, pattern, wording
 
 import ipchain
-from ipchain.answers.layout import lay_out_answer
-from ipchain.workbench.calls import Workbench
+from ipchain.report.answers.layout import lay_out_answer
+from ipchain.tools.workbench.calls import Workbench
 
 pytestmark = pytest.mark.slow
 

@@ -10,12 +10,12 @@ import ipchain
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.errors import invariant
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.office.state import ReplicatedState
 from ipchain.scenario.loader import load
-from ipchain.search.fuzz.campaign import play
-from ipchain.search.shrinking.search import ShrinkSearch, TimeBudgetExhausted
-from ipchain.search.shrinking.shrink import shrink
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.search.fuzz.campaign import play
+from ipchain.tools.search.shrinking.search import ShrinkSearch, TimeBudgetExhausted
+from ipchain.tools.search.shrinking.shrink import shrink
 
 
 @pytest.fixture(autouse=True)

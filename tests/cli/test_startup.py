@@ -21,7 +21,7 @@ HEAVY = (
     "ruamel",
     "yaml",
     "nacl",
-    "ipchain.simulation.world",
+    "ipchain.simulator.virtual.world",
     "asyncio",
     "xml.etree",
     "importlib.metadata",
@@ -64,7 +64,7 @@ for words in json.loads(sys.argv[1]):
         code = main(words)
     print(json.dumps([words, code, [name for name in sys.modules if name.startswith("ipchain.")]]))
 """
-RUNNERS = {"ipchain.experiment.runner", "ipchain.simulation.world", "ipchain.report.summary"}
+RUNNERS = {"ipchain.simulator.runner", "ipchain.simulator.virtual.world", "ipchain.report.summary"}
 
 
 def list_loaded_modules(commands, cwd):
@@ -216,7 +216,10 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
 @pytest.mark.parametrize(
     ("words", "unneeded"),
     [
-        ("check healthy", "ipchain.checkers ipchain.metrics ipchain.simulation jinja2 rich ruamel"),
+        (
+            "check healthy",
+            "ipchain.analysis.checkers ipchain.analysis.metrics ipchain.simulator.virtual jinja2 rich ruamel",
+        ),
         (
             "check cable-cut",
             "ipchain.office.office ipchain.rights.register ipchain.interop ipchain.consensus.raft.core",
@@ -225,9 +228,15 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
         ("run healthy", "ipchain.report.comparison networkx ipchain.node multiprocessing asyncio"),
         (
             "run healthy --seed 2",
-            "ipchain.diagram.recording ipchain.checkers.cross_ledger.links ipchain.scenario.describing.explain",
+            (
+                "ipchain.analysis.diagram.recording ipchain.analysis.checkers.cross_ledger.links "
+                "ipchain.scenario.describing.explain"
+            ),
         ),
-        ("fuzz raft --seeds 1", "ipchain.report.page ipchain.report.data ipchain.diagram.recording jinja2 dask"),
+        (
+            "fuzz raft --seeds 1",
+            "ipchain.report.page ipchain.report.data ipchain.analysis.diagram.recording jinja2 dask",
+        ),
     ],
 )
 @pytest.mark.usefixtures("unmeasured_subprocesses")

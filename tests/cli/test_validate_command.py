@@ -4,7 +4,7 @@ import json
 
 from commands import ipchain
 
-from ipchain.experiment.validation import message_delays
+from ipchain.tools.validation import message_delays
 
 
 def test_the_table_shows_published_ours_deviation_and_tolerance(tmp_path):

@@ -7,11 +7,11 @@ import pytest
 from commands import BROKEN, HEALTHY, ipchain, write
 from wording import wording
 
-from ipchain.experiment.runner import Progress
-from ipchain.names import MINUTE, SECOND
+from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.problems import Position, Problem, Source, render, wrap_by_columns
 from ipchain.report import progress
 from ipchain.report.document.terminal import count_columns
+from ipchain.simulator.runner import Progress
 
 
 def test_an_error_is_wrapped_between_words(tmp_path):

@@ -11,23 +11,23 @@ from feature_pairs import DEFAULTS
 from msgspec.structs import replace
 from mutant import Plant, around, everywhere, put
 
-from ipchain.answers import on_run
+from ipchain.analysis.metrics import crossings
+from ipchain.analysis.metrics.leadership import Leadership
 from ipchain.cli.exit_codes import Exit
 from ipchain.consensus.model import Model
-from ipchain.experiment import relay_hits
-from ipchain.experiment.facts import stalls
-from ipchain.metrics import crossings
-from ipchain.metrics.leadership import Leadership
+from ipchain.foundation.trace import OfficeStopped
 from ipchain.report import measures
+from ipchain.report.answers import on_run
 from ipchain.report.timeline.recorder import TimelineRecorder
 from ipchain.rights.parts import RegisterPart
 from ipchain.scenario.completing.display_names import DisplayNames
-from ipchain.scenario_driver.clients import Clients
+from ipchain.scenario.driver.clients import Clients
 from ipchain.sentences import models
 from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
-from ipchain.trace import OfficeStopped
+from ipchain.simulator import relay_hits
+from ipchain.simulator.facts import stalls
 
 BASE_FEATURES = DEFAULTS | {"protocol": "hub"}
 """A bug's features replace these. The hub sends no heartbeats, so its runs are the cheapest."""

@@ -10,7 +10,7 @@ from collections.abc import Callable
 
 from timed_cluster import MS, TimedCluster
 
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 
 CHAOS_US = 3_000 * MS
 LONGEST_US = 1_500 * MS

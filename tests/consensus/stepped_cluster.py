@@ -11,13 +11,13 @@ from typing import Self
 
 from ipchain.consensus.core import Broadcast, CancelTimer, Commit, CoreContext, Observe, Persist, Send, SetTimer
 from ipchain.errors import invariant
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import Rejected
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.ledger.transaction import Transaction, sign
-from ipchain.names import OfficeId
 from ipchain.office.mempool import Mempool
-from ipchain.random_streams import RandomStream
-from ipchain.trace import Rejected
 
 NETWORK = "table"
 

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.evidence import Evidence, asked, proven
 from ipchain.consensus.pbft.statements import COMMIT, PREPARE, PURPOSE, checkpoint_statement, vote_statement
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, IdealSignatures, derive_simulated_seed
 
 NOTARY = IdealSignatures("evidence")

@@ -6,7 +6,7 @@ import pytest
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.fetch_window import MAX_OPEN_BYTES, MAX_OPEN_PAGES, UNKNOWN_HEIGHT, FetchWindow
-from ipchain.names import MILLISECOND, SECOND
+from ipchain.foundation.names import MILLISECOND, SECOND
 
 ROUND_TRIP_US = 300 * MILLISECOND
 

@@ -6,8 +6,8 @@ import pytest
 
 import ipchain
 from ipchain.consensus.backoff import TimeoutStep, next_step
-from ipchain.names import SECOND
-from ipchain.trace import LeaderChosen, Sent
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import LeaderChosen, Sent
 
 OFFICES = ["EM", "GB", "JP", "US"]
 ROTATING_OR_BFT = ("pbft", "hotstuff", "tendermint", "authority")

@@ -8,8 +8,8 @@ import pytest
 from timed_cluster import TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.random_streams import RandomStream
-from ipchain.search.fuzz.tuning import count_tolerated_outages, draw_protocol_settings, draw_timing
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.tools.search.fuzz.tuning import count_tolerated_outages, draw_protocol_settings, draw_timing
 
 TIMEOUTS = 60
 """The limit in leader timeouts. Most schedules need two after healing; the slowest of thousands needed eleven."""

@@ -5,9 +5,9 @@ from msgspec import Struct
 
 from ipchain.consensus.core import NOTHING, Broadcast, CoreStatus, Persist
 from ipchain.consensus.safety_kernel import WHOLE_TERM, HaltingCore, Promise, SafetyKernel, Statement, WouldEquivocate
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import OfficeHalted
 from ipchain.identity.keys import IdealSignatures
-from ipchain.names import OfficeId
-from ipchain.trace import OfficeHalted
 
 ME = OfficeId("QA")
 VOTE = "vote"

@@ -10,8 +10,8 @@ from ipchain.consensus.backoff import TimeoutStep, next_step
 from ipchain.consensus.block_timing import BATCH, BlockPacer, pause_us
 from ipchain.consensus.core import CancelTimer, Observe, SetTimer
 from ipchain.consensus.safety_kernel import drop_effects_after_halt
-from ipchain.random_streams import RandomStream
-from ipchain.trace import OfficeHalted
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import OfficeHalted
 
 
 def test_half_way_through_a_wait_an_office_asks_once_and_at_its_end_it_gives_up():

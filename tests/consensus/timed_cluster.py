@@ -26,12 +26,12 @@ from ipchain.consensus.core import (
     SetTimer,
     with_fast_path,
 )
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulated_seed
 from ipchain.identity.roster import Roster
 from ipchain.ledger.block import Batch
-from ipchain.names import Height, OfficeId
 from ipchain.office.epochs import Epochs
-from ipchain.random_streams import RandomStream
 
 MS = 1_000
 OFFICES = tuple(OfficeId(first + second) for first in "QRSTUVW" for second in "ABCDEFGHIJ")

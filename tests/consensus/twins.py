@@ -12,7 +12,7 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "interaction"))
 
 from conversation import Conversation, file, twin, wait
 
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 
 ROUNDS = 12
 

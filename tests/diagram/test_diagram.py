@@ -12,17 +12,17 @@ from msgspec import Struct
 from wording import pattern
 
 import ipchain
+from ipchain.analysis.diagram import recording, rows
+from ipchain.analysis.diagram.fields import MessageFormatter
+from ipchain.analysis.diagram.model import LOST, READS, SENDS, diagram_sentence
 from ipchain.api.errors import DoesNotHold
 from ipchain.consensus.catalogue import MODELS
-from ipchain.diagram import recording, rows
-from ipchain.diagram.fields import MessageFormatter
-from ipchain.diagram.model import LOST, READS, SENDS, diagram_sentence
 from ipchain.errors import UsageError
-from ipchain.experiment import explanation as explaining
-from ipchain.experiment.explanation import explain_exception, explain_violation
-from ipchain.experiment.runner import run
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load, parse
+from ipchain.simulator import explanation as explaining
+from ipchain.simulator.explanation import explain_exception, explain_violation
+from ipchain.simulator.runner import run
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 

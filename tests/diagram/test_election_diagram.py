@@ -3,10 +3,10 @@
 import pytest
 
 import ipchain
-from ipchain.diagram.model import diagram_sentence
-from ipchain.diagram.rows import MAX_LINES
-from ipchain.names import SECOND
-from ipchain.trace import LeaderChosen
+from ipchain.analysis.diagram.model import diagram_sentence
+from ipchain.analysis.diagram.rows import MAX_LINES
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import LeaderChosen
 
 SCENARIO = """\
 ipchain: 1

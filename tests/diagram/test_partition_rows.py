@@ -3,8 +3,8 @@
 import pytest
 
 import ipchain
-from ipchain.experiment.partition_text import describe_partition
 from ipchain.scenario.sections.faults import Partition, TargetRole
+from ipchain.simulator.partition_text import describe_partition
 
 OFFICES = ("QM", "QN", "QO", "QP", "QQ")
 LEADER = TargetRole("leader")

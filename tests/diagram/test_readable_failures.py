@@ -7,19 +7,25 @@ from house import PACKAGE
 from wording import pattern, wording
 
 import ipchain
-from ipchain.checkers.consensus.accusations import _INVALID_MESSAGE_REASONS
+from ipchain.analysis.checkers.consensus.accusations import _INVALID_MESSAGE_REASONS
 from ipchain.consensus.raft import election, following
 from ipchain.consensus.tendermint.algorithm import Algorithm
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.explanation import explain_violation
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace.events import PeersAwaited
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.describing.explain import explain
 from ipchain.scenario.loader import to_scenario_text
-from ipchain.search.fuzz.campaign import schedule_of
-from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, ShrinkGoal, reproduce_failure, run_for_failure
-from ipchain.search.shrinking.shrink import shrink
-from ipchain.trace.events import PeersAwaited
-from ipchain.vocabulary import to_name
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.explanation import explain_violation
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import schedule_of
+from ipchain.tools.search.shrinking.reproduction import (
+    CRASH,
+    PLUGIN_CRASH,
+    ShrinkGoal,
+    reproduce_failure,
+    run_for_failure,
+)
+from ipchain.tools.search.shrinking.shrink import shrink
 
 TWO_VOTES = """\
 ipchain: 1

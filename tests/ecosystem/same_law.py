@@ -14,12 +14,20 @@ The twin leaves out what `LEGITIMATE` names.
 import random
 from collections import Counter
 
-from ipchain.answers.steps import describe_step
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.api.play import asked_of
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.trace import ContentsTried, DepositShown, DutyShown, ItemsShown, LifeShown, RecordShown, RegisterShown
+from ipchain.foundation.trace import (
+    ContentsTried,
+    DepositShown,
+    DutyShown,
+    ItemsShown,
+    LifeShown,
+    RecordShown,
+    RegisterShown,
+)
+from ipchain.report.answers.steps import describe_step
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 OFFICES = {"EM": {}, "EE": {}, "RU": {}, "QP": {"name": "Court", "near": "RU", "role": "court"}, "CH": {}, "JP": {}}
 LAYOUTS = (

@@ -8,9 +8,9 @@ import yaml
 from same_law import PAUSE_S, broken, outcome, registers
 
 from ipchain.api.play import asked_of
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 FILES = {
     path.name.partition(".")[0]: text

@@ -5,19 +5,19 @@ from datetime import date
 import pytest
 from two_ledgers import EXTENDED, LICENSED, SHOWN, outcomes, steps, text_of
 
-from ipchain.answers.compose import build_answer
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.metrics.identities import measure_registry
-from ipchain.metrics.packets import measure_links
-from ipchain.names import DAY, HOUR, MINUTE
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.identities import measure_registry
+from ipchain.analysis.metrics.packets import measure_links
+from ipchain.foundation.names import DAY, HOUR, MINUTE
+from ipchain.foundation.trace import CalendarJumped, TitleShown
 from ipchain.report import link_summary, registry_summary
+from ipchain.report.answers.compose import build_answer
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.repair import rewrite_with_fixes
-from ipchain.trace import CalendarJumped, TitleShown
-from ipchain.workbench.slot_errors import build_slot_error
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.tools.workbench.slot_errors import build_slot_error
 
 NAME = "dated-ledgers"
 FILED = "{id: file, at: 2026-07-01 09:00, register: {right: mark, kind: trade-mark, at_office: EM, owner: ann}}"

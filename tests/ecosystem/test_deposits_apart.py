@@ -4,15 +4,15 @@ import pytest
 from wording import pattern
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
+from ipchain.foundation.trace import ContentsTried, ItemsCopied, StepDecided
 from ipchain.interop.publishing import Publisher
 from ipchain.office import disclosure
 from ipchain.rights.deposits import DepositStore
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
-from ipchain.trace import ContentsTried, ItemsCopied, StepDecided
 
 HEAD = """\
 ipchain: 1

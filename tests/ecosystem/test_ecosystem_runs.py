@@ -6,18 +6,11 @@ import pytest
 from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, outcomes, played, scenario_of, seen, steps, text_of
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.ecosystem.relayer import Relayer
-from ipchain.ecosystem.simulated import SimulatedEcosystem
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.packets import PacketJourneys, list_directions
 from ipchain.errors import UsageError
-from ipchain.experiment.runner import run
-from ipchain.identity.purposes import KeyRole
-from ipchain.metrics.packets import PacketJourneys, list_directions
-from ipchain.names import SECOND
-from ipchain.scenario.loader import parse
-from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario_driver.office_keys import derive_public_key, format_simulated_network
-from ipchain.trace import (
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import (
     CalendarJumped,
     FaultBegan,
     MembersBelieved,
@@ -27,6 +20,13 @@ from ipchain.trace import (
     ProofRefused,
     StepDecided,
 )
+from ipchain.identity.purposes import KeyRole
+from ipchain.scenario.driver.office_keys import derive_public_key, format_simulated_network
+from ipchain.scenario.loader import parse
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.simulator.linked_ledgers.relayer import Relayer
+from ipchain.simulator.linked_ledgers.simulated import SimulatedEcosystem
+from ipchain.simulator.runner import run
 
 CROSSED = {"file": ("final", ""), "extend": ("accepted", ""), "licence": ("final", ""), "show": ("final", "")}
 

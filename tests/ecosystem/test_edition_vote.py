@@ -3,8 +3,8 @@
 import pytest
 from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, outcomes, played, seen, steps
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.trace import ItemsCopied, RegisterShown
+from ipchain.foundation.trace import ItemsCopied, RegisterShown
+from ipchain.simulator.facts.run_facts import RunFacts
 
 OFFICES = {"west": ("EM", "MT", "EE"), "east": ("JP", "KR", "SG")}
 SOLD = "{id: sale, assign: {right: mark, at_office: EM, from: ann, to: ben}}"

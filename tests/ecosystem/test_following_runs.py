@@ -5,15 +5,15 @@ from fractions import Fraction
 import pytest
 from two_ledgers import outcomes, played, scenario_of, steps, text_of
 
-from ipchain.answers.following import describe_followed_decision, describe_registry
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.metrics.identities import IdentityMetrics, count_linkage_pairs
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.identities import IdentityMetrics, count_linkage_pairs
+from ipchain.report.answers.following import describe_followed_decision, describe_registry
 from ipchain.report.registry_summary import measure_fits, measure_registry
 from ipchain.scenario.describing.explain import describe_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 WEST = "west: {offices: [EM, MT, EE], governance: {model: weighted, quota: 1/2, weights: {EM: 3, MT: 1, EE: 1}}}"
 WEIGHTED = f"ledgers: {{{WEST}, east: {{offices: [JP, KR, SG, EE]}}}}"

@@ -13,13 +13,13 @@ from wording import mentions
 import ipchain
 from ipchain.api.errors import NoSuchName
 from ipchain.api.export import table
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import CertificateIssued, EntryExecuted
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine, load_all_cells, parse
-from ipchain.search.fuzz.campaign import play, variant_of
-from ipchain.search.shrinking.shrink import shrink
-from ipchain.trace import CertificateIssued, EntryExecuted
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import play, variant_of
+from ipchain.tools.search.shrinking.shrink import shrink
 
 MARKS = """\
 Application number,Mark,Status,Filing date,Expiry date,Owner,Territory,Nice classes

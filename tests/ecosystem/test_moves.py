@@ -9,17 +9,17 @@ from two_ledgers import FILED, outcomes, played, scenario_of, seen, steps, text_
 from wording import pattern, with_grounds, wording
 
 import ipchain
-from ipchain.answers.compose import build_answer
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.packets import PacketJourneys
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.packets import PacketJourneys
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import FaultBegan, MembersBelieved, PacketSent, PacketTaken, ProofRefused, TitleShown
+from ipchain.report.answers.compose import build_answer
 from ipchain.report.data.title_places import list_title_locations
 from ipchain.report.summary import TERRITORIAL_NOTE
 from ipchain.rights import judge
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
-from ipchain.trace import FaultBegan, MembersBelieved, PacketSent, PacketTaken, ProofRefused, TitleShown
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MOVED = "{id: out, move: {right: mark, at_office: EM, to_office: JP}}"
 REPORTS = ("report.html", "summary.json", "summary.md", "junit.xml")

@@ -9,14 +9,14 @@ from two_ledgers import EXTENDED, FILED, outcomes, played, scenario_of, seen, st
 from wording import any_pattern, pattern, wording
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import ItemsKept, PacketSent, RegisterShown
 from ipchain.interop.publishing import Publisher
-from ipchain.names import SECOND
 from ipchain.rights.acts import ACTS
 from ipchain.rights.register import Registers
 from ipchain.scenario.loader import parse
-from ipchain.trace import ItemsKept, PacketSent, RegisterShown
+from ipchain.simulator.facts.run_facts import RunFacts
 
 SOLD = "{id: sale, assign: {right: mark, at_office: EM, from: ann, to: ben}}"
 STALE = "{id: stale, license: {right: mark, at_office: JP, from: ann, to: ben, territory: [JP]}}"
@@ -325,6 +325,6 @@ class TestDrawnStories:
 
     @pytest.mark.slow
     def test_the_comparison_finds_a_crossed_entry_that_is_not_reported(self, monkeypatch):
-        monkeypatch.setattr("ipchain.metrics.crossed.PropagationEffects._cause", lambda *_: None)
+        monkeypatch.setattr("ipchain.analysis.metrics.crossed.PropagationEffects._cause", lambda *_: None)
 
         assert any(same_law.without_pauses(seed) for seed in range(1, 25))

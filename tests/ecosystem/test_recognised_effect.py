@@ -4,11 +4,11 @@ import pytest
 from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, played, steps
 from wording import pattern
 
-from ipchain.answers.on_rights import answer_legal_effect
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.on_rights import answer_legal_effect
 from ipchain.report.data.legal import gather_legal
 from ipchain.report.data.story import gather_story
 from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.simulator.facts.run_facts import RunFacts
 
 SHOWN_AGAIN = SHOWN.replace("id: show", "id: again")
 FROZEN = "{id: order, freeze: {right: mark, at_office: JP}}"

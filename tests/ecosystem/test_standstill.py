@@ -23,11 +23,11 @@ from wording import mentions, pattern, wording
 
 import ipchain
 from ipchain.api.export import table
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import EntryExecuted, MembersBelieved, PacketTaken
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine, load, parse
-from ipchain.trace import EntryExecuted, MembersBelieved, PacketTaken
+from ipchain.simulator.runner import run
 
 FOUND = Path(__file__).parent / "found"
 STALLED = pattern("answer.still-waits")

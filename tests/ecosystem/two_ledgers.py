@@ -2,9 +2,9 @@
 
 import re
 
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import OnLedger, StepDecided
 from ipchain.scenario.loader import parse
-from ipchain.trace import OnLedger, StepDecided
+from ipchain.simulator.runner import run
 
 FILED = "{id: file, at: 3 s, register: {right: mark, kind: trade-mark, at_office: EM, owner: ann, nice_classes: [9]}}"
 EXTENDED = "{id: extend, extend: {right: mark, at_office: EM, to: [JP]}}"

@@ -7,12 +7,12 @@ import pytest
 from wording import pattern
 
 import ipchain
-from ipchain.experiment.facts.bottlenecks import list_bottlenecks
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import MILLISECOND, SECOND
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.scenario.driver.saturation import BusyTime
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.saturation import BusyTime
+from ipchain.simulator.facts.bottlenecks import list_bottlenecks
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 INPUTS = Path(__file__).parent / "misleading"
 

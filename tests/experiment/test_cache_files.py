@@ -3,13 +3,13 @@
 import pytest
 from format_examples import FILES
 
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.runner import run
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.finished_runs import RunCache
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -8,14 +8,14 @@ import pytest
 from format_edits import KEYS, iter_edits, iter_examples, load_data, read_own_example
 from format_examples import EXAMPLES
 
-from ipchain.experiment.comparisons import run_inputs
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.finished_runs import RunCache, record_sha256
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.scenario.loader import load_text, to_scenario_text
 from ipchain.scenario.sections.costs import ClientLine
 from ipchain.scenario.sections.steps import Register
+from ipchain.simulator.comparisons import run_inputs
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.finished_runs import RunCache, record_sha256
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 pytestmark = pytest.mark.slow
 

@@ -7,13 +7,13 @@ import msgspec
 import pytest
 
 from ipchain.cli.app import main
-from ipchain.experiment.calibration import LatencyPair, compare_ledgers, measure_durability_us, with_measured_costs
-from ipchain.experiment.runner import run
-from ipchain.experiment.transports import build_worlds
 from ipchain.node import measured_costs as costs
 from ipchain.node.measured_costs import MeasuredCosts
+from ipchain.scenario.driver.topology import build_topology
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.topology import build_topology
+from ipchain.simulator.calibration import LatencyPair, compare_ledgers, measure_durability_us, with_measured_costs
+from ipchain.simulator.runner import run
+from ipchain.simulator.transports import build_worlds
 
 FREE = MeasuredCosts(
     sign_ns=0, verify_ns=0, hash_ns=0, encode_ns=0, seal_ns=0, open_ns=0, sync_ns=2_000_000, hop_ns=0, broker=""

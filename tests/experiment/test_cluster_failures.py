@@ -10,9 +10,9 @@ import pytest
 from small_comparison import small
 
 from ipchain.errors import ComputerError
-from ipchain.experiment.comparisons import cluster
-from ipchain.experiment.comparisons.comparison import RunCache, compare
-from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.simulator.comparisons import cluster
+from ipchain.simulator.comparisons.comparison import RunCache, compare
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 

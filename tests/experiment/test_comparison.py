@@ -6,15 +6,15 @@ import pytest
 from small_comparison import TEXT, small
 
 from ipchain.errors import ComputerError, InvariantViolation, UsageError
-from ipchain.experiment.comparisons import comparison as at_work
-from ipchain.experiment.comparisons.comparison import compare, rebuild_comparison
-from ipchain.experiment.comparisons.comparison_run import run_task
-from ipchain.experiment.comparisons.estimates import BootstrapSettings, estimate_metrics, list_metric_names
-from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.workers import StartGate, WorkerPool, run_tasks
-from ipchain.experiment.processes import BugInWorker
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import load_all_cells
+from ipchain.simulator.comparisons import comparison as at_work
+from ipchain.simulator.comparisons.comparison import compare, rebuild_comparison
+from ipchain.simulator.comparisons.comparison_run import run_task
+from ipchain.simulator.comparisons.estimates import BootstrapSettings, estimate_metrics, list_metric_names
+from ipchain.simulator.comparisons.finished_runs import RunCache
+from ipchain.simulator.comparisons.workers import StartGate, WorkerPool, run_tasks
+from ipchain.simulator.processes import BugInWorker
+from ipchain.simulator.runner import run
 
 ONE = WorkerPool(jobs=1)
 
@@ -55,7 +55,7 @@ def test_a_run_of_a_comparison_is_the_run_of_its_cell(whole):
 @pytest.mark.slow
 def test_the_same_seed_deals_the_same_requests_in_every_cell():
     """Common random numbers: streams are named for their purpose, so the protocol draws from another one."""
-    from ipchain.trace import Requested
+    from ipchain.foundation.trace import Requested
 
     asked = [
         [(now, event.request) for now, event in run(cell, seed=5).trace if isinstance(event, Requested)]
@@ -144,7 +144,7 @@ def test_finished_runs_are_not_played_again(tmp_path, whole, monkeypatch):
     found = compare(small(), where=ONE, cache=RunCache(cache))
     assert found.new_run_count == 4
     assert same(found, whole)
-    monkeypatch.setattr("ipchain.experiment.comparisons.workers.run_task", lambda _task: 1 / 0)
+    monkeypatch.setattr("ipchain.simulator.comparisons.workers.run_task", lambda _task: 1 / 0)
     assert same(compare(small(), where=ONE, cache=RunCache(cache)), whole)
 
 
@@ -155,7 +155,7 @@ def test_another_scenario_or_program_takes_nothing_from_the_cache(tmp_path, monk
     assert compare(small(overrides=("duration=31 s",)), where=ONE, cache=RunCache(cache), seeds=[1]).new_run_count == 4
     assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], signatures="ed25519").new_run_count == 4
     for module in ("comparison", "comparison_run"):
-        monkeypatch.setattr(f"ipchain.experiment.{module}.code_sha256", lambda: "0" * 64)
+        monkeypatch.setattr(f"ipchain.simulator.{module}.code_sha256", lambda: "0" * 64)
     assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1]).new_run_count == 4
 
 

@@ -9,9 +9,9 @@ from small_comparison import TEXT, small
 
 import ipchain
 from ipchain.errors import ComputerError
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.questions import build_short_reply
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 
 @pytest.fixture
@@ -68,6 +68,6 @@ def test_without_the_extra_the_remedy_is_reported(monkeypatch):
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore")
 def test_where_no_scheduler_answers_the_remedy_is_reported(monkeypatch):
-    monkeypatch.setattr("ipchain.experiment.comparisons.cluster.CONNECT_WITHIN_S", 0.5)
+    monkeypatch.setattr("ipchain.simulator.comparisons.cluster.CONNECT_WITHIN_S", 0.5)
     with pytest.raises(ComputerError, match="no scheduler answers there; start one with 'dask scheduler'"):
         compare(small(), where=WorkerPool(scheduler="tcp://127.0.0.1:9"))

@@ -5,9 +5,9 @@ from fractions import Fraction
 import pytest
 from msgspec import structs
 
-from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun
-from ipchain.experiment.comparisons.tally import Asked, find_worst_verdict, judge_cell, judge_run, tally_checks
 from ipchain.scenario.sections.expectations import ALL_RUNS, Runs
+from ipchain.simulator.comparisons.finished_runs import Finding, FinishedRun
+from ipchain.simulator.comparisons.tally import Asked, find_worst_verdict, judge_cell, judge_run, tally_checks
 
 WORDS = {"+": "holds", "-": "does-not-hold", "?": "not-tested"}
 

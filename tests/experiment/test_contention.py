@@ -2,14 +2,14 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.core import Observe
 from ipchain.consensus.raft.core import RaftCore
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
-from ipchain.random_streams import RandomStream
-from ipchain.search.fuzz.schedule import draw_schedule, with_contested_right
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import CopyConfirmed
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.schedule import draw_schedule, with_contested_right
 
 
 def told(model, seed):

@@ -4,8 +4,8 @@ import os
 
 import pytest
 
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.cpu_count import count_usable_cpus
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.cpu_count import count_usable_cpus
 
 
 @pytest.mark.skipif(not hasattr(os, "sched_setaffinity"), reason="needs the CPU affinity of Linux")

@@ -4,23 +4,23 @@ from random import Random
 
 import pytest
 
-from ipchain.answers.members import describe_reduced_tolerance
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.packets import list_directions
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.consensus.tolerance import build_tolerance, build_unweighted_tolerance
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.stalls import has_stalled
-from ipchain.experiment.runner import run
-from ipchain.metrics.packets import list_directions
-from ipchain.names import SECOND
-from ipchain.plugins.plugin import Description, Plugin
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.plugins.plugin import Description, Plugin
+from ipchain.foundation.trace import BlockCommitted
+from ipchain.report.answers.members import describe_reduced_tolerance
 from ipchain.scenario.completing.guarantees import is_within_fault_bound
 from ipchain.scenario.loader import parse
 from ipchain.scenario.parts import describe_fault_tolerance
 from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.models import describe_model_caution
-from ipchain.trace import BlockCommitted
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.facts.stalls import has_stalled
+from ipchain.simulator.runner import run
 
 CODES = ("EM", "GB", "JP", "US", "KR", "CN", "AU")
 FOUR = "[EM, GB, JP, US]"

@@ -2,10 +2,10 @@
 
 import pytest
 
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import FaultHit, Lost
 from ipchain.problems import ScenarioError
 from ipchain.scenario.loader import parse
-from ipchain.trace import FaultHit, Lost
+from ipchain.simulator.runner import run
 
 TEXT = """\
 ipchain: 1

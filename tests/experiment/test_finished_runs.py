@@ -6,7 +6,7 @@ import msgspec
 import pytest
 
 from ipchain.errors import ComputerError
-from ipchain.experiment.comparisons.finished_runs import (
+from ipchain.simulator.comparisons.finished_runs import (
     MAX_VERSIONS,
     DamagedRecord,
     Finding,
@@ -128,7 +128,7 @@ def test_a_cache_that_cannot_be_written_is_an_error(tmp_path):
 
 def test_a_full_disk_is_an_error(tmp_path, monkeypatch):
     monkeypatch.setattr(
-        "ipchain.experiment.comparisons.finished_runs.os.write", lambda _descriptor, content: len(content) - 1
+        "ipchain.simulator.comparisons.finished_runs.os.write", lambda _descriptor, content: len(content) - 1
     )
     with pytest.raises(ComputerError, match="No space left"):
         RunCache(tmp_path / "runs.jsonl").put("k", run())

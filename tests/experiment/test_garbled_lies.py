@@ -2,12 +2,12 @@
 
 import pytest
 
-from ipchain.adversary.catalogue import is_possible_under
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import Lost
 from ipchain.node.wire.kinds import list_message_kinds
+from ipchain.office.adversary.catalogue import is_possible_under
 from ipchain.scenario.loader import parse
-from ipchain.trace import Lost
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -7,17 +7,17 @@ import pytest
 from msgspec.structs import replace as changed
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.coexisting_marks import find_coexisting_marks
+from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
-from ipchain.metrics.coexisting_marks import find_coexisting_marks
-from ipchain.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.foundation.trace import EntryExecuted, Requested
 from ipchain.rights import importing
 from ipchain.rights.acts import ACTS
 from ipchain.scenario.describing.writer import dump_resolved_yaml, self_contained
 from ipchain.scenario.loader import examine, load, parse
-from ipchain.trace import EntryExecuted, Requested
+from ipchain.simulator.runner import run
 
 MARKS = """\
 Number,Mark,Status,Filed,Expires,Owner,Classes,Designations,Licensee,Exclusive

@@ -2,11 +2,11 @@
 
 import pytest
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.report.data.messages import gather_messages
 from ipchain.scenario.files import LARGE_GROUP_PREFIX, list_shipped_scenarios
 from ipchain.scenario.loader import load
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 SIX = ("china", "united-states", "japan", "korea", "europe", "germany")
 SHORTENED: dict[str, tuple[str, ...]] = {

@@ -5,10 +5,11 @@ import hashlib
 import pytest
 from msgspec.structs import replace as changed
 
-from ipchain.encoding import encode
-from ipchain.experiment.runner import run
-from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.replayed_registers import prepare_replay
+from ipchain.analysis.metrics.interoperability import Interoperability
+from ipchain.analysis.metrics.replayed_registers import prepare_replay
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import EntryExecuted
+from ipchain.foundation.trace.meter import ByteMeter
 from ipchain.office import footprint
 from ipchain.office.messages import SubmissionRecord
 from ipchain.report.data.interop import MAX_TABLE_OFFICES, build_interop_data
@@ -20,9 +21,8 @@ from ipchain.rights.register import Registers
 from ipchain.scenario.checking.estimate import estimate_run_cost, estimate_work
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import load, parse
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import EntryExecuted
-from ipchain.trace.meter import ByteMeter
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 THREE = "offices: [EM, JP, US]\nduration: 20 s\n"
 MIXED = (

@@ -5,11 +5,11 @@ from datetime import UTC, datetime
 import pytest
 from small_comparison import small
 
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.folder import read_comparison, save_comparison
 from ipchain.report.provenance import Invocation
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.finished_runs import RunCache
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 
 @pytest.fixture(scope="module")

@@ -1,8 +1,8 @@
 """V18 with a planted fault."""
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.validation import micro_benchmark
-from ipchain.simulation import processor
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.simulator.virtual import processor
+from ipchain.tools.validation import micro_benchmark
 
 
 def test_it_fails_if_a_proposal_travels_without_its_request(monkeypatch):

@@ -8,10 +8,10 @@ from msgspec import structs
 from wording import wording
 
 import ipchain
-from ipchain.experiment.comparisons import comparison as comparisons
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.loader import parse
+from ipchain.simulator.comparisons import comparison as comparisons
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 INPUTS = Path(__file__).parent / "misleading"
 FIRST_ELECTION = (INPUTS / "first-election-counted.ipchain.yaml").read_text()

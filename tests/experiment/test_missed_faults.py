@@ -7,19 +7,19 @@ import pytest
 from wording import pattern
 
 import ipchain
-from ipchain.answers.faults import describe_missed_faults
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.facts.missed_faults import list_missed_faults
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import Sent
+from ipchain.foundation.trace.events import PeersAwaited
+from ipchain.report.answers.faults import describe_missed_faults
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.loader import load, parse
-from ipchain.trace import Sent
-from ipchain.trace.events import PeersAwaited
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.facts.missed_faults import list_missed_faults
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 INPUTS = Path(__file__).parent / "misleading"
 

@@ -9,7 +9,7 @@ from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 
 pytestmark = pytest.mark.slow
 

@@ -12,14 +12,14 @@ import pytest
 
 from ipchain.cli.deadline import treat_termination_as_interrupt
 from ipchain.errors import ComputerError
-from ipchain.experiment.processes import BugInWorker, ProcessPool, can_fork, check_interrupt
+from ipchain.simulator.processes import BugInWorker, ProcessPool, can_fork, check_interrupt
 
 on_linux = pytest.mark.skipif(sys.platform != "linux", reason="only Linux forks")
 
 
 @pytest.fixture(params=["forked", "spawned"])
 def _either_way(request, monkeypatch):
-    monkeypatch.setattr("ipchain.experiment.processes.can_fork", lambda: request.param == "forked")
+    monkeypatch.setattr("ipchain.simulator.processes.can_fork", lambda: request.param == "forked")
 
 
 def act(folder, word):
@@ -107,7 +107,7 @@ def output_of(*words, cwd=None):
 def test_a_script_forks_where_that_is_safe_and_its_workers_end_when_it_dies(before, forks):
     script = f"""
 import ctypes, os
-from ipchain.experiment.comparisons.workers import WorkerPool, map_in_parallel
+from ipchain.simulator.comparisons.workers import WorkerPool, map_in_parallel
 {before}
 results = map_in_parallel(eval, ["'ctypes' in __import__('__main__').__dict__"] * 9, WorkerPool(2))
 print(next(results), flush=True)

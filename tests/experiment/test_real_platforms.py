@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 
 EXAMPLE = Path(__file__).parents[2] / "examples" / "real-platforms.ipchain.yaml"
 

@@ -7,13 +7,13 @@ import pytest
 from wording import as_clause, pattern, wording
 
 import ipchain
-from ipchain.answers.compose import build_answer
 from ipchain.cli.app import main
-from ipchain.experiment.facts.bottlenecks import list_bottlenecks
-from ipchain.experiment.facts.lost_load import find_refused_load, measure_held_back_share
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.report.answers.compose import build_answer
+from ipchain.simulator.facts.bottlenecks import list_bottlenecks
+from ipchain.simulator.facts.lost_load import find_refused_load, measure_held_back_share
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 INPUTS = Path(__file__).parent / "misleading"
 MODELS = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")

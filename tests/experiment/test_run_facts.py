@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace as changed
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import BallotTaken, EntryExecuted, MotionDecided, Trace
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.run_tables import build_decisions_table, build_requests_table, build_votes_table
-from ipchain.trace import BallotTaken, EntryExecuted, MotionDecided, Trace
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 @cache

@@ -7,24 +7,24 @@ from types import FunctionType, ModuleType, SimpleNamespace
 
 import pytest
 
-from ipchain.checkers.guarantee_catalogue import GUARANTEES, UncheckedProtocolRules
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.guarantee_catalogue import GUARANTEES, UncheckedProtocolRules
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.errors import InvariantViolation
-from ipchain.experiment import runner
-from ipchain.experiment.generated_scenarios import (
+from ipchain.foundation.names import DAY, MILLISECOND, SECOND
+from ipchain.foundation.trace import BlockCommitted, OfficeStarted, RunEnded, journal
+from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.model import Budget
+from ipchain.scenario.sections.expectations import Always, Eventually, Expectation
+from ipchain.simulator import runner
+from ipchain.simulator.generated_scenarios import (
     build_filing_load,
     build_uniform_network,
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.experiment.runner import run
-from ipchain.names import DAY, MILLISECOND, SECOND
-from ipchain.scenario.loader import load, load_all_cells
-from ipchain.scenario.model import Budget
-from ipchain.scenario.sections.expectations import Always, Eventually, Expectation
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import BlockCommitted, OfficeStarted, RunEnded, journal
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 
 def scenario(*, expect=(), **changes):
@@ -198,7 +198,7 @@ def test_a_broken_guarantee_is_found_and_dated(monkeypatch):
     class Forked(SimulatedWorld):
         def run(self, progress=None):
             super().run(progress)
-            from ipchain.trace import BlockCommitted
+            from ipchain.foundation.trace import BlockCommitted
 
             now, block = next(record for record in self.trace.records if type(record[1]) is BlockCommitted)
             forked = BlockCommitted(
@@ -208,7 +208,7 @@ def test_a_broken_guarantee_is_found_and_dated(monkeypatch):
             self.trace.record(now, forked)
             self.trace.record(*ended)
 
-    monkeypatch.setattr("ipchain.simulation.world.SimulatedWorld", Forked)
+    monkeypatch.setattr("ipchain.simulator.virtual.world.SimulatedWorld", Forked)
     result = run(scenario(expect=[always("same-ledger")]))
     assert result.finding is Finding.DOES_NOT_HOLD
     assert result.verdicts[0].first_bad_at is not None

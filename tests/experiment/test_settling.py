@@ -3,9 +3,9 @@
 import pytest
 
 from ipchain import load_text
-from ipchain.metrics.warm_up import NoSteadyState, SteadyState, choose_warm_up, find_steady_state
-from ipchain.names import SECOND
-from ipchain.trace import EntryExecuted, Trace
+from ipchain.analysis.metrics.warm_up import NoSteadyState, SteadyState, choose_warm_up, find_steady_state
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import EntryExecuted, Trace
 
 LOAD = "  - {register: {kind: trade-mark}, share: equal, rate: 1 / s%s}\n"
 FILING = (

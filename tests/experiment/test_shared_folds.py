@@ -6,15 +6,15 @@ from random import Random
 
 import pytest
 
-from ipchain.experiment.comparisons.comparison_run import RunTask, summarize_run
-from ipchain.experiment.runner import run
-from ipchain.metrics.entries import PAYLOADS, FinalEntries, Traffic
-from ipchain.metrics.metric import Folds
-from ipchain.metrics.table import measure_run
-from ipchain.metrics.usage import attach_meters
+from ipchain.analysis.metrics.entries import PAYLOADS, FinalEntries, Traffic
+from ipchain.analysis.metrics.metric import Folds
+from ipchain.analysis.metrics.table import measure_run
+from ipchain.analysis.metrics.usage import attach_meters
+from ipchain.foundation.trace import EntryExecuted, Lost, Sent, Trace
+from ipchain.foundation.trace.packed_messages import pack_messages, store_in_memory
 from ipchain.scenario.loader import load, to_scenario_text
-from ipchain.trace import EntryExecuted, Lost, Sent, Trace
-from ipchain.trace.packed_messages import pack_messages, store_in_memory
+from ipchain.simulator.comparisons.comparison_run import RunTask, summarize_run
+from ipchain.simulator.runner import run
 
 STORY = """
 ipchain: 1

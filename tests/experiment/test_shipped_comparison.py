@@ -2,11 +2,11 @@
 
 import pytest
 
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.loader import load
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 
 @pytest.fixture(scope="module")

@@ -5,13 +5,13 @@ from pathlib import Path
 import pytest
 from wording import wording
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import QuietSkipped, RoundEntered, SkipRefused
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import load, parse
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import QuietSkipped, RoundEntered, SkipRefused
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 INPUTS = Path(__file__).parent / "misleading"
 

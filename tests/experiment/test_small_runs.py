@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.experiment import runner
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.scenario.driver.host import StopRun
+from ipchain.scenario.driver.progress import REPORTS_PER_RUN, BudgetWatchdog
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.host import StopRun
-from ipchain.scenario_driver.progress import REPORTS_PER_RUN, BudgetWatchdog
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator import runner
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 TINY = """
 ipchain: 1

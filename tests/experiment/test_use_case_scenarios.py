@@ -6,11 +6,10 @@ from functools import cache
 import pytest
 from msgspec.structs import replace as changed
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.metrics.deals import DealTracker
-from ipchain.metrics.legal_effect import collect_legal_effects
-from ipchain.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.deals import DealTracker
+from ipchain.analysis.metrics.legal_effect import collect_legal_effects
+from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.rights import legal_effect as effect_rules
 from ipchain.rights import recorded_dealings as recorded
 from ipchain.rights import settling
@@ -18,6 +17,7 @@ from ipchain.rights.legal_effect import LegalEffect
 from ipchain.rights.licences import find_conflicting_licences
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.model import Scenario
+from ipchain.simulator.runner import run
 
 NAMES = (
     "licence-record-matrix",

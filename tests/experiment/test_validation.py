@@ -13,12 +13,14 @@ import pytest
 from election_oracle import average
 from latency_oracle import expected
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.hotstuff.catch_up import CatchUpSession
 from ipchain.consensus.pbft import committee
 from ipchain.consensus.raft import leading, rules
-from ipchain.experiment.validation import (
+from ipchain.foundation.names import SECOND
+from ipchain.report import progress as now_and_then
+from ipchain.tools.validation import (
     message_counts,
     partial_lines,
     raft_wan,
@@ -27,10 +29,11 @@ from ipchain.experiment.validation import (
     small_lies,
     split_votes,
 )
-from ipchain.experiment.validation.authenticators import count_authenticators, fit_exponent
-from ipchain.experiment.validation.catalogue import MEASUREMENTS, rerun
-from ipchain.experiment.validation.failing_leader import weigh_messages_until_decision
-from ipchain.experiment.validation.rows import (
+from ipchain.tools.validation.authenticators import count_authenticators, fit_exponent
+from ipchain.tools.validation.catalogue import MEASUREMENTS, rerun
+from ipchain.tools.validation.failing_leader import weigh_messages_until_decision
+from ipchain.tools.validation.report import build_validation_progress
+from ipchain.tools.validation.rows import (
     Progress,
     ValidationResult,
     compare_between,
@@ -38,9 +41,6 @@ from ipchain.experiment.validation.rows import (
     compare_near,
     map_in_parallel,
 )
-from ipchain.names import SECOND
-from ipchain.report import progress as now_and_then
-from ipchain.report.validation import build_validation_progress
 
 
 @pytest.mark.slow

@@ -7,10 +7,10 @@ from act_examples import examples
 from jsonschema import Draft202012Validator
 
 from ipchain.cli.filing import parse_action
-from ipchain.gateway.acts import parse_act
-from ipchain.gateway.openapi import openapi
-from ipchain.gateway.refusals import Refusal
 from ipchain.rights.actions import VERBS
+from ipchain.tools.gateway.acts import parse_act
+from ipchain.tools.gateway.openapi import openapi
+from ipchain.tools.gateway.refusals import Refusal
 
 OFFICES = ("AU", "EM")
 DOCUMENT = openapi(OFFICES, reads_need_token=False)

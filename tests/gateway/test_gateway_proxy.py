@@ -18,10 +18,10 @@ from node_network import open_network
 from proxy_harness import PREFIX, SHIPPED_CONFIGURATION, GeneratedClient, proxy_of
 from tools import require
 
-from ipchain.gateway.acts import build_request_type
-from ipchain.gateway.openapi import openapi
-from ipchain.gateway.server import MAX_HEAD_BYTES
 from ipchain.rights.actions import VERBS
+from ipchain.tools.gateway.acts import build_request_type
+from ipchain.tools.gateway.openapi import openapi
+from ipchain.tools.gateway.server import MAX_HEAD_BYTES
 
 pytestmark = pytest.mark.slow
 

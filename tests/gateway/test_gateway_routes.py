@@ -17,13 +17,13 @@ import pytest
 from gateway_harness import API, BEARER, TOKEN, Answer, blocks_in, gateway_of, mark_named
 from node_network import mark, open_network
 
-from ipchain.gateway.link import OfficeConnection, wait_for_blocks
-from ipchain.gateway.server import MAX_CONNECTIONS, MAX_HEAD_BYTES, MAX_OPEN, Gateway
-from ipchain.gateway.write_log import WriteLog
 from ipchain.node.listening import raise_open_file_limit
 from ipchain.node.local_network.gateway_tokens import AcceptedTokens
 from ipchain.office.confidential_request import confidential_request, deposit_request
 from ipchain.office.obligations import format_answer_reference
+from ipchain.tools.gateway.link import OfficeConnection, wait_for_blocks
+from ipchain.tools.gateway.server import MAX_CONNECTIONS, MAX_HEAD_BYTES, MAX_OPEN, Gateway
+from ipchain.tools.gateway.write_log import WriteLog
 from ipchain.version import VERSION
 
 XML = {"Accept": "application/xml"}

@@ -8,8 +8,8 @@ from itertools import combinations, permutations
 
 from hypothesis import strategies as st
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance.game import Threshold, VotingGame
-from ipchain.names import OfficeId
 
 
 def offices(count):

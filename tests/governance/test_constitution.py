@@ -3,6 +3,7 @@ from fractions import Fraction
 import pytest
 from small_games import offices
 
+from ipchain.foundation.names import SECOND, OfficeId
 from ipchain.governance.constitution import (
     KINDS,
     MODEL_NAMES,
@@ -28,7 +29,6 @@ from ipchain.governance.errors import (
     QuotaUnreachable,
     UnknownKeyword,
 )
-from ipchain.names import SECOND, OfficeId
 
 A, B, C = THREE = offices(3)
 STRANGER = OfficeId("ZZ")

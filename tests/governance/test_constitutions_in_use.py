@@ -10,10 +10,10 @@ import pytest
 from wording import pattern, with_grounds
 
 import ipchain
-from ipchain.checkers.governance import ballot_count
-from ipchain.checkers.verdict import Finding
-from ipchain.encoding import encode
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.governance import ballot_count
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import MotionDecided
 from ipchain.governance import tally
 from ipchain.governance.constitution import Constitution, TwoChamber, build_electorate
 from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each
@@ -24,7 +24,7 @@ from ipchain.governance.power import compute_power, count_fewest_to_decide
 from ipchain.scenario.describing.vote_forecast import forecast_votes, summarise_voting_power
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
-from ipchain.trace import MotionDecided
+from ipchain.simulator.runner import run
 
 
 def written(tmp_path, text):

@@ -7,7 +7,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import SECOND, OfficeId
 from ipchain.governance.constitution import Constitution, RotatingChair, Weighted
 from ipchain.governance.council import ENACT_AFTER, Council, Enacted, Opened, Taken
 from ipchain.governance.electorate import Rule, votes
@@ -23,7 +24,6 @@ from ipchain.governance.motions import (
     Upgrade,
 )
 from ipchain.governance.reasons import REASONS
-from ipchain.names import SECOND, OfficeId
 
 FOUR = A, B, C, D = tuple(map(OfficeId, ("QM", "QN", "QP", "QX")))
 EQUAL = Constitution(FOUR, default=Rule(Fraction(1, 2), more_than=True, period_us=10 * SECOND))

@@ -6,9 +6,8 @@ from datetime import date
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import DecisionEnacted, EntryExecuted
 from ipchain.governance.council import Council
 from ipchain.governance.motions import AdmitOffice, AdmitWithVotes, AmendRule, ChangeRules
 from ipchain.report.data.governance import gather_governance
@@ -16,8 +15,9 @@ from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.timeline.condense import condense_timeline
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import apply_older_law, parse
-from ipchain.trace import DecisionEnacted, EntryExecuted
-from ipchain.workbench.description import describe_format
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.tools.workbench.description import describe_format
 
 HEAD = "ipchain: 1\ntitle: Decisions\n"
 FOUR = "offices: [EM, GB, JP, US]\n"

@@ -7,13 +7,11 @@ from collections import Counter
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
-from ipchain.experiment.certificates import export_certificates
-from ipchain.experiment.runner import run
-from ipchain.experiment.runner import run as run_scenario
+from ipchain.foundation.trace import BlockCommitted, CertificateChecked, MembersListed, PacketTaken, Sent, StepDecided
 from ipchain.governance.constitution import Constitution
 from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.interop.certificate import ISSUER_UNKNOWN, NOT_PROVEN, VOUCHER_WRONG, sign_voucher
@@ -24,8 +22,10 @@ from ipchain.scenario.completing.guarantees import find_byzantine_offices, is_wi
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.trace import BlockCommitted, CertificateChecked, MembersListed, PacketTaken, Sent, StepDecided
+from ipchain.simulator.certificates import export_certificates
+from ipchain.simulator.runner import run
+from ipchain.simulator.runner import run as run_scenario
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
 
 SIX = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 VALIDATORS = {"CN", "EM", "JP", "US"}

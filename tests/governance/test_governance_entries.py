@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.encoding import encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import encode
 from ipchain.governance.motions import (
     VERBS,
     AdmitOffice,

@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run_without_metrics
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import BlockCommitted, ConstitutionChanged, DecisionEnacted, EntryExecuted, MotionDecided
 from ipchain.scenario.checking.warning_codes import fails_strict
 from ipchain.scenario.loader import parse
-from ipchain.trace import BlockCommitted, ConstitutionChanged, DecisionEnacted, EntryExecuted, MotionDecided
+from ipchain.simulator.runner import run_without_metrics
 
 pytestmark = pytest.mark.slow
 

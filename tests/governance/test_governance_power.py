@@ -19,6 +19,7 @@ from small_games import (
     winning_sets,
 )
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance import coalitions as enumeration
 from ipchain.governance import coalitions as packing
 from ipchain.governance import power as swings_module
@@ -42,7 +43,6 @@ from ipchain.governance.power import (
     compute_vote_power_gap,
     count_coalitions,
 )
-from ipchain.names import OfficeId
 
 F = Fraction
 

@@ -6,6 +6,7 @@ from fractions import Fraction
 import pytest
 from test_council import EQUAL, A, B, C, D, Ledger
 
+from ipchain.foundation.names import SECOND, OfficeId
 from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import (
     Constitution,
@@ -18,7 +19,6 @@ from ipchain.governance.constitution import (
 from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import DuplicateName, GovernanceError
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion, ReadmitOffice, SuspendOffice
-from ipchain.names import SECOND, OfficeId
 
 THREE = (A, B, C)
 GUESTS = (D,)

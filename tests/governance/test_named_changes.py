@@ -7,6 +7,8 @@ from fractions import Fraction
 import pytest
 from test_council import EQUAL, FOUR, A, B, C, D, Ledger, kinds
 
+from ipchain.foundation.names import DAY, HOUR, SECOND
+from ipchain.foundation.voting_days import VotingDays
 from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import Constitution, LeadOffice, Weighted
 from ipchain.governance.council import Council, Enacted
@@ -27,8 +29,6 @@ from ipchain.governance.motions import (
     encode_governance_act,
 )
 from ipchain.governance.periods import MEAN_MONTH_US, NO_DATES, LedgerCalendar
-from ipchain.names import DAY, HOUR, SECOND
-from ipchain.voting_days import VotingDays
 
 CALENDAR = LedgerCalendar.starting_on(date(2027, 1, 1))
 DAY_S = DAY // SECOND

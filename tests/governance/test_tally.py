@@ -7,6 +7,7 @@ from hypothesis import strategies as st
 from planting import planted
 from small_games import offices
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance import electorate as electorate_module
 from ipchain.governance import tally as tally_module
 from ipchain.governance.constitution import (
@@ -28,7 +29,6 @@ from ipchain.governance.tally import (
     tally,
     tally_ballots,
 )
-from ipchain.names import OfficeId
 
 F = Fraction
 SEVEN = tuple(map(OfficeId, ("QM", "QN", "QP", "QR", "QS", "QT", "QX")))

@@ -7,8 +7,9 @@ from hypothesis import strategies as st
 from msgspec.structs import astuple
 from planting import planted
 
-from ipchain.encoding import decode, encode
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import MINUTE, SECOND, OfficeId
 from ipchain.governance import voting_record as record_module
 from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import KINDS, Constitution, LeadOffice, RotatingChair, TwoChamber, Weighted
@@ -49,7 +50,6 @@ from ipchain.governance.voting_record import (
     close_due,
     propose,
 )
-from ipchain.names import MINUTE, SECOND, OfficeId
 from ipchain.sentences.reasons import VOTE_REASONS
 
 F = Fraction

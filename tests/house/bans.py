@@ -7,13 +7,13 @@ import ast
 
 CLOCK = (
     "ipchain.node",
-    "ipchain.live",
-    "ipchain.gateway",
-    "ipchain.experiment.runner",
-    "ipchain.experiment.comparisons.cluster",
-    "ipchain.experiment.comparisons.comparison",
-    "ipchain.experiment.comparisons.workers",
-    "ipchain.plugins.child",
+    "ipchain.simulator.live",
+    "ipchain.tools.gateway",
+    "ipchain.simulator.runner",
+    "ipchain.simulator.comparisons.cluster",
+    "ipchain.simulator.comparisons.comparison",
+    "ipchain.simulator.comparisons.workers",
+    "ipchain.foundation.plugins.child",
     "ipchain.cli",
     "ipchain.report",
 )
@@ -26,7 +26,7 @@ YAML_PARSER = "ipchain.scenario.yaml.parser"
 YAML_EVENTS = {"parse", "BaseLoader", "CBaseLoader", "YAMLError", "__with_libyaml__"}
 """One module may use PyYAML, and only its event parser, which constructs no objects."""
 
-PLUGIN_MODULES = "ipchain.plugins.modules"
+PLUGIN_MODULES = "ipchain.foundation.plugins.modules"
 """One module may compile and execute text: the files of a plugin that the user has allowed."""
 
 NEVER_IMPORTED = {"pickle", "cPickle", "dill", "marshal", "shelve", "yaml", "uuid"}

@@ -1,8 +1,8 @@
-"""Find the ids (`ipchain.vocabulary`) in a text that people read."""
+"""Find the ids (`ipchain.foundation.vocabulary`) in a text that people read."""
 
 import re
 
-from ipchain.vocabulary import TERMS
+from ipchain.foundation.vocabulary import TERMS
 
 # An id such as `model` or `share` is also an ordinary word, or a name in another scope.
 _UNAMBIGUOUS_IDS = {term.id for term in TERMS if re.search("[-_]", term.id)} - {term.name for term in TERMS}

@@ -16,8 +16,8 @@ from house import PACKAGE, ROOT, repository_files
 from picture import PICTURE, TERMINAL_PICTURE, digest_output, excerpt, in_document, run_demo, words_of
 from site_sources import list_children
 
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 DOCUMENTS = [path for path in repository_files() if path.suffix == ".md" and "tests" not in path.parts]
 

@@ -10,8 +10,8 @@ from markdown_text import escape, format_table
 from protocol_diagrams import IMAGES, PROTOCOLS, draw_diagrams
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 
 def read_page(name):

@@ -3,8 +3,8 @@
 import re
 from pathlib import Path
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES
-from ipchain.vocabulary import to_name
 
 ROOT = Path(__file__).parents[2]
 PAGE = "docs/concepts/guarantees.md"

@@ -7,16 +7,16 @@ import pytest
 from house import MODULES, name_of
 
 WRITERS = (
-    "ipchain.user_files",
+    "ipchain.foundation.user_files",
     "ipchain.report.folder",  # whole result folders
     "ipchain.node",  # stores, keys and a network's own folder
     "ipchain.cli.backups",
-    "ipchain.live.processes",  # a temporary folder
-    "ipchain.report.archive.reading",  # a temporary folder
+    "ipchain.simulator.live.processes",  # a temporary folder
+    "ipchain.tools.archive.reading",  # a temporary folder
     "ipchain.report.comparison.kept_runs",  # a hidden staging folder
-    "ipchain.experiment.comparisons.finished_runs",  # the cache
+    "ipchain.simulator.comparisons.finished_runs",  # the cache
     "ipchain.report.github",  # appends to the runner's job summary
-    "ipchain.search.fuzz.hash_seeds",  # a pipe
+    "ipchain.tools.search.fuzz.hash_seeds",  # a pipe
 )
 WRITING_METHODS = {"write_text", "write_bytes", "touch", "unlink", "rmdir", "rename", "symlink_to", "hardlink_to"}
 WRITING_FUNCTIONS = {

@@ -24,7 +24,7 @@ RANGES = {
     "ipchain.consensus.authority": [(112, 119)],
     "ipchain.consensus.evidence": [(260, 264)],
     "ipchain.consensus.plugin_core": [(290, 290)],
-    "ipchain.adversary": [(265, 269)],
+    "ipchain.office.adversary": [(265, 269)],
     "ipchain.governance": [(100, 109), (190, 190), (448, 452)],
     "ipchain.node": [(200, 229), (320, 329), (472, 499)],
     "ipchain.node.recording": [(230, 239)],
@@ -79,7 +79,7 @@ def test_every_tag_lies_in_the_range_of_its_floor():
 
 
 def test_whatever_is_signed_hashed_or_traced_is_frozen_and_holds_no_float():
-    from ipchain.trace import Event
+    from ipchain.foundation.trace import Event
 
     kinds = [*on_the_wire(), *(kind for kind in structs() if issubclass(kind, Event))]
     assert len(kinds) > 60

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from nacl.signing import SigningKey
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.identity.keys import (
     SIGNATURE_BYTES,
     Ed25519Signer,

@@ -14,8 +14,8 @@ from transcript import Wording
 
 from ipchain.consensus.catalogue import MODELS, core_factory
 from ipchain.consensus.core import Broadcast, Send, SetTimer
+from ipchain.foundation.names import MILLISECOND, SECOND, OfficeId
 from ipchain.ledger.transaction import Transaction, sign
-from ipchain.names import MILLISECOND, SECOND, OfficeId
 from ipchain.office.mempool import Mempool
 
 PROMPT = "> "

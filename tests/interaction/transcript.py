@@ -13,8 +13,7 @@ from ipchain.consensus.hotstuff.certificates import BEFORE_ALL
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.raft.messages import AppendEntries
 from ipchain.errors import EncodingError
-from ipchain.ledger.block import Batch
-from ipchain.trace import (
+from ipchain.foundation.trace import (
     Contradicted,
     CopyConfirmed,
     LeaderChosen,
@@ -24,6 +23,7 @@ from ipchain.trace import (
     SteppedDown,
     VotersChanged,
 )
+from ipchain.ledger.block import Batch
 
 AT_REST = {"Heartbeat", "HeartbeatReply", "Standing"}
 

@@ -3,14 +3,16 @@
 from datetime import date
 from itertools import count
 
-from ipchain.checkers.ledger.signatures import EntrySignatureGuarantee
-from ipchain.checkers.second_reading.lifecycle import LifeCycleGuarantee
-from ipchain.checkers.second_reading.title import OneOwner
+from ipchain.analysis.checkers.ledger.signatures import EntrySignatureGuarantee
+from ipchain.analysis.checkers.second_reading.lifecycle import LifeCycleGuarantee
+from ipchain.analysis.checkers.second_reading.title import OneOwner
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Observe, Persist
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.encoding import encode
-from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, Motion
@@ -21,14 +23,12 @@ from ipchain.interop.packets import SendPacket
 from ipchain.interop.proofs import PURPOSE, Proof, SignatureCollector, build_submission
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import Transaction, sign
-from ipchain.names import SECOND
 from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
 from ipchain.office.queries import LinkQuery, ProofQuery, answer
 from ipchain.office.state import encode_request
-from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import Assign, License, Register
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 
 CODES = generate_office_codes(10)
 WEST, EAST = CODES[:4], CODES[4:8]

@@ -25,7 +25,16 @@ from linked_ledgers import (
 )
 from msgspec.structs import replace
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import (
+    MembersBelieved,
+    MembersListed,
+    PacketSent,
+    PacketSettled,
+    PacketTaken,
+    ProofRefused,
+)
 from ipchain.governance.motions import AdmitOffice, ExpelOffice, SuspendOffice, Upgrade
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.key_history import build_initial_key_history
@@ -38,10 +47,8 @@ from ipchain.interop.link import format_signers_version, parse_signers_version
 from ipchain.interop.packets import Reply, SendPacket, SettlePacket, Signers, TakePacket
 from ipchain.interop.proofs import SignatureCollector, build_submission
 from ipchain.ledger import merkle
-from ipchain.names import SECOND
 from ipchain.office.queries import LinkQuery, ProofQuery
 from ipchain.office.state import decode_request, encode_request
-from ipchain.trace import MembersBelieved, MembersListed, PacketSent, PacketSettled, PacketTaken, ProofRefused
 
 HEARTBEAT = SendPacket("bridge", "heartbeat")
 NEWCOMER = CODES[8]

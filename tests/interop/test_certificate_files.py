@@ -17,9 +17,8 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.cli.app import main
 from ipchain.consensus.hub.seals import statement
-from ipchain.encoding import encode
 from ipchain.errors import UsageError
-from ipchain.experiment.certificates import export_certificates
+from ipchain.foundation.encoding import encode
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.identity.purposes import KeyRole
@@ -34,11 +33,12 @@ from ipchain.node.keys.consortium import format_consortium
 from ipchain.node.keys.key_store import open_key
 from ipchain.report.verification import verify_certificate
 from ipchain.rights import actions
+from ipchain.scenario.driver.known_keys import export_known_keys
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.known_keys import export_known_keys
 from ipchain.sentences.catalogue import load_section
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.workbench.certificates import issue_certificates
+from ipchain.simulator.certificates import export_certificates
+from ipchain.simulator.virtual.world import SimulatedWorld
+from ipchain.tools.workbench.certificates import issue_certificates
 
 SAMPLES = Path(__file__).with_name("certificates")
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")

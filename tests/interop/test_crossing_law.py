@@ -33,7 +33,8 @@ from linked_ledgers import (
 )
 from msgspec.structs import replace
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import EntryExecuted, PacketSettled
 from ipchain.governance.motions import Upgrade
 from ipchain.interop.link import format_release_version
 from ipchain.interop.packets import ReleasePacket, SendPacket
@@ -43,7 +44,6 @@ from ipchain.rights import packed_store
 from ipchain.rights.actions import Extend, Freeze, Surrender, Unfreeze
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.reasons import LINK_REASONS
-from ipchain.trace import EntryExecuted, PacketSettled
 
 COURT = E4
 FREEZE, UNFREEZE = Freeze("mark", "", "disputed"), Unfreeze("mark", "", "settled")

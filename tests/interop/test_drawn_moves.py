@@ -5,14 +5,14 @@ from itertools import combinations
 import pytest
 from linked_ledgers import CODES, EXPIRES_US, Ledger, broken, extension, filing, join, move, proof_of, sale
 
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import EntryExecuted, PacketSent, PacketSettled, PacketTaken
 from ipchain.governance.motions import AdmitOffice, ExpelOffice
 from ipchain.interop import border
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.proofs import build_submission
-from ipchain.random_streams import RandomStream
 from ipchain.rights import crossing, judge
 from ipchain.rights.actions import Freeze, Unfreeze
-from ipchain.trace import EntryExecuted, PacketSent, PacketSettled, PacketTaken
 
 pytestmark = pytest.mark.slow
 

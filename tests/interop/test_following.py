@@ -6,6 +6,7 @@ from fractions import Fraction
 import pytest
 from linked_ledgers import E1, E4, EAST, W1, W2, W3, W4, WEST, Ledger, carry, cross, filing, join
 
+from ipchain.foundation.names import SECOND
 from ipchain.governance.constitution import KINDS, LeadOffice, Weighted
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import (
@@ -21,7 +22,6 @@ from ipchain.governance.motions import (
 )
 from ipchain.interop.link import format_signers_version
 from ipchain.interop.packets import SendPacket
-from ipchain.names import SECOND
 
 SHARED = W4
 

@@ -4,10 +4,10 @@ import pytest
 from linked_ledgers import E1, E2, EXPIRES_US, W1, W2, broken, carry, cross, extension, filing, move, pair, sale
 from msgspec.structs import replace
 
-from ipchain.encoding import digest
+from ipchain.foundation.encoding import digest
+from ipchain.foundation.trace import PacketSettled, PacketTaken
 from ipchain.interop.packets import LockTitle, OpenLock
 from ipchain.rights.actions import Freeze
-from ipchain.trace import PacketSettled, PacketTaken
 
 SECRET = b"known to the owner alone"
 LOCKED_MOVE = replace(move(), hashlock=digest(SECRET))

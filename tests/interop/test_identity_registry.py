@@ -6,7 +6,9 @@ from itertools import pairwise, permutations
 import pytest
 from linked_ledgers import E1, EAST, W1, W2, W3, W4, WEST, Ledger, carry, filing, join
 
-from ipchain.encoding import size_bytes
+from ipchain.foundation.encoding import size_bytes
+from ipchain.foundation.names import MINUTE
+from ipchain.foundation.trace import KeyChanged
 from ipchain.identity.holder_names import Spelling
 from ipchain.identity.holders import MAX_CHARACTERS, EnrolHolder, MergeHolders, SplitHolder
 from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
@@ -17,8 +19,6 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.interop.border import MAX_PACKET_BYTES
 from ipchain.interop.packets import Handover, Packet, SendPacket
-from ipchain.names import MINUTE
-from ipchain.trace import KeyChanged
 
 SHARED = W4
 

@@ -7,6 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from ipchain.foundation.names import OfficeId
 from ipchain.interop.office_pairs import measure_all_pairs
 from ipchain.interop.status import (
     NO_COMMON_CODE,
@@ -19,7 +20,6 @@ from ipchain.interop.status import (
     compute_mapping_coverage,
     compute_status_kappa,
 )
-from ipchain.names import OfficeId
 from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import load_profile

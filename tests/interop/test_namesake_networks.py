@@ -14,7 +14,6 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.cli.app import main
 from ipchain.errors import UsageError
-from ipchain.gateway.certificates import describe_certificate
 from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer
@@ -39,9 +38,10 @@ from ipchain.office.disclosure import check_disclosure, read_confidential
 from ipchain.office.mempool import NEW, NOT_SIGNED, Mempool
 from ipchain.office.queries import answer
 from ipchain.office.state import encode_request
+from ipchain.scenario.driver.known_keys import export_known_keys
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.known_keys import export_known_keys
-from ipchain.workbench.calls import Workbench
+from ipchain.tools.gateway.certificates import describe_certificate
+from ipchain.tools.workbench.calls import Workbench
 
 NETWORK = "pilot"
 OFFICES = ("AU", "EM", "JP")

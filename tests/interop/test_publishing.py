@@ -22,13 +22,13 @@ from linked_ledgers import (
 )
 from msgspec.structs import replace
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.governance.motions import Upgrade
 from ipchain.interop.link import format_signers_version
 from ipchain.interop.packets import SendPacket
 from ipchain.interop.proofs import build_submission
 from ipchain.ledger.merkle import MerkleLog
-from ipchain.random_streams import RandomStream
 from ipchain.rights import actions
 from ipchain.rights.law import build_office_laws
 from ipchain.rights.neighbours import SHAREABLE_GROUPS, Neighbours

@@ -7,6 +7,7 @@ from fractions import Fraction
 import pytest
 from msgspec import structs
 
+from ipchain.foundation.names import Digest
 from ipchain.interop.office_pairs import build_partner, build_specimens, measure_all_pairs
 from ipchain.interop.record import FieldKey, OfficeRecord, build_record, build_specimen
 from ipchain.interop.record_form import RULES, FieldSupport, build_office_form
@@ -20,7 +21,6 @@ from ipchain.interop.round_trip import (
     to_common,
 )
 from ipchain.interop.status import CommonStatus
-from ipchain.names import Digest
 from ipchain.rights.law import LIFE_CYCLE_TABLES, build_office_law
 from ipchain.rights.legal_profile import Confidence, Fact, Kind, OppositionMode
 from ipchain.rights.licences import Licence

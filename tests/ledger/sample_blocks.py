@@ -1,6 +1,6 @@
 """Signed entries and chains of blocks for the tests of the ledger and the office."""
 
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
 from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.block import Batch, Block
 from ipchain.ledger.chain import Chain

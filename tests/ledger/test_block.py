@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 from sample_blocks import batch, chain_of, entry
 
-from ipchain.encoding import decode, encode
+from ipchain.foundation.encoding import decode, encode
 from ipchain.ledger.block import GENESIS, Batch, Block, compute_batch_digest
 from ipchain.ledger.merkle import compute_merkle_root
 from ipchain.ledger.transaction import SignedTransaction

@@ -3,8 +3,8 @@
 import pytest
 from sample_blocks import IDEAL, entry
 
-from ipchain.encoding import digest, encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import digest, encode
 from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.transaction import PURPOSE, SignedTransaction, Transaction, is_signed_as_claimed
 

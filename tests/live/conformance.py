@@ -3,11 +3,7 @@
 from collections import Counter, defaultdict
 from pathlib import Path
 
-from ipchain.experiment.runner import run
-from ipchain.ledger.transaction import decode_transaction
-from ipchain.office.new_day import NEW_DAY
-from ipchain.rights.confidential_action import decode_confidential_action
-from ipchain.trace import (
+from ipchain.foundation.trace import (
     NEVER,
     EntryExecuted,
     ItemsCopied,
@@ -18,6 +14,10 @@ from ipchain.trace import (
     Sent,
     StepDecided,
 )
+from ipchain.ledger.transaction import decode_transaction
+from ipchain.office.new_day import NEW_DAY
+from ipchain.rights.confidential_action import decode_confidential_action
+from ipchain.simulator.runner import run
 
 THREE_LEDGERS = Path(__file__).with_name("three-ledgers.ipchain.yaml")
 STOLEN_KEYS = Path(__file__).with_name("stolen-keys.ipchain.yaml")

@@ -7,12 +7,12 @@ from tools import require
 from wire_harness import INSTANCE, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote
-from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, build_endpoint
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
 from ipchain.node.wire.sealing import FrameSealer
+from ipchain.simulator.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, build_endpoint
 
 
 class Crossing:

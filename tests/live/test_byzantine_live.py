@@ -10,19 +10,19 @@ from conformance import findings
 from releases import RELEASED, find_scenarios, unpack
 
 import ipchain
-from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import IpchainError
-from ipchain.experiment.runner import run
-from ipchain.experiment.transports import check_can_run_live
-from ipchain.live.in_process import event_loop
-from ipchain.live.in_process import world as in_process
-from ipchain.live.processes import world as processes
+from ipchain.foundation.trace import KeyChanged, OfficeStarted, OnLedger, ProofRefused, Sent, StepDecided
+from ipchain.foundation.trace.events import EvidenceHeld, Lied
 from ipchain.node.replay import replay
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.loader import load, load_all_cells
-from ipchain.scenario_driver.random_faults import expand_random_faults
-from ipchain.trace import KeyChanged, OfficeStarted, OnLedger, ProofRefused, Sent, StepDecided
-from ipchain.trace.events import EvidenceHeld, Lied
+from ipchain.simulator.live.in_process import event_loop
+from ipchain.simulator.live.in_process import world as in_process
+from ipchain.simulator.live.processes import world as processes
+from ipchain.simulator.runner import run
+from ipchain.simulator.transports import check_can_run_live
 
 pytestmark = pytest.mark.slow
 

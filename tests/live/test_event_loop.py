@@ -8,7 +8,7 @@ import pytest
 from host_harness import no_time, played
 
 from ipchain.errors import InvariantViolation
-from ipchain.live.in_process.event_loop import RunTimeLoop
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
 
 
 def on(loop_factory, scene):

@@ -1,7 +1,7 @@
 """The events of several processes are merged in order of time."""
 
-from ipchain.live.processes.event_merger import EventMerger
-from ipchain.trace import Lost, OfficePaused, OfficeResumed, Trace
+from ipchain.foundation.trace import Lost, OfficePaused, OfficeResumed, Trace
+from ipchain.simulator.live.processes.event_merger import EventMerger
 
 
 def merger(delay_us=100):

@@ -10,21 +10,8 @@ from host_harness import no_time
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import (
-    build_filing_load,
-    build_uniform_network,
-    generate_office_codes,
-    generate_scenario,
-)
-from ipchain.live.in_process.links import InProcessLinks
-from ipchain.live.in_process.world import InProcessWorld
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.node import host
-from ipchain.node.host import AsyncOfficeHost
-from ipchain.office.messages import BlockRecord
-from ipchain.scenario.sections.faults import Crash, Fault, Partition, Pause, TargetRole
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import (
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.foundation.trace import (
     BlockCommitted,
     EntryExecuted,
     LedgerShown,
@@ -35,6 +22,19 @@ from ipchain.trace import (
     Requested,
     RunEnded,
 )
+from ipchain.node import host
+from ipchain.node.host import AsyncOfficeHost
+from ipchain.office.messages import BlockRecord
+from ipchain.scenario.sections.faults import Crash, Fault, Partition, Pause, TargetRole
+from ipchain.simulator.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
+from ipchain.simulator.live.in_process.links import InProcessLinks
+from ipchain.simulator.live.in_process.world import InProcessWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "simulation"))
 

@@ -7,12 +7,12 @@ import pytest
 from wire_harness import INSTANCE, OFFICES, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote
-from ipchain.live.processes.link_emulator import BROKER_TIMEOUT_US, LinkEmulator
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import NEVER, Lost, Sent
 from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.node.wire.sealing import FrameSealer
-from ipchain.random_streams import RandomStream
-from ipchain.scenario_driver.network import DirectedLink, Network, scale_probability
-from ipchain.trace import NEVER, Lost, Sent
+from ipchain.scenario.driver.network import DirectedLink, Network, scale_probability
+from ipchain.simulator.live.processes.link_emulator import BROKER_TIMEOUT_US, LinkEmulator
 
 AU, EM, QM, US = OFFICES
 MS = 1000

@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from ipchain.live.lateness import LatenessMeter
-from ipchain.live.schedule import schedule_end
+from ipchain.simulator.live.lateness import LatenessMeter
+from ipchain.simulator.live.schedule import schedule_end
 
 
 @pytest.mark.parametrize("late_us", [0, 70])

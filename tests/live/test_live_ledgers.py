@@ -14,16 +14,8 @@ import pytest
 from conformance import STOLEN_KEYS, THREE_LEDGERS, both, differences, facts_of_ledgers
 from tools import list_processes
 
-from ipchain.ecosystem.relayer import Relayer
 from ipchain.errors import UsageError
-from ipchain.experiment import transports
-from ipchain.experiment.runner import run
-from ipchain.live.processes.ecosystem import ProcessEcosystem
-from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
-from ipchain.office.new_day import NEW_DAY
-from ipchain.scenario.loader import load, parse
-from ipchain.scenario_driver.host import StopRun
-from ipchain.trace import (
+from ipchain.foundation.trace import (
     EntryExecuted,
     FaultEnded,
     OfficeResumed,
@@ -34,6 +26,14 @@ from ipchain.trace import (
     StepDecided,
     TitleShown,
 )
+from ipchain.office.new_day import NEW_DAY
+from ipchain.scenario.driver.host import StopRun
+from ipchain.scenario.loader import load, parse
+from ipchain.simulator import transports
+from ipchain.simulator.linked_ledgers.relayer import Relayer
+from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
+from ipchain.simulator.live.processes.run_layout import RelayerRequest, RunLayout
+from ipchain.simulator.runner import run
 
 PATIENCE_S = 120
 
@@ -171,7 +171,7 @@ def test_the_fork_server_cleans_up_although_nobody_reads_its_reports(tmp_path):
     unread, output = os.pipe()
     os.close(unread)
 
-    words = [sys.executable, "-m", "ipchain.live.processes.fork_server"]
+    words = [sys.executable, "-m", "ipchain.simulator.live.processes.fork_server"]
     lines = b"".join(msgspec.json.encode(order) + b"\n" for order in orders)
     ended = subprocess.run(words, input=lines, stdout=output, stderr=subprocess.DEVNULL, check=False)
     os.close(output)
@@ -192,7 +192,7 @@ def family_of(pid, parents):
 LAUNCHER = """
 import sys
 from ipchain.errors import ComputerError
-from ipchain.live.processes.ecosystem import ProcessEcosystem
+from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
 from ipchain.scenario.loader import load
 ecosystem = ProcessEcosystem(load(sys.argv[1]))
 try:

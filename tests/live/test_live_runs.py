@@ -6,20 +6,20 @@ from fractions import Fraction
 import pytest
 from conformance import both, committed, differences, findings
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import (
+from ipchain.foundation.names import MILLISECOND, MINUTE, SECOND
+from ipchain.foundation.trace import lateness
+from ipchain.report.data.run import collect_run_data
+from ipchain.report.page.render import render_run_page
+from ipchain.scenario.loader import load
+from ipchain.simulator.generated_scenarios import (
     build_filing_load,
     build_uniform_network,
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.experiment.runner import run
-from ipchain.names import MILLISECOND, MINUTE, SECOND
-from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import render_run_page
-from ipchain.scenario.loader import load
-from ipchain.trace import lateness
+from ipchain.simulator.runner import run
 
 
 @pytest.mark.sampled(3)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.live.processes.mqtt_packets import (
+from ipchain.simulator.live.processes.mqtt_packets import (
     CONNECT,
     PUBLISH,
     MalformedPacket,

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -10,13 +10,7 @@ from functools import partial
 
 import pytest
 
-from ipchain.live.processes.world import ProcessWorld
-from ipchain.recovery.replayed_events import replay_block_events
-from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.host import StopRun
-from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import (
+from ipchain.foundation.trace import (
     NEVER,
     BlockCommitted,
     EntryExecuted,
@@ -28,6 +22,12 @@ from ipchain.trace import (
     RunEnded,
     Sent,
 )
+from ipchain.office.recovery.replayed_events import replay_block_events
+from ipchain.scenario.driver.host import StopRun
+from ipchain.scenario.driver.office_setup import build_office_configs, build_signers_and_verifier
+from ipchain.scenario.loader import parse
+from ipchain.simulator.live.processes.world import ProcessWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 PATIENCE_S = 120
 
@@ -165,7 +165,7 @@ def test_events_rebuilt_from_the_store_equal_the_reported_ones(scenario, played)
 
 LAUNCHER = """
 import sys
-from ipchain.live.processes.world import ProcessWorld
+from ipchain.simulator.live.processes.world import ProcessWorld
 from ipchain.scenario.loader import parse
 world = ProcessWorld(parse(sys.argv[1], "short-day")[0])
 world.run(lambda now: print(now, flush=True))

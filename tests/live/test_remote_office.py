@@ -5,7 +5,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from ipchain.consensus.core import CoreStatus
-from ipchain.live.processes.remote_office import RemoteOffice
+from ipchain.simulator.live.processes.remote_office import RemoteOffice
 
 
 class SlowControl:

@@ -5,13 +5,13 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.live.in_process.event_loop import RunTimeLoop
-from ipchain.live.in_process.world import InProcessWorld
-from ipchain.live.processes.world import ProcessWorld
+from ipchain.foundation.trace import EntryExecuted, LeaderChosen, Sent
 from ipchain.office.timer_holding import TimerHolder
+from ipchain.scenario.driver.host import StopRun
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.host import StopRun
-from ipchain.trace import EntryExecuted, LeaderChosen, Sent
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
+from ipchain.simulator.live.in_process.world import InProcessWorld
+from ipchain.simulator.live.processes.world import ProcessWorld
 
 OFFICES = ("EM", "JP", "KR", "US")
 FILING_COUNT = 20

@@ -2,11 +2,11 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import SchemaUnread
 from ipchain.scenario.loader import parse
-from ipchain.trace import SchemaUnread
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 SCENARIO = """\
 ipchain: 1

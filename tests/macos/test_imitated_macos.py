@@ -25,10 +25,10 @@ faults:
 RUN_UNTIL_ALL_EXECUTE = """
 import os
 from fractions import Fraction
-from ipchain.experiment.transports import build_worlds
+from ipchain.simulator.transports import build_worlds
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.host import StopRun
-from ipchain.trace import EntryExecuted, OfficeStarted
+from ipchain.scenario.driver.host import StopRun
+from ipchain.foundation.trace import EntryExecuted, OfficeStarted
 
 offices = set()
 

@@ -18,8 +18,8 @@ from metric_calibrations import (
     format_list,
 )
 
-from ipchain.names import MILLISECOND as MS
-from ipchain.names import SECOND
+from ipchain.foundation.names import MILLISECOND as MS
+from ipchain.foundation.names import SECOND
 
 
 def format_right(right, office, kind="trade-mark", owner="ann", words=None, at_s=2):

@@ -7,9 +7,9 @@ Links have no jitter, and disks and processors take no time unless a case says s
 from fractions import Fraction
 from typing import NamedTuple
 
+from ipchain.foundation.names import MILLISECOND as MS
+from ipchain.foundation.names import SECOND, YEAR
 from ipchain.identity.keys import SIGNATURE_BYTES
-from ipchain.names import MILLISECOND as MS
-from ipchain.names import SECOND, YEAR
 from ipchain.office.equivocation_detector import COMPARE_EVERY_US
 from ipchain.office.footprint import ECHO_EVERY_S, FRAME_BYTES, PACKET_BYTES, PAGE_BYTES
 

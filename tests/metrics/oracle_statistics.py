@@ -69,10 +69,10 @@ def calls():
         return tuple(float(end) for end in found.confidence_interval)
 
     def bca(values):
-        """Levels and acceleration that scipy takes from the resamples of `ipchain.metrics.bootstrap`."""
-        from ipchain.metrics.bootstrap import MEAN, score_resamples
-        from ipchain.metrics.statistics import scale_to_integers
-        from ipchain.random_streams import RandomStream
+        """Levels and acceleration that scipy takes from the resamples of `ipchain.analysis.metrics.bootstrap`."""
+        from ipchain.analysis.metrics.bootstrap import MEAN, score_resamples
+        from ipchain.analysis.metrics.statistics import scale_to_integers
+        from ipchain.foundation.random_streams import RandomStream
 
         whole, _ = scale_to_integers(values)
         totals = score_resamples(whole, RandomStream(1, "oracle"), MEAN, RESAMPLES)

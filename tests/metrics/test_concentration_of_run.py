@@ -4,13 +4,13 @@ from fractions import Fraction
 
 import pytest
 
+from ipchain.analysis.metrics.concentration import count_blocks_proposed, measure_share_concentration, sum_time_led_us
+from ipchain.analysis.metrics.leadership import Leadership
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.consensus.tolerance import build_tolerance, build_unweighted_tolerance
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.metrics.concentration import count_blocks_proposed, measure_share_concentration, sum_time_led_us
-from ipchain.metrics.leadership import Leadership
-from ipchain.trace import BlockCommitted, LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped
+from ipchain.foundation.trace import BlockCommitted, LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 @pytest.fixture(scope="module")

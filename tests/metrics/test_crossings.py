@@ -6,7 +6,13 @@ from functools import cache
 
 import pytest
 
-from ipchain.experiment.runner import run
+from ipchain.analysis.metrics.crossings import count_deliveries, list_crossings
+from ipchain.analysis.metrics.deadlines import ClaimKind, DeadlineClaim, count_survival
+from ipchain.analysis.metrics.interoperability import Interoperability
+from ipchain.analysis.metrics.legal_calendar import LegalCalendar, build_legal_calendar
+from ipchain.analysis.metrics.replayed_registers import prepare_replay
+from ipchain.foundation.names import DAY, SECOND
+from ipchain.foundation.trace import CalendarJumped, EntryExecuted, RegisterShown, Rejected
 from ipchain.interop.layers import (
     ANSWERED_LATE,
     DELIVERED_LATE,
@@ -16,16 +22,10 @@ from ipchain.interop.layers import (
     STATUS_MISREAD,
     Layer,
 )
-from ipchain.metrics.crossings import count_deliveries, list_crossings
-from ipchain.metrics.deadlines import ClaimKind, DeadlineClaim, count_survival
-from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.legal_calendar import LegalCalendar, build_legal_calendar
-from ipchain.metrics.replayed_registers import prepare_replay
-from ipchain.names import DAY, SECOND
 from ipchain.report.data.interop import gather_interop
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import parse
-from ipchain.trace import CalendarJumped, EntryExecuted, RegisterShown, Rejected
+from ipchain.simulator.runner import run
 
 TECHNICAL, SEMANTIC, ORGANISATIONAL, LEGAL = Layer
 HEAD = """\

@@ -8,7 +8,7 @@ from metric_calibrations import format_register
 from wording import as_sentence, wording
 
 import ipchain
-from ipchain.names import DAY, HOUR, MINUTE, SECOND
+from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.sentences.amounts import Amount, truncate_metric_value
 from ipchain.sentences.moments import format_terminal_metric

@@ -4,12 +4,12 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.experiment.runner import run
-from ipchain.metrics.metric import Folds
-from ipchain.metrics.table import measure_run
-from ipchain.metrics.usage import attach_meters
+from ipchain.analysis.metrics.metric import Folds
+from ipchain.analysis.metrics.table import measure_run
+from ipchain.analysis.metrics.usage import attach_meters
+from ipchain.foundation.trace.packed_messages import pack_messages, store_in_memory
 from ipchain.scenario.loader import parse
-from ipchain.trace.packed_messages import pack_messages, store_in_memory
+from ipchain.simulator.runner import run
 
 DELAY_US = 10_000
 TEXT = """\

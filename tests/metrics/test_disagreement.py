@@ -12,16 +12,14 @@ from msgspec.structs import replace
 from mutant import edited
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment import runner
-from ipchain.metrics import disagreement, title_changes
-from ipchain.metrics.committed_blocks import CommittedBlocks
-from ipchain.metrics.disagreement import Disagreements, measure_disagreements
-from ipchain.names import DAY, SECOND
-from ipchain.names import MILLISECOND as MS
-from ipchain.rights.clauses import EDITION_2026
-from ipchain.run_clock import CONTINUOUS
-from ipchain.trace import (
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics import disagreement, title_changes
+from ipchain.analysis.metrics.committed_blocks import CommittedBlocks
+from ipchain.analysis.metrics.disagreement import Disagreements, measure_disagreements
+from ipchain.foundation.names import DAY, SECOND
+from ipchain.foundation.names import MILLISECOND as MS
+from ipchain.foundation.run_clock import CONTINUOUS
+from ipchain.foundation.trace import (
     BlockCommitted,
     EntriesRepeated,
     EntryExecuted,
@@ -31,6 +29,8 @@ from ipchain.trace import (
     OfficeStarted,
     OfficeStopped,
 )
+from ipchain.rights.clauses import EDITION_2026
+from ipchain.simulator import runner
 
 pytestmark = pytest.mark.slow
 

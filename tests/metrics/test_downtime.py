@@ -4,8 +4,8 @@ import pytest
 from wording import pattern, wording
 
 import ipchain
-from ipchain.names import DAY, SECOND
-from ipchain.trace import LeaderChosen
+from ipchain.foundation.names import DAY, SECOND
+from ipchain.foundation.trace import LeaderChosen
 
 PROTOCOLS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 LOAD = {"register": {"kind": "trade-mark"}, "share": "equal", "rate": "4 / s", "model": "evenly-spaced"}

@@ -7,7 +7,7 @@ import pytest
 import ipchain
 from ipchain.cli.app import main
 from ipchain.errors import UsageError
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 

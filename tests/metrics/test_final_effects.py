@@ -7,17 +7,17 @@ from fractions import Fraction
 import pytest
 
 import ipchain
-from ipchain.experiment import runner
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics import final_ledger
-from ipchain.metrics.final_effects import FinalEffects, iter_effects_at
-from ipchain.metrics.final_ledger import FinalLedger
+from ipchain.analysis.metrics import final_ledger
+from ipchain.analysis.metrics.final_effects import FinalEffects, iter_effects_at
+from ipchain.analysis.metrics.final_ledger import FinalLedger
 from ipchain.report.data.stored import StoredRunLoader
 from ipchain.rights.clauses import EDITION_2026
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.sections.faults import Crash
-from ipchain.search.fuzz.campaign import schedule_of
-from ipchain.search.fuzz.fault_kinds import build_fault
+from ipchain.simulator import runner
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.tools.search.fuzz.campaign import schedule_of
+from ipchain.tools.search.fuzz.fault_kinds import build_fault
 
 pytestmark = pytest.mark.slow
 

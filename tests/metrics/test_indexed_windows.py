@@ -5,11 +5,17 @@ from random import Random
 
 import pytest
 
-from ipchain.metrics.entries import MESSAGES, Traffic, _MessageBatch
-from ipchain.metrics.metric import Sample, SampleFilter, intersect_windows, measure_overlap, select_sample_values
-from ipchain.metrics.recovery import _find_completion, _iter_last_decision_times, _Recovery
-from ipchain.metrics.requests import RequestTimeline
-from ipchain.trace import Sent
+from ipchain.analysis.metrics.entries import MESSAGES, Traffic, _MessageBatch
+from ipchain.analysis.metrics.metric import (
+    Sample,
+    SampleFilter,
+    intersect_windows,
+    measure_overlap,
+    select_sample_values,
+)
+from ipchain.analysis.metrics.recovery import _find_completion, _iter_last_decision_times, _Recovery
+from ipchain.analysis.metrics.requests import RequestTimeline
+from ipchain.foundation.trace import Sent
 
 END = 30
 OFFICES = ("EM", "GB", "JP")

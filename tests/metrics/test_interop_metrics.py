@@ -9,17 +9,17 @@ from operator import attrgetter
 import pytest
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics import interop_metrics, interoperability
 from ipchain.errors import UsageError
-from ipchain.experiment.runner import run
-from ipchain.metrics import interop_metrics, interoperability
+from ipchain.foundation.trace import StepDecided
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.figure_columns import sort_metric_columns
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
-from ipchain.trace import StepDecided
+from ipchain.simulator.runner import run
 
 HEAD = """\
 ipchain: 1

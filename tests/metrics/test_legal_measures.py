@@ -7,14 +7,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.encoding import encode
+from ipchain.analysis.metrics.deals import DealTracker
+from ipchain.analysis.metrics.legal_effect import collect_legal_effects
+from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.analysis.metrics.priority import count_surviving_claims, list_priority_claims
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import DealAnnounced, EffectShown, EntryExecuted, Requested, StepDecided
 from ipchain.ledger.transaction import Transaction
-from ipchain.metrics.deals import DealTracker
-from ipchain.metrics.legal_effect import collect_legal_effects
-from ipchain.metrics.licence_conflicts import find_licence_conflicts
-from ipchain.metrics.priority import count_surviving_claims, list_priority_claims
 from ipchain.rights.actions import License, Register, encode_action
-from ipchain.trace import DealAnnounced, EffectShown, EntryExecuted, Requested, StepDecided
 
 
 def effect(office, answer, contract="2026-01-10", since=""):

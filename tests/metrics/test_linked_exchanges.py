@@ -5,15 +5,15 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.experiment.facts.missed_faults import list_missed_faults
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.named_metrics import measure_interoperability
-from ipchain.experiment.runner import run
 from ipchain.interop.layers import DELIVERED_LATE, NOT_DELIVERED, Layer
 from ipchain.report.data.stored import restore_facts
 from ipchain.report.link_summary import measure_links
 from ipchain.report.run_folder import read_run
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.missed_faults import list_missed_faults
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.named_metrics import measure_interoperability
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

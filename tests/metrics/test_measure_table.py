@@ -5,11 +5,9 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.metrics.table import measure_run
-from ipchain.names import SECOND
-from ipchain.scenario.loader import load
-from ipchain.scenario.sections.metric_words import METRICS
-from ipchain.trace import (
+from ipchain.analysis.metrics.table import measure_run
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import (
     EntryExecuted,
     FaultBegan,
     FaultEnded,
@@ -19,6 +17,8 @@ from ipchain.trace import (
     RunStarted,
     Sent,
 )
+from ipchain.scenario.loader import load
+from ipchain.scenario.sections.metric_words import METRICS
 
 SCENARIO = replace(load("healthy"), load=())
 

@@ -11,11 +11,11 @@ from interop_calibrations import INTEROP_CALIBRATIONS
 from metric_calibrations import BASE_SCENARIO, CONSENSUS_CALIBRATIONS, FILES
 
 import ipchain
-from ipchain.metrics import packets, table
-from ipchain.metrics.identities import IdentityMetrics
-from ipchain.metrics.interop_metrics import PASS_RATE_METRICS
-from ipchain.metrics.metric import Folds, Reading
-from ipchain.metrics.usage import attach_meters
+from ipchain.analysis.metrics import packets, table
+from ipchain.analysis.metrics.identities import IdentityMetrics
+from ipchain.analysis.metrics.interop_metrics import PASS_RATE_METRICS
+from ipchain.analysis.metrics.metric import Folds, Reading
+from ipchain.analysis.metrics.usage import attach_meters
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, METRICS, REGISTRY_METRICS
 
 CALIBRATIONS = (*CONSENSUS_CALIBRATIONS, *INTEROP_CALIBRATIONS)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.metrics import packets, table
+from ipchain.analysis.metrics import packets, table
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, METRICS, REGISTRY_METRICS, STATS
 from ipchain.sentences.catalogue import load_section
 

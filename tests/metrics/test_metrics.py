@@ -7,8 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import ipchain
-from ipchain.metrics.entries import FinalEntries, find_longest_lag_us
-from ipchain.metrics.metric import (
+from ipchain.analysis.metrics.entries import FinalEntries, find_longest_lag_us
+from ipchain.analysis.metrics.metric import (
     Sample,
     SampleFilter,
     compute_sample_statistic,
@@ -17,9 +17,9 @@ from ipchain.metrics.metric import (
     select_sample_values,
     sum_window_lengths,
 )
-from ipchain.metrics.table import build_metric as gauge_named
-from ipchain.names import SECOND
-from ipchain.trace import (
+from ipchain.analysis.metrics.table import build_metric as gauge_named
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import (
     TURN_OVER,
     BlockCommitted,
     EntryExecuted,

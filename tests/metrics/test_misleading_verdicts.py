@@ -4,7 +4,7 @@ import pytest
 from wording import pattern
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 
 HOLDS, FAILS, NOT_TESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 

@@ -4,9 +4,9 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.metrics.table import build_metric as gauge_named
-from ipchain.names import SECOND
-from ipchain.trace import BallotTaken, MotionDecided, MotionOpened, OfficeStarted, Requested, StepDecided
+from ipchain.analysis.metrics.table import build_metric as gauge_named
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BallotTaken, MotionDecided, MotionOpened, OfficeStarted, Requested, StepDecided
 
 END = 100 * SECOND
 WHOLE = ((0, END + 1),)

@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
-from ipchain.metrics.entries import FinalEntries, measure_office_lag
-from ipchain.metrics.metric import SampleFilter
+from ipchain.analysis.metrics.entries import FinalEntries, measure_office_lag
+from ipchain.analysis.metrics.metric import SampleFilter
 
 END = 60
 

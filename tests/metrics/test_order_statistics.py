@@ -6,8 +6,13 @@ from math import comb
 
 import pytest
 
-from ipchain.metrics.order_statistics import count_median_runs, estimate_median, find_interval_rank, find_outlying_seeds
-from ipchain.metrics.statistics import NoAnswer, Why
+from ipchain.analysis.metrics.order_statistics import (
+    count_median_runs,
+    estimate_median,
+    find_interval_rank,
+    find_outlying_seeds,
+)
+from ipchain.analysis.metrics.statistics import NoAnswer, Why
 
 
 def compute_coverage(run_count, rank):

@@ -11,15 +11,23 @@ from mutant import edited
 from outcome_calibrations import CASES, FILES, HUB, LEDGERS, NO, UNKNOWN, Expected, write
 
 import ipchain
-from ipchain.answers.replies import reply_to
-from ipchain.experiment import runner
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics import achieved_effects, law_at_end, outcomes, refusals, step_effects, targets, transactions
-from ipchain.metrics.final_ledger import FinalLedger
+from ipchain.analysis.metrics import (
+    achieved_effects,
+    law_at_end,
+    outcomes,
+    refusals,
+    step_effects,
+    targets,
+    transactions,
+)
+from ipchain.analysis.metrics.final_ledger import FinalLedger
+from ipchain.foundation.trace import Requested
+from ipchain.report.answers.replies import reply_to
 from ipchain.rights import rival_licences
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
 from ipchain.scenario.sections.questions import Question
-from ipchain.trace import Requested
+from ipchain.simulator import runner
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 def run(text):

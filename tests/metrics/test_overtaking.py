@@ -4,8 +4,8 @@ import pytest
 from metric_calibrations import BASE_SCENARIO, format_race
 
 import ipchain
-from ipchain.names import MILLISECOND
-from ipchain.trace import EntryExecuted, EntrySkipped, Requested
+from ipchain.foundation.names import MILLISECOND
+from ipchain.foundation.trace import EntryExecuted, EntrySkipped, Requested
 
 LOST_PROPOSAL = (
     "duration=25 s",

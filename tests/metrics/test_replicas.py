@@ -6,9 +6,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.metrics.replicas import DIVERGENCE_BOUND_US, compute_ramp_percentile, measure_divergence, measure_staleness
-from ipchain.names import SECOND
-from ipchain.trace import EntryExecuted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped, RunEnded
+from ipchain.analysis.metrics.replicas import (
+    DIVERGENCE_BOUND_US,
+    compute_ramp_percentile,
+    measure_divergence,
+    measure_staleness,
+)
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import EntryExecuted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped, RunEnded
 
 OFFICES = ("AU", "EM")
 ENDED = (100, RunEnded("completed"))

@@ -6,13 +6,13 @@ import pytest
 from wording import wording
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.metrics.interop_metrics import EXCHANGE_COUNT, PASS_RATE_METRICS
+from ipchain.foundation.trace import EntryExecuted, StepDecided
 from ipchain.interop.layers import DELIVERED_LATE, Layer
-from ipchain.metrics.interop_metrics import EXCHANGE_COUNT, PASS_RATE_METRICS
 from ipchain.report.link_summary import measure_links
 from ipchain.scenario.loader import parse
-from ipchain.trace import EntryExecuted, StepDecided
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 HEAD = """\
 ipchain: 1

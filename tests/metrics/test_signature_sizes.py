@@ -5,12 +5,12 @@ from functools import cache
 import pytest
 
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.runner import run
-from ipchain.experiment.transports import check_can_run_live
+from ipchain.foundation.trace import Sent
 from ipchain.node.keys.consortium import build_consortium
 from ipchain.scenario.loader import load, parse
-from ipchain.trace import Sent
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.runner import run
+from ipchain.simulator.transports import check_can_run_live
 
 MODELS = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 MORE = 2_420 - 64

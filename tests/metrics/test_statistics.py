@@ -7,9 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from oracle_statistics import EVEN, SCIPY, SKEWED
 
-from ipchain.errors import InvariantViolation
-from ipchain.metrics.metric import compute_statistic_of_pairs
-from ipchain.metrics.statistics import (
+from ipchain.analysis.metrics.metric import compute_statistic_of_pairs
+from ipchain.analysis.metrics.statistics import (
     mean,
     median,
     quantile,
@@ -19,6 +18,7 @@ from ipchain.metrics.statistics import (
     to_fractions,
     variance,
 )
+from ipchain.errors import InvariantViolation
 
 NUMBERS = st.lists(
     st.one_of(st.integers(-(10**9), 10**9), st.fractions(max_denominator=1000), st.floats(-1e9, 1e9)), max_size=40

@@ -7,14 +7,14 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from oracle_statistics import SCIPY
 
-from ipchain.errors import InvariantViolation
-from ipchain.metrics.binomial import (
+from ipchain.analysis.metrics.binomial import (
     BinomialCount,
     compute_bounds,
     compute_upper_tail,
     describe_bounds,
     format_share_as_percent,
 )
+from ipchain.errors import InvariantViolation
 
 ALTERNATIVES = {"less": "at most", "greater": "at least", "two-sided": "both"}
 STEP = Fraction(1, 2**32)

@@ -12,8 +12,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from oracle_statistics import DIFFERENCES, EVEN, RESAMPLES, SCIPY, SKEWED, TENTHS
 
-from ipchain.errors import InvariantViolation
-from ipchain.metrics.bootstrap import (
+from ipchain.analysis.metrics.bootstrap import (
     CONFIDENCE,
     MEAN,
     MEDIAN,
@@ -27,9 +26,10 @@ from ipchain.metrics.bootstrap import (
     score_resamples,
     select_interval_scores,
 )
-from ipchain.metrics.statistics import NoAnswer, Why, scale_to_integers
-from ipchain.random_streams import RandomStream
-from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
+from ipchain.analysis.metrics.statistics import NoAnswer, Why, scale_to_integers
+from ipchain.errors import InvariantViolation
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.scenario.driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
 
 SAMPLES = {"SKEWED": SKEWED, "EVEN": EVEN, "TENTHS": TENTHS, "DIFFERENCES": DIFFERENCES}
 
@@ -194,9 +194,9 @@ def test_more_confidence_and_widening_make_wider_intervals():
 @pytest.mark.slow
 def test_the_same_runs_and_stream_give_the_same_interval_under_two_hash_seeds():
     told = f"""\
-from ipchain.random_streams import RandomStream
-from ipchain.metrics.bootstrap import compute_estimate
-from ipchain.metrics.paired_difference import compare_paired
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.analysis.metrics.bootstrap import compute_estimate
+from ipchain.analysis.metrics.paired_difference import compare_paired
 print(compute_estimate({EVEN!r}, RandomStream(1, "x")))
 print(compare_paired(dict(enumerate({SKEWED!r})), {{seed: 20.1 for seed in range(30)}}, RandomStream(1, "y")))
 """

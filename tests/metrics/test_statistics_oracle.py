@@ -6,8 +6,8 @@ from itertools import product
 import pytest
 from oracle_statistics import SCIPY, calls, plain
 
-from ipchain.metrics.binomial import BinomialCount, compute_bounds
-from ipchain.metrics.bootstrap import (
+from ipchain.analysis.metrics.binomial import BinomialCount, compute_bounds
+from ipchain.analysis.metrics.bootstrap import (
     CONFIDENCE,
     MEAN,
     compute_acceleration,
@@ -15,9 +15,9 @@ from ipchain.metrics.bootstrap import (
     compute_percentile_levels,
     score_resamples,
 )
-from ipchain.metrics.paired_difference import run_sign_flip_test
-from ipchain.metrics.statistics import quantile, scale_to_integers, summarise_runs
-from ipchain.random_streams import RandomStream
+from ipchain.analysis.metrics.paired_difference import run_sign_flip_test
+from ipchain.analysis.metrics.statistics import quantile, scale_to_integers, summarise_runs
+from ipchain.foundation.random_streams import RandomStream
 
 pytestmark = pytest.mark.slow
 

@@ -9,10 +9,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from oracle_statistics import DIFFERENCES, EVEN, SCIPY
 
-from ipchain.metrics.bootstrap import MEAN, compute_estimate
-from ipchain.metrics.paired_difference import adjust_by_holm, compare_paired, pair_by_seed, run_sign_flip_test
-from ipchain.metrics.statistics import NoAnswer, Why
-from ipchain.random_streams import RandomStream
+from ipchain.analysis.metrics.bootstrap import MEAN, compute_estimate
+from ipchain.analysis.metrics.paired_difference import adjust_by_holm, compare_paired, pair_by_seed, run_sign_flip_test
+from ipchain.analysis.metrics.statistics import NoAnswer, Why
+from ipchain.foundation.random_streams import RandomStream
 
 
 def dice(name="test"):

@@ -6,8 +6,14 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ipchain.metrics.warm_up import NoSteadyState, SteadyState, _find_best_cut, compute_standard_errors, find_warm_up
-from ipchain.random_streams import RandomStream
+from ipchain.analysis.metrics.warm_up import (
+    NoSteadyState,
+    SteadyState,
+    _find_best_cut,
+    compute_standard_errors,
+    find_warm_up,
+)
+from ipchain.foundation.random_streams import RandomStream
 
 
 def noise(count, width=21):

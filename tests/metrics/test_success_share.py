@@ -7,13 +7,13 @@ from math import prod, sqrt
 import pytest
 
 import ipchain
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BallotTaken, MotionDecided
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.catalogue import load_section
-from ipchain.trace import BallotTaken, MotionDecided
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 OFFICES = ("QM", "QN", "QO", "QP", "QQ")
 PATTERNS = list(product((False, True), repeat=len(OFFICES)))

@@ -7,9 +7,9 @@ import pytest
 from wording import pattern, wording
 
 import ipchain
-from ipchain.metrics.metric import has_too_few_samples
-from ipchain.metrics.waits import read_durations, read_shares
-from ipchain.names import SECOND
+from ipchain.analysis.metrics.metric import has_too_few_samples
+from ipchain.analysis.metrics.waits import read_durations, read_shares
+from ipchain.foundation.names import SECOND
 from ipchain.problems import ScenarioError
 
 LOAD = {"register": {"kind": "trade-mark"}, "share": "equal", "rate": "5 / s", "model": "evenly-spaced"}

@@ -6,11 +6,12 @@ from fractions import Fraction
 import pytest
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.metrics.table import build_metric
-from ipchain.metrics.yearly import YearlyUsage, forecast
-from ipchain.names import SECOND, YEAR
+from ipchain.analysis.metrics.table import build_metric
+from ipchain.analysis.metrics.yearly import YearlyUsage, forecast
+from ipchain.foundation.names import SECOND, YEAR
+from ipchain.foundation.trace import NEVER, EntryExecuted, OfficeStarted, OfficeStopped, Requested, Sent
+from ipchain.foundation.trace.meter import ByteMeter
+from ipchain.foundation.trace.packed_messages import pack_messages, store_in_memory
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES
 from ipchain.problems import ScenarioError
 from ipchain.report.data.run import collect_run_data
@@ -23,9 +24,8 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
-from ipchain.trace import NEVER, EntryExecuted, OfficeStarted, OfficeStopped, Requested, Sent
-from ipchain.trace.meter import ByteMeter
-from ipchain.trace.packed_messages import pack_messages, store_in_memory
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 FOUR = """
 ipchain: 1

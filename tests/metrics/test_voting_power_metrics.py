@@ -6,19 +6,19 @@ from itertools import permutations, product
 import pytest
 
 import ipchain
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.analysis.metrics import voting_power
+from ipchain.analysis.metrics.metric import SampleFilter
+from ipchain.analysis.metrics.table import build_metric
+from ipchain.foundation.names import MINUTE
 from ipchain.governance.constitution import build_electorate
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.tally import tally_ballots
-from ipchain.metrics import voting_power
-from ipchain.metrics.metric import SampleFilter
-from ipchain.metrics.table import build_metric
-from ipchain.names import MINUTE
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.contrasts import find_contrasts
 from ipchain.report.comparison.page_offices import draw_office_charts
 from ipchain.report.page.words import Localizer
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 OFFICES = ("QM", "QN", "QO", "QP")
 WEIGHTS = "weights: {QM: 4, QN: 2, QO: 1, QP: 1}"

@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from ipchain.analysis.metrics.weak_points import find_weak_points, list_two_way_links
 from ipchain.consensus.quorum import byzantine_quorum, majority
 from ipchain.consensus.tolerance import FaultTolerance
-from ipchain.metrics.weak_points import find_weak_points, list_two_way_links
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.network import Link
 

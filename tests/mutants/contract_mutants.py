@@ -5,7 +5,7 @@ from mutant import Mutant, around, put
 
 from ipchain.rights import contracts
 from ipchain.rights.actions import Assign, License, Pay
-from ipchain.scenario_driver.client_retries import ClientRetries
+from ipchain.scenario.driver.client_retries import ClientRetries
 
 
 def _never_match(act_type):

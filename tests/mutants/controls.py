@@ -10,7 +10,7 @@ from ipchain.consensus.raft.core import RaftCore
 from ipchain.consensus.raft.state import HEARTBEAT
 from ipchain.consensus.tendermint.core import TendermintCore
 from ipchain.office.mempool import Mempool
-from ipchain.scenario_driver import office_setup as furnishing
+from ipchain.scenario.driver import office_setup as furnishing
 
 CORES = (RaftCore, PbftMember, HotStuffCore, TendermintCore)
 EVERYWHERE = ("raft", "pbft", "hotstuff", "tendermint")

@@ -32,7 +32,7 @@ from ipchain.interop.exchange import RecordExchange
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.outbox import Outbox
 from ipchain.rights import dealing, deposits, duties, interests, royalties
-from ipchain.search.fuzz.campaign import play, schedule_of
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
 
 MISTAKE_SEEDS, HARMLESS_SEEDS = 300, 100
 

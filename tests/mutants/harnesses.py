@@ -13,7 +13,7 @@ from importlib import import_module
 from pathlib import Path
 
 from ipchain.errors import InvariantViolation
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
 
 Shown = tuple[tuple[str, ...], int, Micros]
 """What broke in a schedule, its messages and how long it lasted."""

@@ -15,8 +15,8 @@ from ipchain.consensus.pbft.voting import Voting
 from ipchain.consensus.raft import leading
 from ipchain.consensus.raft.state import Replica
 from ipchain.consensus.tendermint.algorithm import Algorithm
-from ipchain.search.fuzz.campaign import find_violations
-from ipchain.search.fuzz.schedule import LATEST_DRAW
+from ipchain.tools.search.fuzz.campaign import find_violations
+from ipchain.tools.search.fuzz.schedule import LATEST_DRAW
 
 MOST_SEEDS = 300
 RULES = ("messages-keep-rules",)

@@ -18,17 +18,17 @@ from harnesses import HARNESSES, Shown
 from mutant import Mutant
 from thinning import thinned
 
-from ipchain.adversary.catalogue import is_possible_under
 from ipchain.errors import InvariantViolation
-from ipchain.names import SECOND, RightId
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.names import SECOND, RightId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.office.adversary.catalogue import is_possible_under
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Byzantine, Fault, KeyFault, Partition, Skew, TargetRole
 from ipchain.scenario.sections.network import Jitter
 from ipchain.scenario.sections.steps import Register, Step
-from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.schedule import (
+from ipchain.tools.search.fuzz.campaign import play
+from ipchain.tools.search.fuzz.schedule import (
     FULL_BLOCK_SIZE,
     OUTSIDE_CORE_PREFIX,
     draw_schedule,

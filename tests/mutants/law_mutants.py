@@ -10,8 +10,7 @@ import sys
 import pytest
 from mutant import Mutant, edited
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.office import disclosure
 from ipchain.rights import (
     certificates,
@@ -35,7 +34,8 @@ from ipchain.rights import (
 from ipchain.rights.clauses import CHALLENGES
 from ipchain.scenario.files import list_shipped_cases
 from ipchain.scenario.loader import load
-from ipchain.search.fuzz.campaign import play_for, schedule_of
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import play_for, schedule_of
 
 RULES, DATES = ("register-rules",), ("due-dates",)
 LAW = (*RULES, *DATES, "life-cycle")

@@ -8,7 +8,7 @@ from ipchain.consensus.raft.core import RaftCore
 from ipchain.consensus.raft.log import Log
 from ipchain.consensus.raft.messages import AppendAccepted, HardState, LogRecord
 from ipchain.consensus.raft.state import Replica
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.trace import CopyConfirmed
 
 
 def _commit_any_term(matches, voters, commit, term, log):

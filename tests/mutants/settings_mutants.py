@@ -5,9 +5,9 @@ from mutant import Mutant, edited
 
 from ipchain.office.office import Office
 from ipchain.office.state import ReplicatedState
-from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.settings import maybe_draw_settings_schedule
-from ipchain.simulation.refounding import Refoundings
+from ipchain.simulator.virtual.refounding import Refoundings
+from ipchain.tools.search.fuzz.campaign import play
+from ipchain.tools.search.fuzz.settings import maybe_draw_settings_schedule
 
 MOST_SEEDS = 2_000
 

@@ -5,8 +5,8 @@ from mutant import Mutant, Plant, put
 from ipchain.node.storage import database
 from ipchain.node.storage.store import Store
 from ipchain.node.storage.witness import SLOT_BYTES, SLOTS, WitnessFile, WitnessSlot, encode_slot
-from ipchain.recovery import diagnosis as recovery
-from ipchain.recovery import record_chain as seals
+from ipchain.office.recovery import diagnosis as recovery
+from ipchain.office.recovery import record_chain as seals
 
 STORE = ("a-store-keeps-its-word",)
 DAMAGE = ("damage-is-noticed",)

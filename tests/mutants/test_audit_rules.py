@@ -1,4 +1,4 @@
-"""Every rule of `ipchain.audit` is broken by a planted fault.
+"""Every rule of `ipchain.consensus.audit` is broken by a planted fault.
 
 While clean schedules run, a copy of each auditor is shown wrong versions of what its core did: an effect is missing or
 comes twice, a field differs, or the effects have no cause.
@@ -16,8 +16,8 @@ from mutant import around, does_nothing, edited, everywhere, put
 from registry import BY_ID
 from wrong_steps import changed, copied, kind_of, wrong_effects
 
-from ipchain import audit
-from ipchain.audit.audited_core import AUDITORS, AuditedCore
+from ipchain.consensus import audit
+from ipchain.consensus.audit.audited_core import AUDITORS, AuditedCore
 from ipchain.consensus.authority.rotation import Committee
 from ipchain.consensus.core import SetTimer
 from ipchain.consensus.pbft.view_change import carried_over
@@ -26,11 +26,11 @@ from ipchain.consensus.raft.election_timer import ElectionTimer
 from ipchain.consensus.raft.state import HANDOVER
 from ipchain.consensus.safety_kernel import SafetyKernel, WouldEquivocate
 from ipchain.consensus.tendermint.algorithm import Algorithm
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace.events import AuditBegan, RuleBroken
 from ipchain.scenario.sections.faults import DiskFault, Fault
-from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.schedule import draw_history_schedule, draw_schedule
-from ipchain.trace.events import AuditBegan, RuleBroken
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import play
+from ipchain.tools.search.fuzz.schedule import draw_history_schedule, draw_schedule
 
 MOST_SEEDS = 40
 

@@ -6,8 +6,8 @@ from history_mutants import MOST_SEEDS, MUTANTS, first_finding
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
-from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.search.fuzz.schedule import draw_history_schedule, draw_schedule, maybe_draw_history_schedule
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
+from ipchain.tools.search.fuzz.schedule import draw_history_schedule, draw_schedule, maybe_draw_history_schedule
 
 LOST_DISK = "an office loses its disk and catches up under the same leader"
 

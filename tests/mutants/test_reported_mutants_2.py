@@ -49,8 +49,8 @@ from ipchain.consensus.pbft import messages as pbft
 from ipchain.consensus.raft import messages as raft
 from ipchain.consensus.tendermint import messages as tendermint
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.names import MILLISECOND, SECOND
 from ipchain.ledger.block import Batch
-from ipchain.names import MILLISECOND, SECOND
 from ipchain.office.messages import Relay
 from ipchain.office.relay import RELAY_TIMER
 

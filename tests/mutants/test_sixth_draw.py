@@ -4,13 +4,13 @@ import pytest
 from mutant import edited
 
 from ipchain.consensus.hotstuff.recovery import recover
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights import challenges
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.campaign import play, play_for, schedule_of
-from ipchain.search.fuzz.law import execute_story
-from ipchain.search.fuzz.schedule import draw_story_schedule, maybe_draw_leader_change_schedule
-from ipchain.trace import EntryExecuted
+from ipchain.tools.search.fuzz.campaign import play, play_for, schedule_of
+from ipchain.tools.search.fuzz.law import execute_story
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule, maybe_draw_leader_change_schedule
 
 pytestmark = pytest.mark.slow
 

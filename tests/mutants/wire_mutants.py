@@ -2,7 +2,7 @@
 
 from mutant import Mutant, Plant, put
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.identity import keys
 from ipchain.node.wire import checks
 

@@ -5,9 +5,9 @@ from collections import defaultdict, deque
 
 from msgspec import Struct, structs
 
-from ipchain.audit.auditor import Auditor
-from ipchain.audit.raft import TermState
-from ipchain.audit.tendermint import HeightMessages
+from ipchain.consensus.audit.auditor import Auditor
+from ipchain.consensus.audit.raft import TermState
+from ipchain.consensus.audit.tendermint import HeightMessages
 from ipchain.consensus.core import Broadcast, Commit, Persist, Send, SetTimer
 from ipchain.consensus.tendermint.proposer_rotation import ProposerRotation
 

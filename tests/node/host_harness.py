@@ -4,10 +4,10 @@ import asyncio
 from functools import partial
 
 from ipchain.consensus.core import NOTHING, Broadcast, Persist
-from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.node.clock import RunClock
 from ipchain.node.host import AsyncOfficeHost
 from ipchain.node.record_writer import MemoryWriter
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
 
 no_time = partial(RunTimeLoop, skipping=True, free_work=True)
 """A loop whose time jumps where it would sleep, and whose work takes none."""

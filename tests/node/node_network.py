@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager, contextmanager
 
 from forked_command import Forked
 
-from ipchain.names import PartyId, RightId
+from ipchain.foundation.names import PartyId, RightId
 from ipchain.node.broker.server import running_broker
 from ipchain.node.config import NodeConfig
 from ipchain.node.control_client import connect
@@ -16,7 +16,7 @@ from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.start import run_node
 from ipchain.node.storage.errors import StorageStopped
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.loader import parse

@@ -9,7 +9,7 @@ from faulty_folder import Folder
 from ipchain.node.storage import database, opening
 from ipchain.node.storage.store import Store
 from ipchain.node.storage.witness import SLOT_BYTES, SLOTS, WitnessFile, WitnessSlot, encode_slot
-from ipchain.recovery import record_chain as seals
+from ipchain.office.recovery import record_chain as seals
 
 
 @contextmanager

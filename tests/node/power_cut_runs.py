@@ -25,9 +25,9 @@ from ipchain.node.storage.errors import StorageStopped
 from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.witness import parse_witness
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
-from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_kinds import StoredRecord
 
 IDENTITY = StoreIdentity("test", "EM", b"k" * 32)
 LIMITS = ReserveLimits(reserve_bytes=4096, min_free_bytes=0, checkpoint_pages=24)

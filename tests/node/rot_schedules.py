@@ -14,7 +14,7 @@ from rot import ROT, STALE
 from storage_cases import at_rest, bodies, copied, made_records, new_disk, opened
 
 from ipchain.node.storage.errors import StorageStopped
-from ipchain.recovery.diagnosis import StoreRefused
+from ipchain.office.recovery.diagnosis import StoreRefused
 
 DAMAGES_PER_DISK = 40
 

@@ -10,18 +10,18 @@ from faulty_folder import Folder, home
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import (
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.node.storage.opening import create_store, open_store
+from ipchain.node.storage.reserve import ReserveLimits
+from ipchain.office.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_kinds import StoredRecord, encode_for_store
+from ipchain.simulator.generated_scenarios import (
     build_filing_load,
     build_uniform_network,
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.node.storage.opening import create_store, open_store
-from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.recovery.record_kinds import StoredRecord, encode_for_store
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 IDENTITY = StoreIdentity("test", "EM", b"k" * 32)
 LIMITS = ReserveLimits(reserve_bytes=4096, min_free_bytes=0, checkpoint_pages=100)

@@ -15,7 +15,7 @@ from ipchain.cli.app import main
 from ipchain.node.storage.offline_reader import read_stored_records
 from ipchain.node.storage.opening import create_store
 from ipchain.office.messages import BlockRecord
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_chain import StoreIdentity
 
 RELEASES = sorted(archive.parent.name for archive in RELEASED.glob("*/samples.tar.xz"))
 JP = Path("pbft/offices/JP")

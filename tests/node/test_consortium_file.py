@@ -14,9 +14,9 @@ from ipchain.node.keys import read_consortium as read
 from ipchain.node.keys import write_consortium as write
 from ipchain.node.keys.consortium import format_consortium, parse_consortium
 from ipchain.problems import ScenarioError
+from ipchain.scenario.driver.office_setup import build_office_configs
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver.office_setup import build_office_configs
 
 
 @pytest.fixture(scope="module")

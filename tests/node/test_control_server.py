@@ -11,6 +11,7 @@ import pytest
 from msgspec import msgpack, structs
 from node_network import mark, open_network, until
 
+from ipchain.foundation.trace import BlockCommitted, EntryExecuted, OfficeStarted
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import (
@@ -34,9 +35,8 @@ from ipchain.node.control_server import SOCKET_NAME, ControlServer, short_addres
 from ipchain.node.node import Node
 from ipchain.office.queries import UNKNOWN_RIGHT, CertificateCheck, CertificateQuery, RightQuery
 from ipchain.office.state import encode_request
-from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.scenario_driver.office_clock import ClockError
-from ipchain.trace import BlockCommitted, EntryExecuted, OfficeStarted
+from ipchain.scenario.driver.gc_pause import gc_paused
+from ipchain.scenario.driver.office_clock import ClockError
 
 DAY = datetime.now(UTC).date()
 

@@ -16,7 +16,7 @@ from test_erasure import having
 
 from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.identity.confidential import DepositContents, Opening
 from ipchain.node import deposit_checks
 from ipchain.node.deposit_checks import DepositChecks
@@ -29,8 +29,8 @@ from ipchain.node.storage.opening import create_store, open_store, restore_store
 from ipchain.node.storage.sqlite import SqliteDatabase
 from ipchain.node.storage.vault import FolderVault
 from ipchain.office.queries import ContentsQuery
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.record_kinds import StoredRecord
 
 TEXT, CODE = "Glasur für AAAA", "code-7A3F"
 

@@ -12,8 +12,8 @@ from wording import mentions
 
 from ipchain.cli.app import main
 from ipchain.cli.contents import _UNREADABLE_REASONS, _VERIFICATION_RESULTS
-from ipchain.encoding import encode
 from ipchain.errors import UsageError
+from ipchain.foundation.encoding import encode
 from ipchain.identity.confidential import Opening
 from ipchain.ledger.transaction import Transaction, sign
 from ipchain.node.disclosure_file import encode_disclosure_file, parse_disclosure_file, verify_disclosure

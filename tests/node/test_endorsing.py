@@ -8,9 +8,9 @@ import pytest
 from key_commands import rotate
 from node_network import mark, open_network, until
 
+from ipchain.foundation.names import DAY
 from ipchain.governance.motions import Ballot, Motion, Upgrade
 from ipchain.ledger.transaction import get_endorsements
-from ipchain.names import DAY
 from ipchain.node import endorsing
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.host import Submitted

@@ -12,9 +12,9 @@ from ipchain.consensus.evidence import Evidence, Heard, proven
 from ipchain.consensus.hub import seals
 from ipchain.consensus.pbft.messages import Prepare
 from ipchain.consensus.pbft.statements import PREPARE, PURPOSE, vote_statement
-from ipchain.encoding import decode, encode
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import SECOND
 from ipchain.ledger.block import Batch
-from ipchain.names import SECOND
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.equivocations import Equivocation

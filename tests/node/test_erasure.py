@@ -13,8 +13,8 @@ from storage_cases import IDENTITY, LIMITS
 
 from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
+from ipchain.foundation.names import MINUTE
 from ipchain.identity.confidential import DepositContents, Opening
-from ipchain.names import MINUTE
 from ipchain.node.clock import RunClock
 from ipchain.node.node import Node
 from ipchain.node.storage import tables
@@ -23,8 +23,8 @@ from ipchain.node.storage.opening import create_store, open_store, restore_store
 from ipchain.node.storage.vault import FolderVault
 from ipchain.office.confidential_request import deposit_request
 from ipchain.office.queries import ContentsQuery
-from ipchain.recovery.diagnosis import StoreRefused
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.diagnosis import StoreRefused
+from ipchain.office.recovery.record_kinds import StoredRecord
 from ipchain.rights.actions import Deposit
 from ipchain.rights.legal_profile import Term
 

@@ -10,7 +10,7 @@ from msgspec import msgpack
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.tolerance import build_tolerance
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.node.control_messages import MembersReply, NodeStatus
 from ipchain.node.freshness import CURRENT, MAX_AGE_S, NOT_REPORTED, OFFICE_GONE, STARTING, Freshness, FreshnessTracker
 from ipchain.node.local_network.health import check_health

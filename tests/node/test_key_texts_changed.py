@@ -3,6 +3,7 @@
 import pytest
 from key_fixtures import NETWORK
 
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
@@ -10,7 +11,6 @@ from ipchain.node.keys import make_keys, read_card
 from ipchain.node.keys.changes import format_change_file, read_change
 from ipchain.node.keys.key_file import derive_public_key
 from ipchain.problems import ScenarioError
-from ipchain.random_streams import RandomStream
 
 VALUES = (
     "[]", "{}", "", "~", "-1", "1e9", "9" * 40, "'x'", "[1, 2]", "{a: b}", "did:x", "0" * 64, "true", "&a b", "\u2028",

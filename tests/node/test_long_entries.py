@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from node_network import mark, open_network, until
 
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.control_messages import Happened, unpacked
-from ipchain.trace import EntryExecuted
 
 pytestmark = pytest.mark.slow
 

@@ -15,9 +15,8 @@ from datetime import date
 import pytest
 
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
+from ipchain.foundation.names import SECOND
 from ipchain.ledger.chain import Chain
-from ipchain.names import SECOND
 from ipchain.node.clock import RunClock
 from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.node.record_writer import StoreWriter
@@ -26,10 +25,11 @@ from ipchain.node.storage.opening import create_store, open_store
 from ipchain.office.history import MIN_ENTRIES_IN_MEMORY
 from ipchain.office.office import Office
 from ipchain.office.own_entries import OwnEntries
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register
 from ipchain.rights.packed_store import PackedRights
-from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier, build_start_config
+from ipchain.scenario.driver.office_setup import build_office_configs, build_signers_and_verifier, build_start_config
+from ipchain.simulator.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 
 ME = generate_office_codes(1)[0]
 SETTINGS = RaftSettings(first_leader=ME, block_interval_us=0, block_size=1)

@@ -4,7 +4,7 @@ import pytest
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.tolerance import build_tolerance
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.council import Council
 from ipchain.governance.electorate import Rule

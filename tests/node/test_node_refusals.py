@@ -13,7 +13,7 @@ from ipchain.node.failpoints import FAILPOINT_NAMES, Failpoint
 from ipchain.node.first_store import create_first_store
 from ipchain.node.instances import InstanceNumbers
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_chain import StoreIdentity
 
 
 @pytest.fixture(scope="module")

@@ -12,7 +12,7 @@ from node_network import mark, open_network, until
 from ipchain.node.control_client import OfficeGone
 from ipchain.office import history as catchup
 from ipchain.office.queries import CertificateQuery, RightQuery
-from ipchain.recovery.record_chain import KIND_CODES
+from ipchain.office.recovery.record_chain import KIND_CODES
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from ipchain.node import instances
 from ipchain.node.control_client import OfficeGone
 from ipchain.node.wire.sealing import next_instance
 from ipchain.office.queries import RightQuery
-from ipchain.recovery import restart
+from ipchain.office.recovery import restart
 
 pytestmark = pytest.mark.slow
 

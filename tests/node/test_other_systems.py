@@ -13,11 +13,11 @@ from house import ROOT
 from tools import require
 
 from ipchain.errors import ComputerError, require_posix
-from ipchain.live.processes.fork_client import ForkedProcess
 from ipchain.node import control_messages
 from ipchain.node.broker import process
 from ipchain.node.control_messages import short_address
 from ipchain.node.control_server import ControlServer
+from ipchain.simulator.live.processes.fork_client import ForkedProcess
 
 LONG_NAME = "x" * 120
 

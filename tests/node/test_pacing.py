@@ -6,8 +6,8 @@ from random import Random
 import pytest
 from msgspec import Struct
 
+from ipchain.foundation.names import SECOND
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import SECOND
 from ipchain.node.mqtt import pacing
 from ipchain.node.mqtt.pacing import HEADER, MAGIC, PIECE, Pacer
 from ipchain.node.wire.kinds import CLIENT, CONSENSUS, SYNC

@@ -15,10 +15,10 @@ from wording import mentions
 from ipchain.cli.law import law
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import DAY, SECOND
 from ipchain.governance.motions import Ballot, Motion, Upgrade
 from ipchain.identity.key_changes import RevokeKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import DAY, SECOND
 from ipchain.node import control_server
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused

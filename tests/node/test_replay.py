@@ -11,12 +11,12 @@ import pytest
 from node_network import mark, open_network, until
 
 from ipchain.cli.app import main
-from ipchain.live.in_process.event_loop import RunTimeLoop
-from ipchain.live.in_process.world import InProcessWorld
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import replay
+from ipchain.scenario.driver import office_setup as furnishing
 from ipchain.scenario.loader import load
-from ipchain.scenario_driver import office_setup as furnishing
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
+from ipchain.simulator.live.in_process.world import InProcessWorld
 
 DAY = datetime.now(UTC).date()
 OFFICES = {"raft": ("AU", "EM", "RU"), "pbft": ("AU", "EM", "JP", "RU")}

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.encoding import encode
 from ipchain.errors import EncodingError, InvariantViolation
+from ipchain.foundation.encoding import encode
 from ipchain.identity.confidential import (
     BUCKET_BYTES,
     MAX_TEXT_BYTES,

@@ -16,7 +16,7 @@ from ipchain.node import log as log_module
 from ipchain.node.clock import RunClock
 from ipchain.node.log import MAX_LINES_PER_REASON, RATE_LIMIT_INTERVAL_S, REASONS, Log
 from ipchain.node.status_page import PrometheusMetric, StatusPage, format_prometheus
-from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.scenario.driver.gc_pause import gc_paused
 
 ROOT = Path(__file__).parents[2]
 

@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.recovery.diagnosis import RECOVERY, RecoveryAction
+from ipchain.office.recovery.diagnosis import RECOVERY, RecoveryAction
 
 TEXT = (Path(__file__).parents[2] / "docs" / "reference" / "storage-states.md").read_text(encoding="utf-8")
 ACTIONS = {

@@ -26,8 +26,8 @@ from storage_cases import (
 
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.node.storage.opening import restore_store
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.record_kinds import StoredRecord
 
 RECORDS = made_records(12, seed=6)
 SHELF, OTHER = Path("shelf/copy.db"), Path("other")

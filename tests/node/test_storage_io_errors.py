@@ -15,8 +15,8 @@ from ipchain.node.storage import store as store_module
 from ipchain.node.storage.errors import StorageFull, StorageStopped
 from ipchain.node.storage.opening import create_store
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.record_kinds import StoredRecord
 
 SMALL = ReserveLimits(reserve_bytes=4096, min_free_bytes=0, checkpoint_pages=12)
 BATCHES = (1, 1, 3, 1, 8, 1, 1, 2, 1, 1, 1, 5, 1, 1)

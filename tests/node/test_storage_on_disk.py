@@ -27,9 +27,9 @@ from ipchain.node.storage.opening import create_store, open_store, restore_store
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE, WAL_FILE
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.sqlite import SqliteDatabase
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
-from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.record_kinds import StoredRecord
 
 IDENTITY = StoreIdentity("test", "EM", b"k" * 32)
 SMALL = ReserveLimits(reserve_bytes=1 << 16, min_free_bytes=0, checkpoint_pages=50)
@@ -277,7 +277,7 @@ def test_a_second_start_is_refused_and_told_by_whom(node):
     script = f"""
         from pathlib import Path
         from ipchain.node.storage.opening import open_store
-        from ipchain.recovery.record_chain import StoreIdentity
+        from ipchain.office.recovery.record_chain import StoreIdentity
         open_store(Path({str(node)!r}), StoreIdentity("test", "EM", b"k" * 32))
     """
     second = subprocess.run(
@@ -424,8 +424,8 @@ WRITER = """
     from pathlib import Path
     from ipchain.node.storage.opening import open_store
     from ipchain.node.storage.reserve import ReserveLimits
-    from ipchain.recovery.record_chain import StoreIdentity
-    from ipchain.recovery.record_kinds import StoredRecord
+    from ipchain.office.recovery.record_chain import StoreIdentity
+    from ipchain.office.recovery.record_kinds import StoredRecord
 
     limits = ReserveLimits(reserve_bytes=1 << 16, min_free_bytes=0, checkpoint_pages=50)
     one = open_store(Path(sys.argv[1]), StoreIdentity("test", "EM", b"k" * 32), limits=limits)

@@ -11,7 +11,7 @@ from power_cut_runs import Tally, cuts
 from storage_cases import IDENTITY, LIMITS, PLACE, bodies, filled_disk, made_records, opened
 
 from ipchain.node.storage.opening import create_store
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
 
 CUTS = 500
 SEARCHED = 2_000

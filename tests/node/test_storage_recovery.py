@@ -22,7 +22,7 @@ from storage_cases import (
     written_log,
 )
 
-from ipchain.encoding import decode, digest
+from ipchain.foundation.encoding import decode, digest
 from ipchain.ledger.block import Block
 from ipchain.ledger.chain import Chain
 from ipchain.node.storage import database as database_module
@@ -33,7 +33,7 @@ from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.store import MissingRecord
 from ipchain.node.storage.witness import SLOT_BYTES
 from ipchain.office.messages import BlockRecord
-from ipchain.recovery.diagnosis import (
+from ipchain.office.recovery.diagnosis import (
     ACTIONS_THAT_ALLOW_VOTING,
     RECOVERY,
     RecoveryAction,
@@ -42,8 +42,8 @@ from ipchain.recovery.diagnosis import (
     StoreState,
     diagnose,
 )
-from ipchain.recovery.record_chain import StoreIdentity, digest_of_body
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.record_chain import StoreIdentity, digest_of_body
+from ipchain.office.recovery.record_kinds import StoredRecord
 
 ROWS = {}
 

@@ -22,7 +22,7 @@ from storage_cases import (
     written_log,
 )
 
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
 
 DISKS = 12
 

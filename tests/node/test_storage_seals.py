@@ -10,7 +10,7 @@ from ipchain.node.storage.witness import (
     encode_witness,
     parse_witness,
 )
-from ipchain.recovery.record_chain import (
+from ipchain.office.recovery.record_chain import (
     CHECKPOINT_INTERVAL,
     HashCopyRow,
     RecordRow,

@@ -32,10 +32,10 @@ from ipchain.node.storage.opening import create_store, restore_store
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.store import MissingRecord
 from ipchain.node.storage.witness import parse_witness
-from ipchain.recovery.diagnosis import StoreRefused, StoreState
-from ipchain.recovery.record_chain import CHECKPOINT_INTERVAL, StoreIdentity, digest_of_body
-from ipchain.recovery.record_kinds import RECORD_KINDS as KINDS
-from ipchain.recovery.record_kinds import StoredRecord, encode_for_store
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
+from ipchain.office.recovery.record_chain import CHECKPOINT_INTERVAL, StoreIdentity, digest_of_body
+from ipchain.office.recovery.record_kinds import RECORD_KINDS as KINDS
+from ipchain.office.recovery.record_kinds import StoredRecord, encode_for_store
 
 SHELF = Path("shelf/copy.db")
 

@@ -17,6 +17,7 @@ from node_network import PATIENCE_S, mark, open_network, until
 from tools import needs_linux
 
 from ipchain.cli.app import main
+from ipchain.foundation.trace import OfficeStarted
 from ipchain.node import control_connections, control_readings, control_server, log
 from ipchain.node.control_client import ControlClient, OfficeGone, OfficeOutdated, RequestRefused, connect
 from ipchain.node.control_connections import REQUESTS_PER_TURN, THROTTLE_BYTES
@@ -39,7 +40,6 @@ from ipchain.office.confidential_request import deposit_request
 from ipchain.office.queries import ContentsQuery
 from ipchain.rights.actions import Deposit, Erase
 from ipchain.rights.legal_profile import Term
-from ipchain.trace import OfficeStarted
 
 DAY = datetime.now(UTC).date()
 pytestmark = pytest.mark.asyncio

@@ -19,7 +19,7 @@ from ipchain.consensus.hub.messages import HubMessage
 from ipchain.consensus.pbft.messages import PbftMessage
 from ipchain.consensus.raft.messages import MESSAGE_KINDS
 from ipchain.consensus.tendermint.messages import TendermintMessage
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.node.wire import prescan
 from ipchain.node.wire.fields import FIELDS
 from ipchain.node.wire.inbox import Envelope

@@ -7,7 +7,7 @@ from wire_faults import FAULTS, OLDER, ORDER, VOTE, broken
 from wire_harness import INSTANCE, LIAR, ME, PEER, WireHarness
 from wire_samples import SAMPLES, frame_of
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.wire import prescan
 from ipchain.node.wire.frame import FIELD_BYTES, HEADER_BYTES, MIN_FRAME_BYTES, Header
 from ipchain.node.wire.inbox import Envelope

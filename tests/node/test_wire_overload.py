@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import pytest
 from node_network import mark, open_network, until
 
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.node import node as inside
 from ipchain.node.mqtt import port as overload
 from ipchain.node.mqtt.port import LoadShedding, OverloadDetector

@@ -11,7 +11,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from wire_strategies import ANY_MESSAGE
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
 from ipchain.node.wire.limits import MAX_DEPTH, MAX_ITEMS, MAX_STRING_BYTES
 from ipchain.node.wire.prescan import count_payload_values

@@ -19,15 +19,14 @@ from wire_harness import (
 )
 from wire_samples import SAMPLES, signature
 
-from ipchain.adversary.byzantine_office import Aside
 from ipchain.consensus.pbft import messages as pbft
 from ipchain.consensus.raft import messages as raft
-from ipchain.encoding import encode
 from ipchain.errors import InvariantViolation, IpchainError
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import OfficeId
 from ipchain.node.wire.frame import (
     FIELD_BYTES,
     HEADER_BYTES,
@@ -44,6 +43,7 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import Reason
 from ipchain.node.wire.sealing import FrameSealer, Unsendable, next_instance
+from ipchain.office.adversary.byzantine_office import Aside
 from ipchain.office.messages import Relay
 
 VOTE = SAMPLES["prepare"]

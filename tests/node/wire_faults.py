@@ -4,7 +4,7 @@ import msgpack
 from wire_harness import EPOCH, INSTANCE, KIND_OF, LIAR, OFFICES, PEER, THIRD
 from wire_samples import SAMPLES, plain
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.node.wire.reasons import Reason
 
 VOTE = SAMPLES["prepare"]

@@ -2,10 +2,10 @@
 
 from functools import cache
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulated_seed
 from ipchain.identity.roster import Member, Membership
-from ipchain.names import OfficeId
 from ipchain.node.wire.frame import EVERYONE, MAGIC, VERSION, Header, network_tag
 from ipchain.node.wire.kinds import KINDS
 from ipchain.node.wire.members import Consortium, EpochMembers

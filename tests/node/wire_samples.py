@@ -16,10 +16,10 @@ from ipchain.consensus.hub import messages as hub
 from ipchain.consensus.pbft import messages as pbft
 from ipchain.consensus.raft import messages as raft
 from ipchain.consensus.tendermint import messages as tendermint
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import OfficeId
 from ipchain.node.wire.frame import FIELD_BYTES, HEADER_BYTES, Header
 from ipchain.node.wire.last_heard import FRAME_PROOF_BYTES, Recall, Recalled
 from ipchain.node.wire.node_messages import (

@@ -10,19 +10,19 @@ from fractions import Fraction
 from msgspec.structs import replace
 
 from ipchain.consensus.pbft.settings import PbftSettings
-from ipchain.experiment.generated_scenarios import (
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.identity.roster import Member, Membership
+from ipchain.interop import certificate as proof
+from ipchain.ledger.chain import Chain
+from ipchain.ledger.merkle import compute_audit_path, compute_merkle_root, verify_audit_path
+from ipchain.simulator.generated_scenarios import (
     build_filing_load,
     build_uniform_network,
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.identity.roster import Member, Membership
-from ipchain.interop import certificate as proof
-from ipchain.ledger.chain import Chain
-from ipchain.ledger.merkle import compute_audit_path, compute_merkle_root, verify_audit_path
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.random_streams import RandomStream
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 OFFICES = generate_office_codes(4)
 

@@ -4,7 +4,7 @@ from datetime import date
 
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.governance.constitution import Constitution
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership, Roster
@@ -13,8 +13,8 @@ from ipchain.ledger.transaction import Transaction, sign
 from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
 from ipchain.office.state import encode_request
-from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import Extend, Register
+from ipchain.simulator.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 
 A, B, C = OFFICES = generate_office_codes(3)
 DAY = date(2026, 1, 5)

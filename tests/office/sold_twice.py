@@ -2,7 +2,7 @@
 
 from ipchain.interop.certificate import issue_certificate, sign_voucher
 from ipchain.scenario.loader import parse
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 TOLERATE_LIARS = ("pbft", "hotstuff", "tendermint")

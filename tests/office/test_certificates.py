@@ -9,13 +9,8 @@ from msgspec.structs import replace
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.encoding import decode, encode
-from ipchain.experiment.generated_scenarios import (
-    build_filing_load,
-    build_uniform_network,
-    generate_office_codes,
-    generate_scenario,
-)
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import MILLISECOND, SECOND
 from ipchain.identity.roster import Member, Membership
 from ipchain.interop.certificate import (
     BATCH_NOT_IN_HEADER,
@@ -33,9 +28,14 @@ from ipchain.interop.certificate import (
 from ipchain.ledger.block import Block
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import MILLISECOND, SECOND
 from ipchain.rights.actions import decode_action
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 DAY = date(2026, 1, 1)
 SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}

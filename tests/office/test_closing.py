@@ -8,16 +8,16 @@ from office_harness import DAY, OFFICES, A, B, C, OfficeHarness, batch, extensio
 from test_revoking_members import read_law
 
 from ipchain.consensus.core import NOTHING, Observe, Persist, SetTimer
+from ipchain.foundation.names import HOUR, SECOND
+from ipchain.foundation.trace import BallotTaken, DecisionEnacted, MotionDecided, MotionOpened
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, CloseVote, Motion, Notice, ReadmitOffice, SuspendOffice
 from ipchain.governance.periods import MEAN_MONTH_US, NO_DATES
-from ipchain.names import HOUR, SECOND
 from ipchain.office.messages import SubmissionRecord
 from ipchain.office.obligations import CLOSE_TURN_US
 from ipchain.office.office import CLOSE_TIMER, REVIEW_TIMER
 from ipchain.office.state import encode_request
-from ipchain.trace import BallotTaken, DecisionEnacted, MotionDecided, MotionOpened
 
 OUT = Motion("out", SuspendOffice(C), 20 * SECOND)
 TIMER = CLOSE_TIMER + "out"

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from ipchain.office.disclosure import check_disclosure, read_confidential
 from ipchain.scenario.loader import load
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 
 @pytest.fixture(scope="module")

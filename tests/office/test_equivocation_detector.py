@@ -8,8 +8,8 @@ from ipchain.consensus.pbft.messages import Prepare
 from ipchain.consensus.pbft.statements import PREPARE, PURPOSE, vote_statement
 from ipchain.office.equivocation_detector import COMPARE_TIMER, EquivocationDetector, Notes
 from ipchain.office.office import Office
+from ipchain.scenario.driver.office_setup import build_office_configs, build_signers_and_verifier
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier
 
 SCENARIO = """\
 ipchain: 1

@@ -5,14 +5,14 @@ from contextlib import closing
 
 import pytest
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace.meter import ByteMeter
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.live.processes.mqtt_packets import encode_publish
 from ipchain.node.mqtt.connection import build_topics
 from ipchain.node.storage.tables import TABLES
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES, PAGE_BYTES, StoreGrowthTracker
 from ipchain.office.messages import SubmissionRecord
-from ipchain.trace.meter import ByteMeter
+from ipchain.simulator.live.processes.mqtt_packets import encode_publish
 
 
 def test_a_packet_has_the_frame_and_the_topic_of_a_broadcast():

@@ -7,13 +7,13 @@ from itertools import product
 import pytest
 
 import ipchain
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.interoperability import Interoperability
 from ipchain.api.result import reading_of
-from ipchain.checkers.verdict import Finding
-from ipchain.metrics.interoperability import Interoperability
+from ipchain.foundation.trace import EntryExecuted, StepDecided
 from ipchain.office.new_day import NEW_DAY
 from ipchain.office.office import Office
 from ipchain.scenario.files import find_scenario
-from ipchain.trace import EntryExecuted, StepDecided
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 HUB = "{model: hub, first_leader: EM}"

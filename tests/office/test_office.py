@@ -5,6 +5,7 @@ from office_harness import DAY, OFFICES, PROFILES, A, B, C, OfficeHarness, batch
 
 from ipchain.consensus.core import NOTHING, Broadcast, Commit, Observe, Persist, Send, SetTimer
 from ipchain.errors import EncodingError, InvariantViolation
+from ipchain.foundation.trace import AdmissionRefused, BlockCommitted, EntryExecuted
 from ipchain.ledger.chain import replay
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.config import RETRANSMIT_AFTER_US
@@ -16,7 +17,6 @@ from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER
 from ipchain.rights.actions import Answer, decode_action
 from ipchain.rights.register import Registers
 from ipchain.rights.ruling import Refused
-from ipchain.trace import AdmissionRefused, BlockCommitted, EntryExecuted
 
 
 @pytest.fixture

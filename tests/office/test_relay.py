@@ -4,8 +4,8 @@ import pytest
 from office_harness import DAY, B, OfficeHarness, batch, filing, of_kind
 
 from ipchain.consensus.core import Broadcast, Persist, SetTimer
-from ipchain.encoding import size_bytes
-from ipchain.names import SECOND
+from ipchain.foundation.encoding import size_bytes
+from ipchain.foundation.names import SECOND
 from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
 from ipchain.office.commit_timing import CommitTiming
 from ipchain.office.config import RETRANSMIT_AFTER_US as PERIOD_US

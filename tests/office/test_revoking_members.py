@@ -8,6 +8,7 @@ from office_harness import DAY, OFFICES, A, B, C, filing, of_kind
 from test_changing_keys import KeyHarness, observed, revocation, rotation
 
 from ipchain.consensus.core import Persist
+from ipchain.foundation.trace import AdmissionRefused
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion, SuspendOffice, Upgrade
 from ipchain.identity.key_changes import to_signed_change
@@ -16,7 +17,6 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys.changes import state_members
 from ipchain.office.state import AdoptedLaw
 from ipchain.scenario.data.law_editions import load_profiles_under
-from ipchain.trace import AdmissionRefused
 
 WITH_OBSERVER = Constitution((A, B), observers=(C,))
 

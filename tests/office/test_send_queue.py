@@ -7,8 +7,8 @@ from office_harness import DAY, OfficeHarness, batch, filing
 
 from ipchain.consensus.hub.messages import Held
 from ipchain.consensus.raft.messages import AppendEntries, Entry, Heartbeat
+from ipchain.foundation.names import SECOND
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import SECOND
 from ipchain.office import send_queue
 from ipchain.office.messages import Relay
 from ipchain.office.send_queue import SendQueue, Traffic, may_overtake, prepare_outgoing

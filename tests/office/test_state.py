@@ -3,13 +3,13 @@
 import pytest
 from office_harness import DAY, OFFICES, PROFILES, A, B, C, batch, filing
 
+from ipchain.foundation.names import SECOND
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.council import Enacted, MotionClosed
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, CloseVote, Motion, ReadmitOffice, SuspendOffice, Upgrade
 from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
-from ipchain.names import SECOND
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.state import MOTION_KIND, ReplicatedState, SharedExecutions, encode_request
 from ipchain.office.used_references import FIRST_RESERVED_NUMBER

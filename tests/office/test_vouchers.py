@@ -9,14 +9,14 @@ from msgspec.structs import replace
 from sold_twice import MODELS, SCENARIO, TOLERATE_LIARS, certified, played, scenario_of
 
 import ipchain
+from ipchain.foundation.trace import CertificateChecked, CertificateIssued
 from ipchain.identity.roster import Member, Membership
 from ipchain.interop.certificate import NOT_DECIDED, NOT_PROVEN, OTHER_LEDGER, VOUCHER_WRONG, check_certificate
 from ipchain.ledger.chain import Chain
 from ipchain.node.control_messages import decode_certificate
 from ipchain.office import queries
 from ipchain.office.office import Office
-from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier
-from ipchain.trace import CertificateChecked, CertificateIssued
+from ipchain.scenario.driver.office_setup import build_office_configs, build_signers_and_verifier
 
 pytestmark = pytest.mark.slow
 

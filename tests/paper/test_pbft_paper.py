@@ -20,8 +20,8 @@ from ipchain.consensus.pbft.committee import Committee
 from ipchain.consensus.pbft.records import ViewLeft
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.pbft.view_change import carried_over
+from ipchain.foundation.trace import CheckpointStable, CopyConfirmed, QuorumReached, RoundEntered, VoteCast
 from ipchain.ledger.block import Batch
-from ipchain.trace import CheckpointStable, CopyConfirmed, QuorumReached, RoundEntered, VoteCast
 
 ME = 3
 """The seat that is watched; a backup in views 0 to 2."""

@@ -16,8 +16,8 @@ from raft_schedules import WatchedNetwork
 
 from ipchain.consensus.raft.messages import ChangeEntry, StandNow
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import SteppedDown, VotersChanged
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import SteppedDown, VotersChanged
 
 LED_BY_AA = replace(AT_ONCE, first_leader=AA)
 

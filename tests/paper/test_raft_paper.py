@@ -34,8 +34,8 @@ from ipchain.consensus.core import Message
 from ipchain.consensus.raft import rules
 from ipchain.consensus.raft.messages import AppendEntries, Entry, HardState, Heartbeat, LogRecord
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
 
 PATIENT = RaftSettings(
     heartbeat_us=500 * SECOND,

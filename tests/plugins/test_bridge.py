@@ -13,7 +13,7 @@ from own_code import ROOT, command, small_in
 from tools import list_processes
 
 import ipchain
-from ipchain.plugins.plugin import list_entry_points
+from ipchain.foundation.plugins.plugin import list_entry_points
 
 CHILD = Path(__file__).with_name("bridge_child.py")
 RUN = "run small.ipchain.yaml --allow-code"

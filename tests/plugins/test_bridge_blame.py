@@ -8,8 +8,8 @@ import pytest
 from own_code import command
 from test_bridge import CHILD, RUN, assert_children_end, plugin, story, wait_until
 
-from ipchain.plugins.child import Child, ChildFailed, compute_checksums, is_same_program
-from ipchain.plugins.child_log import ChildLog
+from ipchain.foundation.plugins.child import Child, ChildFailed, compute_checksums, is_same_program
+from ipchain.foundation.plugins.child_log import ChildLog
 
 CAUSE = "commit index 7 is beyond the log"
 CHATTER = "debug: appended an entry\n"

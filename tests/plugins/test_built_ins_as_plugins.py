@@ -10,10 +10,10 @@ from wording import wording
 import ipchain
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.raft.core import RaftCore
+from ipchain.foundation.plugins.plugin import BUILT_IN_PLUGINS, Plugin
+from ipchain.foundation.trace import ConstitutionChanged
 from ipchain.node.wire.kinds import KINDS, list_message_kinds
-from ipchain.plugins.plugin import BUILT_IN_PLUGINS, Plugin
 from ipchain.problems import ScenarioError
-from ipchain.trace import ConstitutionChanged
 from ipchain.version import PACKAGE
 
 BUSY = """\

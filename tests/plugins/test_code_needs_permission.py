@@ -9,10 +9,10 @@ import pytest
 from own_code import SMALL, command, small_in
 
 import ipchain
-from ipchain.experiment import runner
-from ipchain.plugins.mistakes import CodeNotAllowed
+from ipchain.foundation.plugins.mistakes import CodeNotAllowed
 from ipchain.problems import ScenarioError
 from ipchain.report.run_folder import read_run
+from ipchain.simulator import runner
 
 CODE = """\
 import pathlib

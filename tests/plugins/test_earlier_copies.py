@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.plugins.imports import collect_plugin_files
-from ipchain.plugins.mistakes import PluginError
+from ipchain.foundation.plugins.imports import collect_plugin_files
+from ipchain.foundation.plugins.mistakes import PluginError
 from ipchain.version import PACKAGE
 
 EARLIER = Path(__file__).with_name("earlier_hotstuff_records.txt").read_bytes()
@@ -35,5 +35,5 @@ def test_an_edit_of_these_modules_is_noticed():
         file for name in ("messages", "records", "settings") for file in PACKAGE.glob(f"consensus/*/{name}.py")
     )
     digest = hashlib.sha256(b"".join(file.read_text(encoding="utf-8").encode() for file in files)).hexdigest()
-    advice = "add the digest of the old text to _EARLIER_CHECKSUMS in ipchain/plugins/imports.py, then renew this one"
-    assert digest[:16] == "d3a87516fafeeca7", advice
+    advice = "add the old text's digest to _EARLIER_CHECKSUMS in foundation/plugins/imports.py; then renew this one"
+    assert digest[:16] == "a93e8551c3b055fc", advice

@@ -12,12 +12,12 @@ from wording import mentions
 
 import ipchain
 from ipchain import extend
+from ipchain.analysis.checkers.ledger.ledgers import AgreementGuarantee
 from ipchain.api.handover import is_placeholder_source
-from ipchain.checkers.ledger.ledgers import AgreementGuarantee
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.extend import SECOND, Arrival, Chamber, Persist, SetTimer, Value, actions, events, votes
-from ipchain.plugins.plugin import list_entry_points
+from ipchain.foundation.plugins.plugin import list_entry_points
 from ipchain.problems import ScenarioError
 
 PRIMARY_BACKUP = (EXAMPLE / "my_protocol.py").read_text()
@@ -297,7 +297,7 @@ def test_an_object_that_cannot_be_written_down_runs_here_and_says_so_elsewhere(t
     ipchain.run(small_in(tmp_path), checks=[uses_an_object]).save(tmp_path / "runs")
     assert kept.tally.evaluation_count == 1
     assert is_placeholder_source((tmp_path / "runs/latest/beside/handed/uses_an_object.py").read_bytes())
-    sys.modules["ipchain.plugins.plugin"]._PROVIDED_DEFINITIONS.clear()
+    sys.modules["ipchain.foundation.plugins.plugin"]._PROVIDED_DEFINITIONS.clear()
     code, said = command("run runs/latest --allow-code", tmp_path)
     assert (code, mentions(said, "'kept'", "type AgreementGuarantee")) == (2, True)
 

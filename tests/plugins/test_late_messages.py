@@ -7,12 +7,12 @@ from mutant import edited
 from own_code import ROOT
 
 from ipchain.consensus.raft import following, rules
-from ipchain.plugins.mistakes import PluginError
+from ipchain.foundation.plugins.mistakes import PluginError
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.search.fuzz.late_messages import ELECTION_PREFIX
-from ipchain.search.fuzz.schedule import maybe_draw_late_message_schedule
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
+from ipchain.tools.search.fuzz.late_messages import ELECTION_PREFIX
+from ipchain.tools.search.fuzz.schedule import maybe_draw_late_message_schedule
 
 pytestmark = pytest.mark.slow
 

@@ -88,7 +88,7 @@ def test_a_timer_that_lets_no_time_pass_is_stopped(tmp_path, monkeypatch):
     ],
 )
 def test_every_kind_of_plugin_is_told_what_is_wrong(lines, code, words, tmp_path, monkeypatch):
-    monkeypatch.setattr("ipchain.scenario_driver.load._SPARE_REQUESTS", 10)
+    monkeypatch.setattr("ipchain.scenario.driver.load._SPARE_REQUESTS", 10)
     assert words in refusal(tmp_path, lines, code)
 
 

@@ -6,7 +6,7 @@ import pytest
 from wording import wording
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
 
 pytestmark = pytest.mark.slow

@@ -5,7 +5,7 @@ import re
 import pytest
 from own_code import EXAMPLE, ROOT, command, example_in
 
-from ipchain.names import DAY
+from ipchain.foundation.names import DAY
 
 pytestmark = pytest.mark.slow
 
@@ -28,7 +28,7 @@ def test_the_guide_shows_the_whole_protocol_in_under_100_lines_and_nothing_else(
 
 def test_the_commands_find_the_fault_mend_it_compare_fuzz_and_play_over_mqtt(tmp_path, monkeypatch):
     # A run that is 0.1 s late leaves its checks untested, and exits with 3. Here they must hold however late it is.
-    monkeypatch.setattr("ipchain.live.lateness.MIN_ALLOWED_LATENESS_US", DAY)
+    monkeypatch.setattr("ipchain.simulator.live.lateness.MIN_ALLOWED_LATENESS_US", DAY)
     lines = re.findall(r"^ipchain (.*?) +# exit (\d)$", "".join(blocks("sh")), re.MULTILINE)
     assert len(lines) == "".join(blocks("sh")).count("\n")
     told = ""

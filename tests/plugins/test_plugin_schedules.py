@@ -7,7 +7,7 @@ import pytest
 from own_code import ROOT
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.search.fuzz.campaign import play, schedule_of
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
 
 pytestmark = pytest.mark.slow
 

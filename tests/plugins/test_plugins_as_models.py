@@ -7,9 +7,9 @@ import pytest
 from own_code import command, example_in, small_in
 
 import ipchain
-from ipchain.live.in_process.event_loop import RunTimeLoop
-from ipchain.live.in_process.world import InProcessWorld
-from ipchain.search.fuzz.campaign import play, schedule_of
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
+from ipchain.simulator.live.in_process.world import InProcessWorld
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
 
 VARIANTS = """\
 import pathlib

@@ -12,15 +12,15 @@ import pytest
 from own_code import ROOT, command
 
 import ipchain
-from ipchain.adversary.blank_signatures import BlankSignatures
-from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
-from ipchain.adversary.lies import diff_messages, record_deviations
-from ipchain.adversary.message_parts import is_decodable
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.errors import UsageError
-from ipchain.experiment.runner import run_without_metrics
 from ipchain.extend import Send
-from ipchain.trace.events import Lied
+from ipchain.foundation.trace.events import Lied
+from ipchain.office.adversary.blank_signatures import BlankSignatures
+from ipchain.office.adversary.by_type import TYPE_DRIVEN_ATTACKS
+from ipchain.office.adversary.lies import diff_messages, record_deviations
+from ipchain.office.adversary.message_parts import is_decodable
+from ipchain.simulator.runner import run_without_metrics
 
 GUIDE = (ROOT / "docs" / "extend" / "own-protocol.md").read_text(encoding="utf-8").partition("## 8.")[2]
 TERSE = Path(__file__).with_name("terse_qbft.txt").read_text(encoding="utf-8")

@@ -3,10 +3,10 @@
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.recovery import restart
-from ipchain.recovery.diagnosis import StoreFindings, diagnose
-from ipchain.recovery.record_chain import DamagedRecord
-from ipchain.recovery.restart import (
+from ipchain.office.recovery import restart
+from ipchain.office.recovery.diagnosis import StoreFindings, diagnose
+from ipchain.office.recovery.record_chain import DamagedRecord
+from ipchain.office.recovery.restart import (
     AskLastHeard,
     AskRecord,
     Deployment,

@@ -37,6 +37,7 @@ import exit_codes
 import pickled
 import public_names
 import public_types
+from ipchain.workbench.calls import Workbench
 from manual_names import describe_documented_types, read_manual
 from releases import LAWS, RELEASED, find_scenarios, pack, unpack
 
@@ -44,7 +45,6 @@ from ipchain.cli.app import main
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
 from ipchain.version import PACKAGE
-from ipchain.workbench.calls import Workbench
 
 CHECKOUT = PACKAGE.parent
 LEFT_OUT = (

@@ -10,9 +10,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import msgspec
+from ipchain.experiment.runner import run
 from releases import LAWS, RELEASED, SUFFIX, find_scenarios, pack, select_runs, unpack_scenarios
 
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import load
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")

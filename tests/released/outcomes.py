@@ -5,11 +5,10 @@ Releases under which a scenario has the same outcome share one section.
 
 from collections import defaultdict
 
-from releases import LAWS, RELEASED
-
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
 from ipchain.trace import StepDecided
+from releases import LAWS, RELEASED
 
 SNAPSHOT = RELEASED / "outcomes.txt"
 REWRITE = "pytest tests/released/test_released_outcomes.py --rewrite"

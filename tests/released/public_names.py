@@ -15,13 +15,13 @@ from pathlib import Path
 
 import msgspec
 from cyclopts import App
+from ipchain.gateway.openapi import openapi
+from ipchain.gateway.server import Gateway
 from manual_names import describe_documented_types, read_manual
 from public_types import list_parameters
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.gateway.openapi import openapi
-from ipchain.gateway.server import Gateway
 from ipchain.sentences.catalogue import load_section
 
 LISTS = ("offices", "models", "faults", "checks", "metrics", "reasons", "examples", "languages", "mappings")

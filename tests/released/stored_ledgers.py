@@ -9,9 +9,9 @@ from functools import cached_property
 from pathlib import Path
 
 import msgspec
+from ipchain.ecosystem.setup import build_genesis_state
 from releases import RELEASED, find_scenarios, select_runs, state_law, unpack, unpack_scenarios
 
-from ipchain.ecosystem.setup import build_genesis_state
 from ipchain.ledger.block import Batch
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.state import SharedExecutions

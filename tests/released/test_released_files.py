@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
+from ipchain.workbench.calls import Workbench
 from releases import LAWS, NEWEST, RELEASED, state_law, unpack
 
 import ipchain
@@ -29,7 +30,6 @@ from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.testing import lock
 from ipchain.version import VERSION
-from ipchain.workbench.calls import Workbench
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("EM", "JP", "PL", "US")

@@ -1,10 +1,10 @@
 """Ledgers of every edition of the law replay to the state roots that their release computed."""
 
 import pytest
+from ipchain.random_streams import RandomStream
 from releases import LAWS, RELEASED, unpack
 from stored_ledgers import ReleasedScenario, find_divergences
 
-from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import PROCESSED_PREFIX
 
 

@@ -4,12 +4,12 @@ from dataclasses import fields
 from pathlib import Path
 
 import pytest
+from ipchain.names import MILLISECOND, SECOND
 from releases import LAWS, NEWEST, RELEASED, unpack
 
 from ipchain.cli.app import main
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import KIB, RaftSettings
-from ipchain.names import MILLISECOND, SECOND
 from ipchain.node.keys import read_consortium
 from ipchain.scenario.loader import load
 

@@ -9,14 +9,15 @@ from contextlib import suppress
 from datetime import date
 
 import pytest
+from ipchain.diagram.model import Diagram
+from ipchain.experiment.runner import Result
+from ipchain.structs import AcceptsReleasedKeywords, Renamed
 from public_types import CONSTRUCTOR, accepts_old_calls, describe_members, read_types
 from releases import LAWS, NEWEST
 
 import ipchain
 from ipchain import extend
 from ipchain.cli.showing import format_right_as_json
-from ipchain.diagram.model import Diagram
-from ipchain.experiment.runner import Result
 from ipchain.interop.record import FieldKey
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import RightTold
@@ -24,7 +25,6 @@ from ipchain.rights.crossing import LicenceTerms
 from ipchain.rights.extracts import RegisterExtract
 from ipchain.rights.legal_effect import CitedFact
 from ipchain.rights.licences import Licence
-from ipchain.structs import AcceptsReleasedKeywords, Renamed
 
 LOST_BEFORE_0_1 = [
     "ipchain.consensus.core:Core.sieve is gone",

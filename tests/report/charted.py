@@ -3,8 +3,6 @@
 from dataclasses import replace
 from functools import cache
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.report.charts.lag import draw_lag_in_entries, draw_lag_in_time
 from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution
 from ipchain.report.charts.leaders import draw_leadership_shares
@@ -17,6 +15,8 @@ from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.throughput import gather_throughput
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.loader import load, parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 SPLIT = """\
 ipchain: 1

@@ -6,8 +6,6 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from ipchain.experiment.comparisons.comparison import compare, rebuild_comparison
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.page import render_comparison_page
@@ -17,6 +15,8 @@ from ipchain.report.comparison.terminal.output import format_comparison, format_
 from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.scenario.loader import parse
+from ipchain.simulator.comparisons.comparison import compare, rebuild_comparison
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 COMPARED = """\
 ipchain: 1

@@ -3,10 +3,10 @@
 from functools import cache
 
 import ipchain
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import load
+from ipchain.simulator.runner import run
 
 FILING = "{id: filing, at: 2 s, register: {right: nova, kind: trade-mark, words: NOVA, at_office: JP, owner: Ann}}"
 SALE = "{id: sale, at: %s, assign: {right: nova, at_office: JP, from: Ann, to: Bob}}"

@@ -13,9 +13,8 @@ from xml.etree.ElementTree import fromstring
 import msgspec
 from timeline_oracle import list_signs_at
 
-from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
-from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
-from ipchain.trace import (
+from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
+from ipchain.foundation.trace import (
     TURN_OVER,
     BlockCommitted,
     DecisionEnacted,
@@ -33,6 +32,7 @@ from ipchain.trace import (
     RoundEntered,
     SteppedDown,
 )
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 
 STATES = {"*": "leader", ".": "down", "z": "paused", "!": "byzantine", "x": "cut-off", "-": "not-a-member"}
 STATE_EVENTS = (

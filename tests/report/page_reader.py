@@ -9,10 +9,10 @@ from xml.etree.ElementTree import TreeBuilder
 from fonts import fixed_fonts
 from tools import require
 
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import load, parse
+from ipchain.simulator.runner import run
 
 FAILING = """\
 ipchain: 1

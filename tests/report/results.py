@@ -6,10 +6,10 @@ from functools import cache
 
 import msgspec
 
-from ipchain.experiment.runner import run
 from ipchain.report.provenance import Invocation
 from ipchain.report.summary import Counts, Judged, collect_run_inputs, summarise
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 MAKING = Invocation(("ipchain", "run", "story"), datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC), 1_250_000)
 STORY = """\

@@ -17,14 +17,12 @@ from results import MAKING, NASTY
 from test_terminal import spoken
 from wording import with_grounds, wording
 
-import ipchain.answers
-from ipchain.answers.compose import build_answer
-from ipchain.answers.layout import lay_out_answer
+import ipchain.report.answers
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.api.result import reading_of
-from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.layout import lay_out_answer
 from ipchain.report.data.run import FILE, RunData, collect_run_data
 from ipchain.report.data.stored import backfill_run_data
 from ipchain.report.github import list_annotations
@@ -39,12 +37,14 @@ from ipchain.report.terminal.run import format_single_run
 from ipchain.report.terminal.verdict import format_conclusion
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load, parse
-from ipchain.search.fuzz.schedule import draw_schedule
 from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.clauses import make_literal_clause, round_duration
 from ipchain.sentences.sentence import PLACEHOLDER
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 from ipchain.testing.answers import build_answer_properties
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 HEAD = """\
 ipchain: 1
@@ -469,7 +469,7 @@ def test_the_oracle_catches_a_hidden_failure(change):
 def test_every_clause_of_the_catalogue_is_used():
     """By its key, or by the fixed beginning of a key that the code puts together."""
     whole, beginnings = set(), set()
-    for path in Path(ipchain.answers.__file__).parents[1].rglob("*.py"):
+    for path in Path(ipchain.report.answers.__file__).parents[1].rglob("*.py"):
         if "sentences.clauses" in (source := path.read_text(encoding="utf-8")) or path.name in {
             "legal_effect.py",
             "clauses.py",

@@ -9,11 +9,11 @@ from page_reader import Reading, opened_browser, serious_findings
 from paper import printed, squeezed
 from wording import wording
 
-from ipchain.report.findings.briefing import render_briefing, select_for_briefing
-from ipchain.report.findings.file import load_shipped_findings
-from ipchain.report.findings.harmonisation.search import compute_shipped_table
-from ipchain.report.findings.shown import localize_findings
 from ipchain.sentences.catalogue import LANGUAGES
+from ipchain.tools.findings.briefing import render_briefing, select_for_briefing
+from ipchain.tools.findings.file import load_shipped_findings
+from ipchain.tools.findings.harmonisation.search import compute_shipped_table
+from ipchain.tools.findings.shown import localize_findings
 from ipchain.version import VERSION
 
 pytestmark = pytest.mark.slow

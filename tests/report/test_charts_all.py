@@ -6,8 +6,7 @@ from charted import charts, charts_of, result
 from drawings import elements, outside, parsed, touching
 from msgspec.structs import replace
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.report.charts.lag import draw_lag_in_entries
 from ipchain.report.charts.space_time import draw_space_time
 from ipchain.report.charts.space_time_data import encode_space_time_data
@@ -16,6 +15,7 @@ from ipchain.report.data.lag import gather_lag
 from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
+from ipchain.simulator.facts.run_facts import RunFacts
 
 RUNS = ("split", "crash", "empty", "many")
 EVERY = [(name, language, place) for name in RUNS for language in ("en", "zh") for place in range(7)]

@@ -10,7 +10,6 @@ from charted import charts_of, result
 from drawings import elements, places
 from wording import wording
 
-from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.charts.lag import draw_lag_in_entries, find_causing_fault
 from ipchain.report.charts.space_time import draw_space_time, list_first_window_messages
 from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE
@@ -19,6 +18,7 @@ from ipchain.report.data.latency import gather_latency
 from ipchain.report.data.messages import ARRIVED, gather_messages
 from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
+from ipchain.simulator.facts.run_facts import RunFacts
 
 OVER_TIME = (0, 1, 4)
 """Charts whose axis is the whole run, by their place in `charts`."""

@@ -7,10 +7,10 @@ from charted import result
 from page_reader import Reading, opened_browser
 from wording import wording
 
-from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
+from ipchain.simulator.facts.run_facts import RunFacts
 
 pytestmark = pytest.mark.slow
 

@@ -15,13 +15,13 @@ from wording import pattern, wording
 from ipchain.api.comparison import Comparison
 from ipchain.api.play import asked_of
 from ipchain.cli.app import main
-from ipchain.experiment.comparisons.comparison import rebuild_comparison
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.summary import AxisTold, ComparisonSummary
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.metric_words import LINK_METRICS, METRICS
 from ipchain.sentences.catalogue import load_section
+from ipchain.simulator.comparisons.comparison import rebuild_comparison
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
 SPLIT = wording(

@@ -14,10 +14,6 @@ from page_reader import html as page_of_run
 from paper import printed, squeezed
 from wording import wording
 
-from ipchain.experiment.advice.search import advise
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.report.advice.sheet import render_advice_page
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
 from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
@@ -26,7 +22,11 @@ from ipchain.report.document.blocks import AmountBar, ComparisonGrid, GridCell, 
 from ipchain.report.page.frame import PageHeader
 from ipchain.report.page.sheet import SheetPage, export_sheet_figures, render_sheet_page
 from ipchain.scenario.loader import load
-from ipchain.scenario.needs.reading import load_needs
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.advice.needs.reading import load_needs
+from ipchain.tools.advice.report.sheet import render_advice_page
+from ipchain.tools.advice.search import advise
 
 pytestmark = pytest.mark.slow
 

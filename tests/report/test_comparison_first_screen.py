@@ -13,14 +13,10 @@ from msgspec.structs import replace
 from wording import capitalize, wording
 
 import ipchain
+from ipchain.analysis.metrics.requests import RequestTracker
 from ipchain.cli.app import main
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.experiment.comparisons.pooled_curves import pool_curves
-from ipchain.experiment.comparisons.run_curves import RunCurves, list_quantile_ranks
-from ipchain.experiment.runner import run
-from ipchain.metrics.requests import RequestTracker
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
 from ipchain.report.comparison.folder import read_comparison
@@ -28,6 +24,10 @@ from ipchain.report.comparison.page import build_comparison_sheet, render_compar
 from ipchain.report.comparison.qualifications import describe_qualifications
 from ipchain.report.page.sheet import export_sheet_figures
 from ipchain.report.page.words import Localizer
+from ipchain.simulator.comparisons.finished_runs import FinishedRun
+from ipchain.simulator.comparisons.pooled_curves import pool_curves
+from ipchain.simulator.comparisons.run_curves import RunCurves, list_quantile_ranks
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

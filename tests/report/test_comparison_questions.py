@@ -15,10 +15,7 @@ from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.finished_runs import RunCache, encode_cache_line
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.names import HOUR, SECOND
+from ipchain.foundation.names import HOUR, SECOND
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.metric_questions import name_asked_metric
@@ -33,7 +30,10 @@ from ipchain.scenario.files import find_scenario, list_shipped_scenarios
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.translation import load_translations
-from ipchain.workbench.calls import Workbench
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.finished_runs import RunCache, encode_cache_line
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.workbench.calls import Workbench
 
 VOTE = """\
 ipchain: 1
@@ -91,7 +91,7 @@ def test_an_answer_holds_no_wait():
 
 @pytest.mark.slow
 def test_nothing_is_played_again(monkeypatch):
-    from ipchain.experiment import runner
+    from ipchain.simulator import runner
 
     made, real, scenario = [], runner.Result.__init__, comparison(VOTE, None).scenario
 

@@ -8,14 +8,13 @@ from comparison_story import HOLDING, comparison, print_comparison
 from msgspec.structs import replace
 from wording import pattern, wording
 
-from ipchain.experiment.comparisons.comparison import rebuild_comparison
-from ipchain.metrics.paired_difference import (
+from ipchain.analysis.metrics.paired_difference import (
     adjust_by_holm,
     compute_min_adjusted_p,
     count_pairs_needed,
     run_sign_flip_test,
 )
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.contrasts import judge_differences
 from ipchain.report.comparison.data import gather_comparison
@@ -24,6 +23,7 @@ from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.comparison.wording import describe_window
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.comparison import Compared
+from ipchain.simulator.comparisons.comparison import rebuild_comparison
 
 MESSAGES = Compared("messages_per_final", "mean")
 LATENCY = Compared("time_to_final", "p95")

@@ -10,8 +10,6 @@ from msgspec.structs import replace
 from wording import pattern, wording
 
 from ipchain.cli.app import main
-from ipchain.experiment.comparisons.comparison import rebuild_comparison
-from ipchain.experiment.comparisons.finished_runs import Replied
 from ipchain.report.comparison import kept_runs
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
@@ -25,6 +23,8 @@ from ipchain.report.document.terminal_text import extract_plain_text
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.sentences.localized import LocalizedText
+from ipchain.simulator.comparisons.comparison import rebuild_comparison
+from ipchain.simulator.comparisons.finished_runs import Replied
 
 DOWNTIME = Compared("downtime", "total")
 ONE_AXIS = ("qqraft+near", "qqpbft+near")

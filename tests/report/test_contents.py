@@ -11,12 +11,12 @@ import pytest
 from results import MAKING, NASTY, result, scenario
 from tools import require
 
-from ipchain.encoding import decode
 from ipchain.errors import ComputerError, InvariantViolation
-from ipchain.experiment.runner import run
+from ipchain.foundation.encoding import decode
+from ipchain.foundation.user_files import PROVENANCE
 from ipchain.ledger.transaction import Transaction
 from ipchain.report.run_files import write_run_folder
-from ipchain.user_files import PROVENANCE
+from ipchain.simulator.runner import run
 
 
 def files(folder):

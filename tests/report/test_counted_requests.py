@@ -7,9 +7,9 @@ from wording import capitalize, pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.report.measures import describe_measures
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -10,12 +10,12 @@ from wording import as_sentence, pattern, wording
 import ipchain
 from ipchain.cli.app import main
 from ipchain.errors import UsageError
-from ipchain.experiment.runner import run
-from ipchain.names import DAY, HOUR, MINUTE, SECOND
+from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND
 from ipchain.scenario.files import find_scenario
 from ipchain.sentences.amounts import format_readable_time
 from ipchain.sentences.clauses import round_duration
-from ipchain.workbench.calls import Workbench
+from ipchain.simulator.runner import run
+from ipchain.tools.workbench.calls import Workbench
 
 STORY = """\
 ipchain: 1

@@ -4,8 +4,8 @@ import pytest
 from wording import wording
 
 import ipchain
+from ipchain.foundation.trace import DeferredShown
 from ipchain.office.office import Office
-from ipchain.trace import DeferredShown
 
 pytestmark = pytest.mark.slow
 

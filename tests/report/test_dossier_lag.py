@@ -6,10 +6,10 @@ import msgspec
 import pytest
 from charted import result
 
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.foundation.trace import EntryExecuted, FaultBegan, FaultEnded, Trace
 from ipchain.report.data.lag import LagData, gather_lag
 from ipchain.report.data.series import TimeSeries, downsample, list_fault_bands
-from ipchain.trace import EntryExecuted, FaultBegan, FaultEnded, Trace
+from ipchain.simulator.facts.run_facts import RunFacts
 
 EFFECT = ("final", "pending")
 

@@ -9,8 +9,7 @@ import msgspec
 import pytest
 from charted import SPLIT, result, scenario
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import EntryExecuted, Requested
 from ipchain.report.data.latency import (
     MAX_CURVE_POINTS,
     MAX_PLOTTED_REQUESTS,
@@ -20,7 +19,8 @@ from ipchain.report.data.latency import (
     gather_latency,
 )
 from ipchain.scenario.loader import parse
-from ipchain.trace import EntryExecuted, Requested
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 @cache

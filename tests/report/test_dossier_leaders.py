@@ -6,9 +6,9 @@ import msgspec
 import pytest
 from charted import result
 
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.foundation.trace import FaultBegan, LeaderChosen, RoundEntered
 from ipchain.report.data.leaders import LeadershipData, gather_leaders
-from ipchain.trace import FaultBegan, LeaderChosen, RoundEntered
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 def measured(played, name):

@@ -7,10 +7,9 @@ import pytest
 from charted import result
 from charted import scenario as scenario_of
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import NEVER, BlockCommitted, Lost, Sent, VoteCast
 from ipchain.report.charts.message_families import FAMILIES, MARK_BY_ID, find_family_index
 from ipchain.report.charts.space_time import draw_space_time, list_first_window_messages
 from ipchain.report.charts.space_time_data import encode_space_time_data
@@ -30,7 +29,8 @@ from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.loader import parse
-from ipchain.trace import NEVER, BlockCommitted, Lost, Sent, VoteCast
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 def rows(run):

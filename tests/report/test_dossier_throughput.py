@@ -4,10 +4,10 @@ import msgspec
 import pytest
 from charted import result
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.slots import MAX_SLOTS, choose_slot_length
+from ipchain.analysis.metrics.slots import MAX_SLOTS, choose_slot_length
+from ipchain.foundation.trace import EntryExecuted, Requested
 from ipchain.report.data.throughput import ThroughputData, gather_throughput
-from ipchain.trace import EntryExecuted, Requested
+from ipchain.simulator.facts.run_facts import RunFacts
 
 SECOND = 1_000_000
 

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
-from ipchain.search.fuzz.schedule import draw_schedule
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 
 @pytest.mark.slow

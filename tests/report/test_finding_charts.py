@@ -9,8 +9,8 @@ import pytest
 from msgspec import Struct, structs
 from msgspec.structs import replace
 
-from ipchain.report.findings.file import PLACEHOLDER, FigureRow, load_shipped_findings
-from ipchain.report.findings.runs import expand_stated_runs, list_cells, list_seeds
+from ipchain.tools.findings.file import PLACEHOLDER, FigureRow, load_shipped_findings
+from ipchain.tools.findings.runs import expand_stated_runs, list_cells, list_seeds
 
 pytestmark = pytest.mark.slow
 

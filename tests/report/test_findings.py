@@ -13,22 +13,22 @@ import ipchain
 from ipchain.errors import UsageError
 from ipchain.office import office
 from ipchain.office.new_day import needs_date_note
-from ipchain.report.findings.check import MISSING_VALUE, check_findings, check_variations
-from ipchain.report.findings.figures import WIDTH, draw_figure
-from ipchain.report.findings.file import PLACEHOLDER, load_shipped_findings, parse_findings, parse_number
-from ipchain.report.findings.readings import run_and_read
-from ipchain.report.findings.runs import (
+from ipchain.rights import legal_effect, register
+from ipchain.rights.legal_profile import DatedBy
+from ipchain.sentences.catalogue import LANGUAGES
+from ipchain.sentences.translation import translate_text
+from ipchain.tools.findings.check import MISSING_VALUE, check_findings, check_variations
+from ipchain.tools.findings.figures import WIDTH, draw_figure
+from ipchain.tools.findings.file import PLACEHOLDER, load_shipped_findings, parse_findings, parse_number
+from ipchain.tools.findings.readings import run_and_read
+from ipchain.tools.findings.runs import (
     count_cited_seeds,
     expand_stated_runs,
     expand_variations,
     list_cells,
     list_commands,
 )
-from ipchain.report.findings.shown import localize_findings
-from ipchain.rights import legal_effect, register
-from ipchain.rights.legal_profile import DatedBy
-from ipchain.sentences.catalogue import LANGUAGES
-from ipchain.sentences.translation import translate_text
+from ipchain.tools.findings.shown import localize_findings
 
 FINDINGS = {one.id: one for one in load_shipped_findings().findings}
 

@@ -10,10 +10,8 @@ from results import summary
 from wording import as_sentence, wording
 
 import ipchain
-from ipchain.answers.model import Cause
-from ipchain.answers.replies import localize_reply, reply_to
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.model import Cause
+from ipchain.report.answers.replies import localize_reply, reply_to
 from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_single_run
@@ -21,6 +19,8 @@ from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import make_literal_clause
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 def ask_wording(key, **facts):

@@ -8,12 +8,12 @@ import pytest
 from msgspec.structs import replace
 from wording import wording
 
-from ipchain.report.findings.harmonisation.scenarios import list_table_offices
-from ipchain.report.findings.harmonisation.search import Cell, Trial, compute_shipped_table, compute_table
-from ipchain.report.findings.harmonisation.texts import encode_table_as_tsv, localize_table
 from ipchain.report.tables import Column, Table, encode_tsv
 from ipchain.rights import ranking
 from ipchain.sentences.catalogue import LANGUAGES, load_section
+from ipchain.tools.findings.harmonisation.scenarios import list_table_offices
+from ipchain.tools.findings.harmonisation.search import Cell, Trial, compute_shipped_table, compute_table
+from ipchain.tools.findings.harmonisation.texts import encode_table_as_tsv, localize_table
 
 
 def index_cells(table, language="en"):

@@ -3,9 +3,9 @@
 from random import Random
 from types import SimpleNamespace
 
-from ipchain.experiment.facts.records import FaultSpan
 from ipchain.report.data.name_search import NameSearch
 from ipchain.report.run_tables import _format_active_faults
+from ipchain.simulator.facts.records import FaultSpan
 
 ALPHABET = b"ab-]^\\[&\n\x00\xff"
 """Few bytes, so that names occur by chance. Most have a meaning in a pattern."""

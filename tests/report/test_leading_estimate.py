@@ -13,7 +13,6 @@ from wording import wording
 
 from ipchain.api.comparison import Comparison
 from ipchain.api.play import asked_of
-from ipchain.experiment.comparisons.comparison import rebuild_comparison
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.leading import choose_leading_estimator
@@ -23,6 +22,7 @@ from ipchain.report.comparison.summary import ComparisonSummary, OutlyingRun
 from ipchain.report.comparison.terminal.details import format_metric_tables
 from ipchain.report.document.blocks import Table, TerminalTable
 from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.simulator.comparisons.comparison import rebuild_comparison
 
 ASKING = f"{HOLDING}ask: {{metric: time_to_final}}\n"
 LATENCY = "time_to_final.p95"

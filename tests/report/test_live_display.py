@@ -8,9 +8,9 @@ import pytest
 from rich.console import Console
 from wording import wording
 
-from ipchain.experiment.runner import run
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import LeaderChosen, OfficeStopped
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import SECOND
 from ipchain.node.keys.cards import fingerprint
 from ipchain.report.document.blocks import HangingLine
 from ipchain.report.document.terminal import count_columns
@@ -19,7 +19,7 @@ from ipchain.report.live.screen import build_frame
 from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
 from ipchain.scenario.loader import load
-from ipchain.trace import LeaderChosen, OfficeStopped
+from ipchain.simulator.runner import run
 
 SCENARIO = """\
 ipchain: 1

@@ -6,17 +6,17 @@ from fractions import Fraction
 import pytest
 
 import ipchain
-from ipchain.experiment.runner import run
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import EntryExecuted, KeyChanged, LedgerShown, VotesCounted
 from ipchain.identity.keys import is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import PURPOSE
-from ipchain.names import SECOND
 from ipchain.report.live.offices import LedgerStatus
+from ipchain.scenario.driver.office_keys import format_simulated_network
 from ipchain.scenario.loader import load
 from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario_driver.office_keys import format_simulated_network
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import EntryExecuted, KeyChanged, LedgerShown, VotesCounted
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 SCENARIO = """\
 ipchain: 1

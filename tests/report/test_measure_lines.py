@@ -4,10 +4,10 @@ import pytest
 from wording import wording
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.report.measures import describe_measures
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 IDLE = "ipchain: 1\ntitle: Idle\noffices: [EM, GB, JP, US]\nconsensus: hub\nduration: 3 s\n"
 MOTIONS = """\

@@ -4,11 +4,11 @@ import pytest
 from wording import wording
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.report.measure_tiles import build_measure_tiles
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import load_section
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -12,7 +12,7 @@ from ipchain.report.charts.network_layout import spread_positions
 from ipchain.report.data import network
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.network_view import render_network_view
-from ipchain.search.fuzz.campaign import schedule_of
+from ipchain.tools.search.fuzz.campaign import schedule_of
 
 SECOND = 1_000_000
 

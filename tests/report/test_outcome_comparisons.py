@@ -8,8 +8,6 @@ from comparison_story import comparison, html, shown
 from wording import pattern, wording
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.report.comparison.junit import format_comparison_junit
 from ipchain.report.comparison.page_tables import build_page_tables
 from ipchain.report.comparison.wording import describe_passing_cells
@@ -17,6 +15,8 @@ from ipchain.report.measures import describe_measures
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -14,12 +14,10 @@ import pytest
 from wording import any_pattern
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.metrics.outcome_metrics import describe_effective_targets
-from ipchain.metrics.outcomes import Target
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.outcome_metrics import describe_effective_targets
+from ipchain.analysis.metrics.outcomes import Target
+from ipchain.foundation.names import SECOND
 from ipchain.report.comparison.wording import format_localized_amount, format_table_amount
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.data.stored import restore_facts
@@ -30,6 +28,8 @@ from ipchain.report.run_folder import read_run
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.sentences.amounts import Amount
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 HEAD = "ipchain: 1\ntitle: Sale\nduration: 20 s\nparties: [Ann, Bob]\n"
 

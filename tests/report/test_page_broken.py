@@ -8,11 +8,11 @@ from msgspec.structs import replace
 from page_reader import scenario_of, section_of, text_of
 from wording import wording
 
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.markdown import describe_check_counts
 from ipchain.report.page.render import render_run_page
 from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.simulator.runner import run
 
 LIE = """\
 ipchain: 1

@@ -9,11 +9,11 @@ from page_reader import TableRead, scenario_of, section_of, text_of, texts
 from wording import wording
 
 import ipchain
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.glossary import build_glossary
 from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import SECTIONS_FOR
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -11,10 +11,10 @@ import msgspec
 import pytest
 from page_reader import Reading, opened_browser, scenario_of
 
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.simulator.runner import run
 
 SCENARIO = """\
 ipchain: 1

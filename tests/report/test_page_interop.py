@@ -8,7 +8,6 @@ import pytest
 from page_reader import TableRead, finding_of, section_of, tables_of
 from wording import pattern, wording
 
-from ipchain.experiment.runner import run
 from ipchain.interop.layers import LAYER_OF, ReasonFamily
 from ipchain.report.data.interop import DeadlineCounts, InteropData, LayerFailure, gather_interop
 from ipchain.report.data.run import collect_run_data
@@ -18,6 +17,7 @@ from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import parse
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.reasons import REGISTER_REASONS
+from ipchain.simulator.runner import run
 
 TEXT = """\
 ipchain: 1

@@ -11,7 +11,6 @@ from msgspec.structs import replace
 from page_reader import TableRead, finding_of, section_of, texts
 from wording import pattern, wording
 
-from ipchain.experiment.runner import run
 from ipchain.report.data.legal import EffectRow, LegalGroundData
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.story import localize_reason
@@ -23,6 +22,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.loader import load
 from ipchain.sentences.reasons import REGISTER_REASONS
+from ipchain.simulator.runner import run
 
 BOTH = ("en", "zh")
 LATIN_SENTENCE = re.compile(r"[a-z]+ (?:[a-z]+ )+[a-z]+")

@@ -9,13 +9,13 @@ from page_reader import dossier, read_body, read_page, text_of, texts
 from wording import as_sentence, pattern, wording
 
 import ipchain
-from ipchain.experiment.runner import run
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.ledgers import render_ledgers_page
 from ipchain.report.page.render import render_run_page
 from ipchain.report.result_folder import ResultFolder
 from ipchain.scenario.loader import load
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -7,16 +7,16 @@ import pytest
 from page_reader import TableRead, finding_of, section_of, tables_of, texts
 from wording import wording
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.names import SECOND
 from ipchain.governance.constitution import KINDS, Constitution, LeadOffice, OneOfficeOneVote, RotatingChair, Weighted
 from ipchain.governance.electorate import Rule
-from ipchain.names import SECOND
 from ipchain.report.data.power import gather_power
 from ipchain.report.data.run import collect_run_data
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.governance import Governance
 from ipchain.sentences.catalogue import LANGUAGES
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 EEC = (("BR", 4), ("CA", 4), ("EM", 4), ("KR", 2), ("SG", 2))
 

@@ -8,9 +8,9 @@ from msgspec.structs import replace
 from page_reader import dossier, finding_of, scenario_of, section_of, text_of
 from wording import wording
 
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
+from ipchain.simulator.runner import run
 
 IDLE = """\
 ipchain: 1

@@ -9,18 +9,15 @@ import pytest
 from page_reader import dossier
 
 import ipchain.report
-from ipchain.answers.model import RegisterState
+from ipchain.analysis.metrics.deadlines import ClaimKind
+from ipchain.analysis.metrics.deals import Ending
+from ipchain.analysis.metrics.packets import JOURNEY_STAGES
 from ipchain.consensus.model import RoundWord
-from ipchain.experiment.advice.advice import Reason
-from ipchain.experiment.runner import Ended
-from ipchain.experiment.transports import Transport
 from ipchain.governance.constitution import KINDS
 from ipchain.governance.fit import FollowingTest as FitTest
 from ipchain.governance.tally import CHOICES
 from ipchain.interop.layers import LAYER_OF, Layer, ReasonFamily
-from ipchain.metrics.deadlines import ClaimKind
-from ipchain.metrics.deals import Ending
-from ipchain.metrics.packets import JOURNEY_STAGES
+from ipchain.report.answers.model import RegisterState
 from ipchain.report.data.network import LaneState
 from ipchain.report.data.scorecard import Rating, Workstream
 from ipchain.report.data.story import localize_reason
@@ -35,14 +32,17 @@ from ipchain.rights.legal_effect import EFFECT_REASONS, Standing, Validity
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, OppositionMode, OptOut
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.data.standards import load_standards
-from ipchain.scenario.needs.model import MODELS_BY_PREFERENCE, LinkLimit, Remedy
-from ipchain.scenario.needs.rules import COMMON_RULES, LEAD_OFFICE_RULE, OWN_RULE, parse_rule_name
-from ipchain.scenario.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, KeyEvent
 from ipchain.scenario.sections.metric_words import METRICS, OUTCOME_VERBS
 from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
 from ipchain.sentences.catalogue import load_catalogue
 from ipchain.sentences.sentence import PLACEHOLDER
+from ipchain.simulator.runner import Ended
+from ipchain.simulator.transports import Transport
+from ipchain.tools.advice.advice import Reason
+from ipchain.tools.advice.needs.model import MODELS_BY_PREFERENCE, LinkLimit, Remedy
+from ipchain.tools.advice.needs.rules import COMMON_RULES, LEAD_OFFICE_RULE, OWN_RULE, parse_rule_name
+from ipchain.tools.advice.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed
 
 REPORT = Path(ipchain.report.__file__).parent
 NOT_OF_THE_PAGE = ("language.", "caption.", "required.", "observed.", "answer.", "terminal.", "terms.", "word-")

@@ -7,11 +7,11 @@ import pytest
 from page_reader import TableRead, finding_of, section_of, tables_of
 from wording import pattern, wording
 
-from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import load
 from ipchain.sentences.translation import load_translations
+from ipchain.simulator.runner import run
 
 LANGUAGES = ("en", "zh")
 

@@ -14,8 +14,8 @@ from phase_oracle import TraceFacts, find_disagreements
 from wording import pattern, wording
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import journal
+from ipchain.foundation.trace.packed_messages import PackedMessages
 from ipchain.report.charts.message_families import get_family_id
 from ipchain.report.data import phase_messages
 from ipchain.report.data.phases import MAX_DIAGRAMS, gather_phases
@@ -24,9 +24,9 @@ from ipchain.report.page.frame import PageHeader, render_framed_page
 from ipchain.report.page.phases import STYLES, export_phase_svg, render_phase_panel, render_unrecorded_panel
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.search.fuzz.schedule import draw_schedule
-from ipchain.trace import journal
-from ipchain.trace.packed_messages import PackedMessages
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 PROTOCOLS = ("pbft", "raft", "tendermint", "hotstuff", "authority", "hub")
 ENGLISH = Localizer("en")

@@ -16,7 +16,6 @@ from wording import wording
 
 import ipchain
 from ipchain.api.result import reading_of
-from ipchain.experiment.runner import run
 from ipchain.report.charts import office_map
 from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.ledgers import collect_ledgers_data
@@ -32,6 +31,7 @@ from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.data.offices import INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.loader import load
+from ipchain.simulator.runner import run
 
 HEAD = "ipchain: 1\ntitle: A picture\nparties:\n  aurora: {name: Aurora, home: EM}\n"
 

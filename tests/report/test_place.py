@@ -4,9 +4,9 @@ from results import MAKING, result, scenario
 from wording import wording
 
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.runner import run
 from ipchain.report import run_files as contents
 from ipchain.report.run_files import write_run_folder
+from ipchain.simulator.runner import run
 
 
 def filed(played, runs, **how):

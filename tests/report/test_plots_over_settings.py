@@ -5,14 +5,14 @@ from functools import cache
 import pytest
 
 import ipchain
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.markdown import format_comparison_markdown
 from ipchain.report.comparison.page import build_comparison_sheet
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
 
 HEAD = """\
 ipchain: 1

@@ -3,10 +3,10 @@ import io
 import pytest
 from wording import wording
 
-from ipchain.experiment.runner import Progress
-from ipchain.names import MINUTE, SECOND
+from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.report import progress
 from ipchain.sentences.moments import format_run_time, format_terminal_metric, format_wall_time
+from ipchain.simulator.runner import Progress
 
 
 def at(now_us):

@@ -5,16 +5,16 @@ from dataclasses import replace
 import pytest
 from page_reader import section_of, tables_of
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
 from ipchain.report.data.governance import gather_governance
 from ipchain.report.data.power import gather_power
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.data.scorecard import IndicatorValue, ScorecardInputs, gather_scorecard
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import LANGUAGES
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 @pytest.fixture(scope="module")

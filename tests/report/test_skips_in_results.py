@@ -5,23 +5,23 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 
+from ipchain.analysis.checkers.ledger.signatures import CertificateValidityGuarantee
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.forks import find_ledger_fork
 from ipchain.api.ledger import Ledger
-from ipchain.checkers.ledger.signatures import CertificateValidityGuarantee
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.certificates import export_certificates
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BlockCommitted, CertificateIssued, EntrySkipped
 from ipchain.interop.certificate import NOT_PROVEN, issue_certificate
 from ipchain.interop.consortium_keys import check_certificate_file
 from ipchain.ledger.block import Batch
-from ipchain.metrics.forks import find_ledger_fork
-from ipchain.names import SECOND
 from ipchain.office.mempool import Mempool
 from ipchain.office.office import Office
 from ipchain.report.data.measured import gather_measurements
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import parse
-from ipchain.trace import BlockCommitted, CertificateIssued, EntrySkipped
+from ipchain.simulator.certificates import export_certificates
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -4,11 +4,11 @@ import pytest
 from results import EVERY_KIND, STORY, check, result, summary
 
 from ipchain.cli.schema import build_event_schema, build_summary_schema
-from ipchain.experiment.runner import run
 from ipchain.report.summary import collect_run_inputs, combine_summaries, summarise
 from ipchain.scenario.loader import parse
 from ipchain.sentences.models import NO_BYZANTINE_OFFICE, describe_model_caution
 from ipchain.sentences.visible_text import encode_json_file
+from ipchain.simulator.runner import run
 
 jsonschema = pytest.importorskip("jsonschema")
 

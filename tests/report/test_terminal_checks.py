@@ -8,7 +8,7 @@ import pytest
 from msgspec.structs import replace
 from results import EVERY_KIND, check, summary
 
-from ipchain.checkers.verdict import CheckValues
+from ipchain.analysis.checkers.verdict import CheckValues
 from ipchain.report.document.terminal import TerminalRenderer, count_columns
 from ipchain.report.markdown import EARLY_END_MESSAGES
 from ipchain.report.terminal.batch import BatchRow, BatchTable, PlannedRow, conclude_batch, format_run_details

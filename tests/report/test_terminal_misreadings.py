@@ -8,7 +8,6 @@ from comparison_story import print_comparison, render_lines, shown
 from wording import wording
 
 import ipchain
-from ipchain.experiment.runner import run
 from ipchain.report.comparison.facts import collect_facts
 from ipchain.report.comparison.metric_questions import name_asked_metric
 from ipchain.report.page.words import Localizer
@@ -17,6 +16,7 @@ from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_single_run
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
+from ipchain.simulator.runner import run
 
 HEAD = "ipchain: 1\ntitle: T\noffices: [DE, GB, JP]\nparties: [Ann, Bob]\n"
 FILING = "steps:\n  - register: {right: nova, kind: trade-mark, at_office: JP, owner: Ann, words: NOVA}\n"

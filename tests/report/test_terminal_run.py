@@ -13,7 +13,7 @@ from wording import wording
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import BlockCommitted, Sent, journal
 from ipchain.identity.keys import fingerprint
 from ipchain.identity.purposes import KeyRole
 from ipchain.report.document.terminal import TerminalRenderer, count_columns
@@ -24,10 +24,10 @@ from ipchain.report.terminal.nodes import format_nodes
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_single_run
 from ipchain.report.terminal.verdict import format_conclusion
-from ipchain.scenario_driver.office_keys import derive_public_key
-from ipchain.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
+from ipchain.scenario.driver.office_keys import derive_public_key
 from ipchain.sentences.moments import format_wait
-from ipchain.trace import BlockCommitted, Sent, journal
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
 
 SALE = """\
 ipchain: 1

@@ -13,7 +13,8 @@ from wording import pattern, wording
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import Contradicted, LeaderChosen, VoteCast
+from ipchain.foundation.trace.events import EvidenceHeld, Lied
 from ipchain.report.document.blocks import HangingLine
 from ipchain.report.document.terminal import TerminalRenderer, count_columns, find_terminal_width
 from ipchain.report.markdown import format_run_markdown
@@ -23,9 +24,8 @@ from ipchain.report.terminal.run import format_single_run
 from ipchain.report.timeline import condense, conditions, ledger_state, recorder
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, CrashBoundary
-from ipchain.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
-from ipchain.trace import Contradicted, LeaderChosen, VoteCast
-from ipchain.trace.events import EvidenceHeld, Lied
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
 
 SALE = """\
 ipchain: 1

@@ -8,15 +8,15 @@ from timeline_oracle import find_disagreements, timeline_of
 from wording import as_clause, as_sentence, capitalize, pattern, wording
 
 import ipchain
-from ipchain.checkers.consensus.safety import SingleLeaderGuarantee
+from ipchain.analysis.checkers.consensus.safety import SingleLeaderGuarantee
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.explanation import explain_violation
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import LeaderChosen, OfficeStopped
 from ipchain.report.data.leaders import gather_leaders
 from ipchain.report.office_tables import build_offices_table
 from ipchain.report.timeline.recorder import TimelineRecorder
-from ipchain.trace import LeaderChosen, OfficeStopped
+from ipchain.simulator.explanation import explain_violation
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 FILING = "{id: filing, at: 3 s, register: {right: nova, kind: trade-mark, at_office: JP, owner: Ann}}"
 SALE = "{id: sale, at: 20 s, assign: {right: nova, at_office: JP, from: Ann, to: Bob}}"

@@ -9,7 +9,7 @@ from itertools import combinations
 
 from rights_harness import RightsHarness, filing, licence, profile, sale
 
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.rights.actions import (
     VERBS,
     Answer,

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from msgspec.structs import replace
 from rights_harness import RightsHarness, fact, filing, licence, profile, sale
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.rights.actions import Decide, Extend, HandOver, Oppose, Received, Renew, Surrender, encode_action
 from ipchain.rights.legal_profile import DatedBy, Kind, MadridRules, OppositionMode, Term, TermStart
 

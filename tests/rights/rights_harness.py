@@ -3,10 +3,10 @@
 from datetime import date
 from itertools import count
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction, Transaction
-from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights.actions import Answer, Assign, License, Register, encode_action
 from ipchain.rights.legal_profile import (
     Confidence,

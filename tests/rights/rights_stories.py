@@ -2,11 +2,11 @@
 
 import json
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import ItemsShown, StepDecided
 from ipchain.scenario.data.office_law import FACT_PATHS
 from ipchain.scenario.loader import parse
-from ipchain.trace import ItemsShown, StepDecided
+from ipchain.simulator.runner import run
 
 OFFICES = "{DE: {}, EM: {}, US: {}, QP: {name: Court, role: court, near: DE}}"
 _OURS = [path for path in FACT_PATHS if path.split(".")[2:3] in (["challenges"], ["consent"], ["rank"])]

@@ -4,10 +4,10 @@ from typing import get_args
 
 import pytest
 
-from ipchain.checkers.cross_ledger.one_title import TITLE_CONDITION_BY_VERB
-from ipchain.checkers.second_reading.dealing_refusals import Disposal
-from ipchain.checkers.second_reading.lifecycle import TRANSITIONS_BY_VERB
-from ipchain.checkers.second_reading.periods import VERBS_ENDING_CLASSES
+from ipchain.analysis.checkers.cross_ledger.one_title import TITLE_CONDITION_BY_VERB
+from ipchain.analysis.checkers.second_reading.dealing_refusals import Disposal
+from ipchain.analysis.checkers.second_reading.lifecycle import TRANSITIONS_BY_VERB
+from ipchain.analysis.checkers.second_reading.periods import VERBS_ENDING_CLASSES
 from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
 from ipchain.rights.actions import ALL_VERBS, VERB_OF, VERBS

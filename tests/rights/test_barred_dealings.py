@@ -4,7 +4,7 @@ import pytest
 from wording import with_grounds
 
 import ipchain
-from ipchain.trace import EffectShown, ItemsShown
+from ipchain.foundation.trace import EffectShown, ItemsShown
 
 pytestmark = pytest.mark.slow
 

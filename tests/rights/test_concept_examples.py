@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 CONCEPTS = Path(__file__).parents[2] / "docs" / "concepts"
 

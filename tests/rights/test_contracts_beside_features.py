@@ -2,11 +2,11 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.metrics.committed_blocks import CommittedBlocks
-from ipchain.metrics.title_changes import find_changes
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.committed_blocks import CommittedBlocks
+from ipchain.analysis.metrics.title_changes import find_changes
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -3,9 +3,9 @@
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading.deposits import JUDGED_REASONS
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.second_reading.deposits import JUDGED_REASONS
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import ContentsTried, RegisterShown, StepDecided
 from ipchain.office import disclosure
 from ipchain.rights import deposits
 from ipchain.rights.items import Deposited
@@ -13,7 +13,7 @@ from ipchain.rights.register import Registers
 from ipchain.rights.ruling import AcceptedWithoutRight, Refused
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
-from ipchain.trace import ContentsTried, RegisterShown, StepDecided
+from ipchain.simulator.runner import run
 
 HEAD = """\
 ipchain: 1

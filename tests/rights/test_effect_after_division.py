@@ -3,7 +3,7 @@
 import pytest
 
 import ipchain
-from ipchain.trace.events import EffectShown
+from ipchain.foundation.trace.events import EffectShown
 
 SCENARIO = """
 ipchain: 1

@@ -8,10 +8,10 @@ from msgspec.structs import replace
 from wording import as_sentence, pattern, wording
 
 import ipchain
+from ipchain.foundation.trace import EffectShown, EntryExecuted
 from ipchain.rights import chain_of_title, dealing, interests
 from ipchain.rights.legal_effect import NO_LIMIT
 from ipchain.rights.licences import Licence, clip_sublicences
-from ipchain.trace import EffectShown, EntryExecuted
 
 pytestmark = pytest.mark.slow
 

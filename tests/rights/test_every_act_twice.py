@@ -12,12 +12,12 @@ from fractions import Fraction
 import pytest
 from rights_harness import filing
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.rights.actions import Answer, HandOut, Holding, Import
 from ipchain.rights.acts import ACTS
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
+from ipchain.simulator.runner import run
 
 OFFICES = ("DE", "EM", "GB", "JP")
 HEAD = """\

@@ -7,11 +7,11 @@ import pytest
 from rights_stories import act, filed, named
 from test_rights_2027_02 import at_end
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.foundation.trace import EffectShown, StepDecided
 from ipchain.scenario.loader import parse
-from ipchain.trace import EffectShown, StepDecided
+from ipchain.simulator.runner import run
 
 slow = pytest.mark.slow
 

@@ -3,9 +3,9 @@
 import pytest
 
 import ipchain
-from ipchain.answers.deciding_facts import find_notice_grounds
-from ipchain.answers.later_assignees import BINDING_BY_KEY, judge_later_assignees
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.deciding_facts import find_notice_grounds
+from ipchain.report.answers.later_assignees import BINDING_BY_KEY, judge_later_assignees
+from ipchain.simulator.facts.run_facts import RunFacts
 
 pytestmark = pytest.mark.slow
 

@@ -6,16 +6,16 @@ import pytest
 from mutant import around, put
 from rights_stories import act, decided, filed, named
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import EntryExecuted, OwnersShown
 from ipchain.rights import own_reading, own_register, own_views, register
 from ipchain.rights.own_register import _Entry
 from ipchain.rights.ruling import RuleContext
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.campaign import play_alone
-from ipchain.search.fuzz.law import build_law_checkers, execute_story
-from ipchain.search.fuzz.schedule import draw_story_schedule
-from ipchain.trace import EntryExecuted, OwnersShown
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import play_alone
+from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule
 
 OFFICES = "{DE: {}, GB: {}, CN: {}, JP: {}, IB: {}, QP: {name: Court, role: court, near: DE}}"
 SPREAD = (filed(), act("extend", "to: [GB, CN], route: direct"), act("extend", "to: [JP]"), "jump: 2 years")

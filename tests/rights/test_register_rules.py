@@ -13,12 +13,19 @@ from rights_harness import RightsHarness, filing, licence, sale
 from rights_stories import act, decided, filed, holds, named, played, text_of
 from wording import pattern
 
-from ipchain.checkers import second_reading
-from ipchain.checkers.second_reading import deposits
-from ipchain.checkers.second_reading.refusals import JUDGED_REASONS, has_rule
-from ipchain.checkers.second_reading.register_rules import RegisterRules
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers import second_reading
+from ipchain.analysis.checkers.second_reading import deposits
+from ipchain.analysis.checkers.second_reading.refusals import JUDGED_REASONS, has_rule
+from ipchain.analysis.checkers.second_reading.register_rules import RegisterRules
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import (
+    BlockCommitted,
+    CertificateChecked,
+    EntryExecuted,
+    ItemsShown,
+    RankShown,
+    RegisterShown,
+)
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.office.state import encode_request
 from ipchain.office.trace_events import build_entry_event
@@ -28,7 +35,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.reasons import LINK_REASONS, REASONS
 from ipchain.rights.register import Registers
 from ipchain.scenario.loader import load, parse
-from ipchain.trace import BlockCommitted, CertificateChecked, EntryExecuted, ItemsShown, RankShown, RegisterShown
+from ipchain.simulator.runner import run
 
 FROZEN_IN_JAPAN = """\
 ipchain: 1

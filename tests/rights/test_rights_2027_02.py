@@ -5,10 +5,10 @@ import json
 import pytest
 from rights_stories import act, filed, named
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import EntryExecuted, StepDecided
 from ipchain.scenario.loader import parse
-from ipchain.trace import EntryExecuted, StepDecided
+from ipchain.simulator.runner import run
 
 HOMES = {"a": "DE", "b": "DE", "v": "VE", "k": "AU"}
 

@@ -13,14 +13,14 @@ from test_rights_2027_02 import holds as holds_under
 from wording import pattern, wording
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.foundation.trace import EffectShown
 from ipchain.rights import dealing, interests, priority, regional_territory
 from ipchain.rights.law import KindLaw
 from ipchain.rights.legal_profile import collect_regions
 from ipchain.scenario.loader import parse
-from ipchain.trace import EffectShown
+from ipchain.simulator.runner import run
 
 LAW = "2027-03"
 

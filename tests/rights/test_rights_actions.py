@@ -1,8 +1,8 @@
 import msgspec
 import pytest
 
-from ipchain.encoding import encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import encode
 from ipchain.rights.actions import (
     ALL_VERBS,
     VERB_OF,

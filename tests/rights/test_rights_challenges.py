@@ -3,12 +3,12 @@
 import pytest
 from rights_stories import act, decided, filed, holds, named, played, text_of
 
-from ipchain.checkers.verdict import Finding
-from ipchain.metrics.coexisting_marks import find_coexisting_marks
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.coexisting_marks import find_coexisting_marks
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights import challenges, dealing
 from ipchain.rights.lifecycle import Event
 from ipchain.scenario.loader import parse
-from ipchain.trace import EntryExecuted
 
 NON_USE = {
     "challenges.non-use.after": "5 years",

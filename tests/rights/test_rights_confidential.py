@@ -3,8 +3,8 @@
 import pytest
 from rights_harness import RightsHarness
 
-from ipchain.encoding import encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import encode
 from ipchain.identity.confidential import IdealCiphers
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.confidential_request import confidential_request, seal_confidential_request
@@ -32,7 +32,7 @@ def test_whoever_reads_the_action_sees_no_difference():
 
 
 def enclosing_of(payload):
-    from ipchain.encoding import decode
+    from ipchain.foundation.encoding import decode
 
     return decode(payload, ConfidentialAction)
 

@@ -5,13 +5,13 @@ from datetime import date
 import pytest
 from rights_harness import RightsHarness, sale
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.office.state import encode_request
 from ipchain.rights.actions import ContractIdentity, attach_identity
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.runner import run
 
 OFFICES = ("EM", "GB", "JP", "US")
 HEAD = """\

@@ -3,9 +3,9 @@
 import pytest
 from rights_stories import act, decided, filed, named, played
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.rights import register
+from ipchain.simulator.facts.run_facts import RunFacts
 
 OFFICES = "{DE: {}, GB: {}, JP: {}, QP: {name: Court, role: court, near: DE}}"
 REGISTERED = [filed(classes="[9, 25, 30]"), act("extend", "to: [GB, JP], route: direct"), "jump: 1 year"]

@@ -7,9 +7,8 @@ from msgspec.structs import replace
 from rights_harness import RightsHarness, licence
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import DutyShown, RegisterShown
 from ipchain.problems import InvalidValue
 from ipchain.report.register_tables import build_duties_table
 from ipchain.rights.actions import Pay, RoyaltyTerms
@@ -18,7 +17,8 @@ from ipchain.scenario.completing.run_names import build_display_names
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.yaml.money import Money, parse_money
-from ipchain.trace import DutyShown, RegisterShown
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 HEAD = """\
 ipchain: 1

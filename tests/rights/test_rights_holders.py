@@ -13,15 +13,13 @@ from rights_stories import act, decided, filed, named
 from wording import pattern, wording
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.cli.filing import parse_action
 from ipchain.cli.showing import _describe_right
-from ipchain.encoding import encode
 from ipchain.errors import UsageError
-from ipchain.gateway import answers as gateway_answers
-from ipchain.gateway.acts import parse_act
-from ipchain.gateway.refusals import Refusal
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.node.control_messages import RightTold
 from ipchain.report.verification import verify_certificate
 from ipchain.rights import corrected_dealings, name_changes, owner_correction
@@ -30,8 +28,10 @@ from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.packed_store import pack_right, unpack_right
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
-from ipchain.search.fuzz.law import build_law_checkers, execute_story
-from ipchain.trace import EntryExecuted
+from ipchain.tools.gateway import answers as gateway_answers
+from ipchain.tools.gateway.acts import parse_act
+from ipchain.tools.gateway.refusals import Refusal
+from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story
 
 OFFICES = "{DE: {}, EM: {}, RU: {}, JP: {}, IB: {}, QP: {name: Court, role: court, near: DE}}"
 

@@ -3,9 +3,9 @@
 import pytest
 from rights_stories import act, decided, filed, holds, named, played
 
-from ipchain.answers.items import list_item_remarks
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.report.answers.items import list_item_remarks
+from ipchain.simulator.facts.run_facts import RunFacts
 
 HALF = act("assign", "from: a, to: b, share: 1/2")
 SALE = act("assign", "from: a, to: b")

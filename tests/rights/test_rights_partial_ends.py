@@ -5,8 +5,8 @@ from rights_stories import act, filed, named
 from test_licence_contracts import MARK, ONE_LEDGER, ROYALTY, SURRENDER, extension, holds, licence, owed, sale
 from test_rights_2027_02 import at_end
 
-from ipchain.answers.contract_reach import describe_contract_reach
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.contract_reach import describe_contract_reach
+from ipchain.simulator.facts.run_facts import RunFacts
 
 slow = pytest.mark.slow
 

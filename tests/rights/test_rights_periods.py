@@ -7,10 +7,10 @@ from msgspec.structs import replace
 from periods_harness import TUESDAY, consortium, drawn_entry, received, transformation
 from rights_harness import RightsHarness, filing, licence, refusal, sale
 
-from ipchain.checkers.second_reading.due_dates import DueDatesGuarantee
-from ipchain.checkers.second_reading.lifecycle import LifeCycleGuarantee
+from ipchain.analysis.checkers.second_reading.due_dates import DueDatesGuarantee
+from ipchain.analysis.checkers.second_reading.lifecycle import LifeCycleGuarantee
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.office.trace_events import build_entry_event
-from ipchain.random_streams import RandomStream
 from ipchain.rights import law, packed_store, right, routes
 from ipchain.rights.actions import Answer, Decide, Extend, HandOver, Oppose, Renew, Surrender
 from ipchain.rights.calendar import add_term

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from periods_harness import consortium
 from rights_harness import RightsHarness, sale
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.rights.actions import Processed, Renew, encode_action
 from ipchain.rights.clauses import EDITION_2027_03, EDITION_2027_04
 

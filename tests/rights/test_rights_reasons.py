@@ -11,9 +11,9 @@ from test_deposits import STEPS as OF_DEPOSITS
 from test_rights_duties import REASONS as OF_DUTIES
 from test_rights_periods import REASONS as OF_PERIODS
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Digest
 from ipchain.ledger.transaction import SignedTransaction, Transaction
-from ipchain.names import Digest
 from ipchain.rights.actions import (
     Answer,
     Correct,

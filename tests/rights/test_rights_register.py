@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from rights_harness import DAY, THREE, RightsHarness, filing, licence, profile, refusal, sale
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 from ipchain.ledger.block import Batch, Block
 from ipchain.ledger.chain import Chain, StateMachine, replay
 from ipchain.ledger.transaction import SignedTransaction

@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 from random import Random
 
-from ipchain.trace import CalendarJumped, MotionDecided, StepDecided
+from ipchain.foundation.trace import CalendarJumped, MotionDecided, StepDecided
 
 OFFICES = ("EM", "DE", "GB")
 PARTIES = ("Ann", "Bob", "Cy")

@@ -5,9 +5,9 @@ import json
 import zipfile
 from datetime import date
 
-from ipchain.register_files.reading import read_register
-from ipchain.register_files.records import Hints
 from ipchain.rights.law import build_office_law
+from ipchain.rights.register_files.reading import read_register
+from ipchain.rights.register_files.records import Hints
 from ipchain.scenario.data.offices import load_profile
 
 TODAY = date(2026, 12, 1)

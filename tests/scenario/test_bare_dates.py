@@ -7,15 +7,15 @@ from bare_date_stories import draw_story, list_outcomes
 from wording import wording
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
-from ipchain.experiment import runner
-from ipchain.names import DAY, MINUTE
+from ipchain.foundation.names import DAY, MINUTE
 from ipchain.scenario.describing.explain import describe_date_jumps
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load_all_cells, load_for_real_time, load_in_continuous_time, parse
-from ipchain.search.fuzz.campaign import schedule_of
 from ipchain.sentences.amounts import format_readable_time, translate_units
+from ipchain.simulator import runner
+from ipchain.tools.search.fuzz.campaign import schedule_of
 
 HEAD = "ipchain: 1\ntitle: Dates\noffices: [EM, GB, JP]\nparties: [Ann, Bob]\n"
 LOAD = "load: [{register: {kind: trade-mark}, rate: 1 / s, until: 3 s}]\n"

@@ -4,17 +4,17 @@ import pytest
 from applied_edits import correct, load_valid
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.metrics.evidence import build_evidence_time_rule
-from ipchain.metrics.metric import Folds, SampleFilter
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.evidence import build_evidence_time_rule
+from ipchain.analysis.metrics.metric import Folds, SampleFilter
+from ipchain.foundation.trace import FaultBegan
+from ipchain.foundation.trace.events import EvidenceHeld, Lied
 from ipchain.report.run_folder import read_run
 from ipchain.scenario.completing.guarantees import find_byzantine_offices, is_within_fault_bound
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.parts import split_by_ledger
-from ipchain.trace import FaultBegan
-from ipchain.trace.events import EvidenceHeld, Lied
+from ipchain.simulator.runner import run
 
 HEAD = "ipchain: 1\ntitle: A Byzantine leader\nduration: 8 s\n"
 LOAD = "load: [{rate: 1/s, register: {kind: trade-mark}, until: 5 s}]\n"

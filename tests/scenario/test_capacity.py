@@ -6,14 +6,14 @@ from fractions import Fraction
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.generated_scenarios import (
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.scenario.checking.limits import compute_backlog_entry_us, compute_max_throughput, find_peak_load
+from ipchain.simulator.generated_scenarios import (
     build_filing_load,
     build_uniform_network,
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.scenario.checking.limits import compute_backlog_entry_us, compute_max_throughput, find_peak_load
 
 OFFICES = generate_office_codes(4)
 

@@ -8,12 +8,12 @@ import pytest
 
 import ipchain
 from ipchain.cli.app import main
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.files import find_scenario, list_shipped_cases, list_shipped_scenarios
 from ipchain.scenario.loader import parse
 from ipchain.sentences.catalogue import load_section
-from ipchain.trace import EntryExecuted
 
 CASES = {name.rpartition("/")[2]: file.read_text(encoding="utf-8") for name, file in list_shipped_cases()}
 DAY = re.compile(r"(?:calendar: (\S+)|jump: (\d+) days?\}?) +# (\w+day)(?: (\S+))?$", re.MULTILINE)

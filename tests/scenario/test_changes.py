@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from ipchain.scenario.changes import InvalidChange, apply_change, parse_change
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.loader import load, reread
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario_driver.random_faults import expand_random_faults
 
 OWNER = Question("owner", right="aurora-mark")
 STORM = "faults=[{id: storm, chaos: {count: 3, between: [1 min, 2 min]}}, {id: stop, at: 3 min, for: 5 s, crash: RU}]"

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from ipchain.answers.grounds import cite_sources
+from ipchain.report.answers.grounds import cite_sources
 from ipchain.rights.clauses import RENEWAL
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_profile import Confidence, Fact, Kind

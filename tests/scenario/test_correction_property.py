@@ -7,13 +7,13 @@ from collections import Counter
 import pytest
 from pasted_corrections import meaning_of, paste_corrections
 
+from ipchain.foundation.suggestions import SYNONYMS
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import Edit
 from ipchain.scenario import loader
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading import guesses
 from ipchain.scenario.reading.repair import rewrite_with_fixes
-from ipchain.suggestions import SYNONYMS
-from ipchain.vocabulary import to_name
 
 FLOW = """\
 ipchain: 1

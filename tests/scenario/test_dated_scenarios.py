@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 import pytest
 
-from ipchain.names import DAY, HOUR, MINUTE, SECOND
+from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND
 from ipchain.problems import InvalidValue
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load_all_cells, parse

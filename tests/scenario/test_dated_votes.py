@@ -5,15 +5,15 @@ from html import unescape
 import pytest
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import DAY, HOUR, MINUTE
+from ipchain.foundation.names import DAY, HOUR, MINUTE
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, forecast_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.workbench.calls import Workbench
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.tools.workbench.calls import Workbench
 
 UPGRADE = "propose: {at_office: EM, decision: upgrade, version: schema 2}"
 MOTION = f"id: motion, at: 2026-03-02 10:00, {UPGRADE}"

@@ -4,13 +4,13 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.live.processes.run_layout import RunLayout
 from ipchain.problems import ScenarioError
-from ipchain.register_files.delimited import read_table
+from ipchain.rights.register_files.delimited import read_table
 from ipchain.scenario.data.delay_table import read_delays
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.network import compute_delays
+from ipchain.simulator.live.processes.run_layout import RunLayout
 
 FOLDER = Path(__file__).parent / "data" / "delays"
 

@@ -5,9 +5,9 @@ import re
 import pytest
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.scenario.loader import load
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

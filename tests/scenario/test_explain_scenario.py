@@ -9,7 +9,8 @@ from small_scenario import whole
 from wording import as_sentence, wording
 
 from ipchain.errors import UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.vocabulary import to_name
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.captions import format_step_caption
 from ipchain.scenario.completing.display_names import DisplayNames
@@ -19,7 +20,6 @@ from ipchain.scenario.describing.explain import explain, explain_scenario, expla
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.sections.steps import STEP, License
-from ipchain.vocabulary import to_name
 
 DATA = Path(__file__).parent / "data"
 

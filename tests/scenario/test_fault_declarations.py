@@ -6,16 +6,16 @@ from typing import get_args
 
 import pytest
 
-from ipchain.checkers.faults_strike import _MESSAGE_FAULT_KINDS
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.faults_strike import _MESSAGE_FAULT_KINDS
+from ipchain.foundation.trace import FaultBegan, FaultEnded, FaultHit, FaultMissed, RunStarted
 from ipchain.scenario.completing.captions import format_fault_caption
 from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.driver.link_faults import LinkFaults
+from ipchain.scenario.driver.random_faults import FAULT_DRAWERS
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.binding import KeyGroup, OneOf, ShapeByYamlForm
 from ipchain.scenario.sections.faults import CHAOS_KINDS, DEFAULT_CHAOS_KINDS, FAULT_DECLARATIONS, FaultKind
-from ipchain.scenario_driver.link_faults import LinkFaults
-from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
-from ipchain.trace import FaultBegan, FaultEnded, FaultHit, FaultMissed, RunStarted
+from ipchain.simulator.runner import run
 
 SCENARIO = """
 ipchain: 1

@@ -5,12 +5,12 @@ from dataclasses import replace
 import pytest
 from wording import pattern
 
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.completing.captions import format_fault_caption
 from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import write_fault_lines
-from ipchain.scenario_driver.random_faults import expand_random_faults
 
 HEAD = "ipchain: 1\ntitle: Faults\noffices: [EM, RU, AU, JP]\nduration: 5 min\nfaults:\n"
 

@@ -5,9 +5,9 @@ import pytest
 import ipchain
 from ipchain.cli.app import main
 from ipchain.errors import UsageError
-from ipchain.experiment.plan import RunSelection, plan_runs
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.scenario.loader import load_all_cells, parse, reread
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.plan import RunSelection, plan_runs
 
 FOUR_PROTOCOLS = """ipchain: 1
 title: Four protocols under the same load

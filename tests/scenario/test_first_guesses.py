@@ -8,11 +8,11 @@ from small_scenario import whole
 
 import ipchain
 from ipchain.cli.check import check
-from ipchain.experiment.plan import RunSelection, plan_runs, select_cells
+from ipchain.foundation.suggestions import find_nearest_word
 from ipchain.problems import render
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.reading.repair import rewrite_with_fixes
-from ipchain.suggestions import find_nearest_word
+from ipchain.simulator.plan import RunSelection, plan_runs, select_cells
 
 GUESSES = Path(__file__).parent / "data" / "first_guesses"
 FILED = "register: {right: m, kind: patent, at_office: EM, owner: aurora}"

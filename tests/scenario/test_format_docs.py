@@ -13,7 +13,7 @@ from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
-from ipchain.experiment.runner import run
+from ipchain.foundation.suggestions import SYNONYMS
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.scenario.describing.reference import format_reference
 from ipchain.scenario.loader import parse
@@ -21,7 +21,7 @@ from ipchain.scenario.reading.binding import Key, KeyGroup, ListOf, MappingOf, S
 from ipchain.scenario.reading.figures import format_duration, format_exact_share
 from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
-from ipchain.suggestions import SYNONYMS
+from ipchain.simulator.runner import run
 
 DOCS = Path(__file__).parents[2] / "docs"
 

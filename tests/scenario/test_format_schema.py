@@ -8,12 +8,12 @@ import msgspec
 import pytest
 from small_scenario import whole
 
+from ipchain.foundation.vocabulary import to_id
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.reading.binding import Key
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, read_tree
-from ipchain.vocabulary import to_id
 
 jsonschema = pytest.importorskip("jsonschema", reason="part of the dev group")
 DATA = Path(__file__).parent / "data"

@@ -5,11 +5,11 @@ from datetime import date, timedelta
 import pytest
 import yaml
 
-from ipchain.answers.replies import reply_to
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.report.answers.replies import reply_to
 from ipchain.scenario.files import find_scenario
 from ipchain.scenario.loader import build_question, load_all_cells, parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 SOLD_ON = date(2026, 9, 1)
 OFFICES = ("US", "KR", "EM", "JP", "CN")

@@ -6,6 +6,7 @@ import pytest
 from small_scenario import marked, whole
 from wording import wording
 
+from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.governance.constitution import LeadOffice, OneOfficeOneVote, RotatingChair, TwoChamber, Weighted
 from ipchain.governance.electorate import Chamber, Rule
 from ipchain.governance.motions import (
@@ -16,7 +17,6 @@ from ipchain.governance.motions import (
     SuspendOffice,
     Upgrade,
 )
-from ipchain.names import MINUTE, SECOND
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.expectations import Decision, Power

@@ -5,10 +5,10 @@ from wording import mentions, wording
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.experiment.plan import RunSelection, plan_runs
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import examine, parse
-from ipchain.workbench.loading import load_edited
+from ipchain.simulator.plan import RunSelection, plan_runs
+from ipchain.tools.workbench.loading import load_edited
 
 STORY = """\
 ipchain: 1

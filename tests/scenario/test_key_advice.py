@@ -6,13 +6,13 @@ from importlib.resources import files
 import pytest
 from pasted_corrections import meaning_of, paste_corrections
 
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import render
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.key_examples import format_key_example
 from ipchain.scenario.reading.remedies import KEY_REMEDIES, RUN_OPTIONS
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.sentences.translation import translate_message
-from ipchain.suggestions import format_short_list
 
 HEAD = "ipchain: 1\ntitle: x\noffices: [EM, GB, JP, US]\nparties: [Ann, Bob]\n"
 FILED = "steps:\n  - {id: filing, register: {right: nova, kind: trade-mark, at_office: US, owner: Ann}}\n"

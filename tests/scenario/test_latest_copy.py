@@ -2,12 +2,12 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.core import Observe
 from ipchain.consensus.raft.core import RaftCore
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import CopyConfirmed, StepDecided
 from ipchain.scenario.loader import parse
-from ipchain.trace import CopyConfirmed, StepDecided
+from ipchain.simulator.runner import run
 
 TEXT = b"""
 ipchain: 1

@@ -2,11 +2,11 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import next_epoch_of
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import DecisionEnacted, QuorumReached, SteppedDown, VotersChanged
 from ipchain.scenario.loader import load
-from ipchain.trace import DecisionEnacted, QuorumReached, SteppedDown, VotersChanged
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

@@ -3,12 +3,12 @@
 import pytest
 from applied_edits import load_valid
 
-from ipchain.checkers.expectations.membership import MembershipChecker
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.expectations.membership import MembershipChecker
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import DecisionEnacted, LedgerShown, OfficeStarted, RunEnded
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.trace import DecisionEnacted, LedgerShown, OfficeStarted, RunEnded
+from ipchain.simulator.runner import run
 
 HOLDS, FAILED, NOT_TESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 HEAD = "ipchain: 1\ntitle: Membership\nduration: 15 s\n"

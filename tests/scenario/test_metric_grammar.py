@@ -11,10 +11,10 @@ from wording import wording
 
 import ipchain
 from ipchain.api.errors import NoSuchName
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import ScenarioError
 from ipchain.scenario.sections.metric_bounds import format_metric_bound
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, METRICS, STATS
-from ipchain.vocabulary import to_name
 
 ONE_LEDGER = """\
 ipchain: 1

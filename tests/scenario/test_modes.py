@@ -12,12 +12,12 @@ from wording import pattern
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
 from ipchain.scenario.modes import table
 from ipchain.scenario.modes.table import FEATURES, SCENARIO_FEATURES, Feature, Ignored
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.runner import run
 
 FILING = "{id: filing, at: 3 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}}"
 BASE = {

@@ -7,7 +7,7 @@ from itertools import permutations
 import pytest
 
 from ipchain.errors import UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.problems import ScenarioError
 from ipchain.scenario.data.delay_table import read_delays
 from ipchain.scenario.data.distances import MIN_DELAY_US

@@ -12,7 +12,7 @@ import pytest
 from tools import require
 
 from ipchain.errors import UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.problems import ScenarioError
 from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind, LegalProfile, OppositionMode, OptOut, Term
 from ipchain.scenario.data.offices import (

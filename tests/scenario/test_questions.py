@@ -16,8 +16,8 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml, self_containe
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import build_question, examine, load, load_all_cells, parse
 from ipchain.scenario.sections.questions import QUESTION_SLOTS, Question, QuestionKind, encode_question
-from ipchain.search.shrinking.shrink import shrink
-from ipchain.workbench.calls import Workbench
+from ipchain.tools.search.shrinking.shrink import shrink
+from ipchain.tools.workbench.calls import Workbench
 
 SHIPPED = sorted((Path(__file__).parents[2] / "scenarios").rglob("*.ipchain.yaml"))
 

@@ -13,7 +13,7 @@ from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.rights.reasons import REASONS as OF_REGISTERS
 from ipchain.scenario.describing.explain import explain
 from ipchain.scenario.describing.lexicon import collect_reason_texts
-from ipchain.scenario_driver.office_keys import NO_KEY
+from ipchain.scenario.driver.office_keys import NO_KEY
 
 OF_CERTIFICATES = {
     value for name, value in vars(proof).items() if name.isupper() and isinstance(value, str) and "PURPOSE" not in name

@@ -7,7 +7,7 @@ from register_files import read, written, xml
 from test_register_workbooks import workbook
 
 from ipchain.cli.app import main
-from ipchain.register_files.records import UnreadableRegister
+from ipchain.rights.register_files.records import UnreadableRegister
 
 FORMS = ["table", "workbook", "json", "xml"]
 RADIOACTIVE = """\

@@ -7,9 +7,9 @@ from dataclasses import asdict
 import pytest
 from register_files import TODAY, owned_by, read, table, written, xml
 
-from ipchain.register_files.reading import survey_register
-from ipchain.register_files.records import Hints, UnreadableRegister
 from ipchain.rights.law import build_office_law
+from ipchain.rights.register_files.reading import survey_register
+from ipchain.rights.register_files.records import Hints, UnreadableRegister
 from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.data.offices import load_profile
 

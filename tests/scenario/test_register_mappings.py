@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from register_files import owned_by, read, table, written, xml, zipped
 
 from ipchain.cli.app import main
-from ipchain.register_files.records import FIELDS, Hints, UnreadableRegister
+from ipchain.rights.register_files.records import FIELDS, Hints, UnreadableRegister
 from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.loader import examine, load
 

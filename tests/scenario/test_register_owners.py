@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from register_files import owned_by, read
 
 from ipchain.cli.app import main
-from ipchain.register_files.records import Hints
+from ipchain.rights.register_files.records import Hints
 from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.loader import load
 

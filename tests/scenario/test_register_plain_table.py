@@ -12,10 +12,12 @@ from msgspec.structs import replace
 from register_files import TODAY, read
 from test_register_workbooks import workbook
 
-from ipchain.register_files import plain_table
-from ipchain.register_files.plain_table import format_plain_table
-from ipchain.register_files.reading import read_register
-from ipchain.register_files.records import (
+from ipchain.rights.law import build_office_law
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register_files import plain_table
+from ipchain.rights.register_files.plain_table import format_plain_table
+from ipchain.rights.register_files.reading import read_register
+from ipchain.rights.register_files.records import (
     STATES,
     EarlierFiling,
     Hints,
@@ -25,9 +27,7 @@ from ipchain.register_files.records import (
     Pledge,
     UnreadableRegister,
 )
-from ipchain.register_files.statuses import translate_state
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register_files.statuses import translate_state
 from ipchain.scenario.data.offices import load_profile
 
 LAW = build_office_law(load_profile("DE").legal)

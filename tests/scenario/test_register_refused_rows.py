@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from register_files import read, written
 from test_register_plain_table import DATE_FORMATS, open_in_spreadsheet, read_plain, without_origin
 
-from ipchain.register_files.plain_table import format_plain_table
+from ipchain.rights.register_files.plain_table import format_plain_table
 
 SOUND = {
     "Number": "4012", "Office": "DE", "Kind": "Trade mark", "Mark": "=PLUS", "Status": "Live", "Filed": "03/04/2016",

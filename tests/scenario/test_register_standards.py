@@ -6,8 +6,8 @@ from datetime import date
 import pytest
 from register_files import read, zipped
 
-from ipchain.register_files import xml_records
-from ipchain.register_files.records import EarlierFiling, Licence, Pledge, UnreadableRegister
+from ipchain.rights.register_files import xml_records
+from ipchain.rights.register_files.records import EarlierFiling, Licence, Pledge, UnreadableRegister
 
 
 def el(path, *contents):

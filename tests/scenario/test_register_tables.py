@@ -8,8 +8,8 @@ from datetime import date
 import pytest
 from register_files import HEADER, read, table, zipped
 
-from ipchain.register_files import columns
-from ipchain.register_files.records import UnreadableRegister
+from ipchain.rights.register_files import columns
+from ipchain.rights.register_files.records import UnreadableRegister
 
 LAYOUTS = {
     "French": "Numéro;Marque;Statut;Date de dépôt;Date d'expiration;Déposant;Classes\n4711;AURORA;Marque enregistrée;24/03/2016;24/03/2036;Aurora;09, 30",

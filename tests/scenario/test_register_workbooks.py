@@ -12,8 +12,8 @@ from register_files import read, zipped
 from tools import needs_linux
 
 from ipchain.cli.app import main
-from ipchain.register_files import workbook as module
-from ipchain.register_files.records import UnreadableRegister
+from ipchain.rights.register_files import workbook as module
+from ipchain.rights.register_files.records import UnreadableRegister
 
 HEADER = ("Number", "Owner", "Status", "Filed", "Expires")
 STRINGS = "<sst><si><t>Number</t></si><si><r><t>Own</t></r><r><t>er</t></r><rPh><t>x</t></rPh></si></sst>"
@@ -252,14 +252,14 @@ def test_damaged_sheets_never_give_an_error_of_ours():
 
 @pytest.mark.slow
 def test_the_library_is_not_loaded_without_a_workbook():
-    code = "import sys, ipchain.register_files.reading; sys.exit('python_calamine' in sys.modules)"
+    code = "import sys, ipchain.rights.register_files.reading; sys.exit('python_calamine' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 
 
 WITH_LITTLE_MEMORY = """
 import os, resource, sys, zipfile
 import python_calamine
-from ipchain.register_files.workbook import Workbook
+from ipchain.rights.register_files.workbook import Workbook
 
 with zipfile.ZipFile(sys.argv[1]) as file:
     book = Workbook("book", {name: file.read(name) for name in file.namelist()})

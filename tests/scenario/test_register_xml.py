@@ -10,8 +10,8 @@ from datetime import date
 import pytest
 from register_files import read, table, zipped
 
-from ipchain.register_files import archives
-from ipchain.register_files.records import Licence, UnreadableRegister
+from ipchain.rights.register_files import archives
+from ipchain.rights.register_files.records import Licence, UnreadableRegister
 
 ST96 = """<?xml version="1.0" encoding="UTF-8"?>
 <t:TrademarkApplication xmlns:c="urn:common" xmlns:t="urn:marks"><t:TrademarkBag><t:Trademark>

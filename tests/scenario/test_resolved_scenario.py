@@ -12,9 +12,9 @@ from ipchain.identity.confidential import count_buckets, make_placeholder_text
 from ipchain.scenario.changes import apply_change, parse_change
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load, load_all_cells, load_text, parse, reread, to_scenario_text
-from ipchain.scenario_driver.random_faults import expand_random_faults
 
 
 def bare(scenario):

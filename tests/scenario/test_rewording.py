@@ -6,15 +6,15 @@ import pytest
 
 import ipchain
 from ipchain.cli.app import main
+from ipchain.foundation.vocabulary import TERMS, to_id
 from ipchain.scenario.describing.rewording import reword_text
 from ipchain.scenario.describing.writer import dump_editable_yaml, dump_resolved_yaml
 from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_shipped_scenarios
 from ipchain.scenario.loader import load, load_text, to_scenario_text
-from ipchain.scenario.needs.reading import parse_needs
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, read_tree
-from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.vocabulary import TERMS, to_id
+from ipchain.tools.advice.needs.reading import parse_needs
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
 
 WITH_IDS = """\
 ipchain: 1

@@ -5,16 +5,16 @@ from fractions import Fraction
 import pytest
 from wording import wording
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.report.data.story import gather_story
 from ipchain.report.office_tables import build_series_table
 from ipchain.report.run_tables import build_requests_table
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import load
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 
 @pytest.mark.sampled(2)

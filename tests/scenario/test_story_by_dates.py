@@ -3,10 +3,10 @@
 import pytest
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import StepDecided
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.trace import StepDecided
 
 HEAD = "ipchain: 1\ntitle: x\ncalendar: 2026-01-13\noffices: [EM, DE, FR, CH]\nparties: {a: {name: A, home: DE}}\n"
 

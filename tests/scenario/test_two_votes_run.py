@@ -2,11 +2,11 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided
 from ipchain.scenario.describing.vote_forecast import forecast_votes
 from ipchain.scenario.loader import load
-from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided
+from ipchain.simulator.runner import run
 
 
 @pytest.fixture(scope="module", params=["raft", "pbft"])

@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.problems import InvalidValue
-from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.reading import figures, scalars
 from ipchain.scenario.reading.scalars import EventBoundary, RandomOffices, Slowdown

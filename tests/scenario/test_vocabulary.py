@@ -6,11 +6,12 @@ from collections import Counter, defaultdict
 import pytest
 from small_scenario import EVERYTHING, whole
 
+from ipchain.foundation.suggestions import find_synonym
+from ipchain.foundation.vocabulary import TERMS, list_spellings, to_id, to_metric_id, to_metric_name, to_name
 from ipchain.problems import render
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, load_all_cells, parse
-from ipchain.scenario.needs.reading import NEEDS_FILE, parse_needs
 from ipchain.scenario.reading.binding import (
     KeyGroup,
     ListOf,
@@ -30,8 +31,7 @@ from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.switches import locate_switchable_items
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.scenario.yaml.writing import format_inline_yaml
-from ipchain.suggestions import find_synonym
-from ipchain.vocabulary import TERMS, list_spellings, to_id, to_metric_id, to_metric_name, to_name
+from ipchain.tools.advice.needs.reading import NEEDS_FILE, parse_needs
 
 FILED = "register: {right: m, kind: patent, at_office: EM, owner: aurora}"
 SCOPES_WITHOUT_SHAPE = {"flag", "list", "role"}

@@ -5,13 +5,13 @@ from datetime import date
 import pytest
 from test_dated_votes import find_error, load, write
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
 from ipchain.governance.periods import LedgerCalendar
 from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.describing.vote_forecast import forecast_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 RULES = "{rule: majority, voting_period: 30 days, notice_period: 6 months}"
 AMENDMENT = "at_office: EM, decision: change-rules, becomes: {rule: unanimity}"

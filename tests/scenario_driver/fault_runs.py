@@ -2,10 +2,10 @@
 
 from pathlib import Path
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import Sent
 from ipchain.scenario.loader import parse
-from ipchain.trace import Sent
+from ipchain.simulator.runner import run
 
 INPUTS = Path(__file__).parent / "fault_inputs"
 

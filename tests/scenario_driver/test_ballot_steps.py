@@ -6,20 +6,8 @@ import pytest
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
-from ipchain.experiment.runner import run
-from ipchain.governance.motions import Ballot, SuspendOffice, Upgrade
-from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.office.messages import Relay
-from ipchain.office.ordered_mempool import OrderedMempool
-from ipchain.office.state import encode_request
-from ipchain.rights.legal_profile import Kind, Term
-from ipchain.scenario.sections.faults import Crash, Fault, Partition
-from ipchain.scenario.sections.steps import Jump, Register, Step
-from ipchain.search.fuzz.votes import build_proposal_step, build_vote_step
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import (
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.foundation.trace import (
     AdmissionRefused,
     BallotTaken,
     BlockCommitted,
@@ -32,6 +20,18 @@ from ipchain.trace import (
     Requested,
     StepDecided,
 )
+from ipchain.governance.motions import Ballot, SuspendOffice, Upgrade
+from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
+from ipchain.office.messages import Relay
+from ipchain.office.ordered_mempool import OrderedMempool
+from ipchain.office.state import encode_request
+from ipchain.rights.legal_profile import Kind, Term
+from ipchain.scenario.sections.faults import Crash, Fault, Partition
+from ipchain.scenario.sections.steps import Jump, Register, Step
+from ipchain.simulator.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
+from ipchain.tools.search.fuzz.votes import build_proposal_step, build_vote_step
 
 A, B, C, D = OFFICES = generate_office_codes(4)
 SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}
@@ -300,7 +300,7 @@ class Smuggler(OrderedMempool):
 
 def smuggled(model, monkeypatch):
     """The judged run of a world whose first leader smuggles; the forged entry."""
-    from ipchain.checkers.judge import build_checkers, build_listeners
+    from ipchain.analysis.checkers.judge import build_checkers, build_listeners
 
     steps = (OUT, filing("mark", C, 8 * SECOND))
     found = []

@@ -3,8 +3,8 @@
 import pytest
 
 import ipchain
-from ipchain.checkers.verdict import Finding
-from ipchain.trace import CertificateIssued, KeyChanged, StepDecided
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import CertificateIssued, KeyChanged, StepDecided
 
 SCENARIO = """
 ipchain: 1

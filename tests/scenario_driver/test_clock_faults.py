@@ -5,15 +5,15 @@ from functools import partial
 import pytest
 from fault_runs import assert_holds, list_sent, run_input, run_text
 
-from ipchain.answers.vote_clocks import describe_wrong_clock
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.live.in_process.event_loop import RunTimeLoop
-from ipchain.live.in_process.world import InProcessWorld
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BlockCommitted, EntryExecuted, LeaderChosen
+from ipchain.foundation.trace.events import ClocksCompared
 from ipchain.node.replay import replay
+from ipchain.report.answers.vote_clocks import describe_wrong_clock
 from ipchain.scenario.loader import parse
-from ipchain.trace import BlockCommitted, EntryExecuted, LeaderChosen
-from ipchain.trace.events import ClocksCompared
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
+from ipchain.simulator.live.in_process.world import InProcessWorld
 
 pytestmark = pytest.mark.slow
 

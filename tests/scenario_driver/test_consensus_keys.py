@@ -2,13 +2,13 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import KeyChanged, Rejected, StepDecided, VotesCounted
 from ipchain.ledger.consensus_signer import ConsensusSigner, ConsensusVerifier
 from ipchain.problems import ScenarioError
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
-from ipchain.trace import KeyChanged, Rejected, StepDecided, VotesCounted
+from ipchain.simulator.runner import run
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority")
 

@@ -3,7 +3,7 @@
 import pytest
 
 import ipchain
-from ipchain.trace import EntryExecuted, StepDecided
+from ipchain.foundation.trace import EntryExecuted, StepDecided
 
 SCENARIO = """
 ipchain: 1

@@ -6,7 +6,7 @@ from itertools import pairwise
 
 import pytest
 
-from ipchain.scenario_driver.distributions import (
+from ipchain.scenario.driver.distributions import (
     TABLE_UNIT,
     LazyNormalTable,
     build_exponential_table,

@@ -3,12 +3,12 @@
 import pytest
 from fault_runs import assert_holds, list_sent, run_input, run_text
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.ledger.key_registry import ENDORSEMENT_OUTDATED
-from ipchain.names import SECOND
 from ipchain.office.state import ReplicatedState
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.facts.run_facts import RunFacts
 
 pytestmark = pytest.mark.slow
 

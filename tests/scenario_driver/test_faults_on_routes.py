@@ -3,11 +3,11 @@
 import pytest
 from fault_runs import assert_holds, list_sent, run_input, run_text
 
-from ipchain.experiment.facts.missed_faults import list_missed_faults
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import MILLISECOND, SECOND
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.foundation.trace import NEVER, FaultHit, Lost, OfficeStarted, OfficeStopped
 from ipchain.report.timeline.conditions import OfficeConditions
-from ipchain.trace import NEVER, FaultHit, Lost, OfficeStarted, OfficeStopped
+from ipchain.simulator.facts.missed_faults import list_missed_faults
+from ipchain.simulator.facts.run_facts import RunFacts
 
 pytestmark = pytest.mark.slow
 

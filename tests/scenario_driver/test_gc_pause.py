@@ -6,8 +6,8 @@ import weakref
 
 import pytest
 
-from ipchain.scenario_driver import gc_pause
-from ipchain.scenario_driver.gc_pause import MAX_NEW_BLOCKS, LastCollection, gc_deferred, gc_disabled, gc_reduced
+from ipchain.scenario.driver import gc_pause
+from ipchain.scenario.driver.gc_pause import MAX_NEW_BLOCKS, LastCollection, gc_deferred, gc_disabled, gc_reduced
 
 
 class Cycle:

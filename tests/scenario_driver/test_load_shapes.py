@@ -9,12 +9,12 @@ import pytest
 from wording import pattern
 
 import ipchain
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.problems import ScenarioError
-from ipchain.random_streams import RandomStream
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.data.dated_acts import read_acts
 from ipchain.scenario.describing.writer import self_contained
-from ipchain.scenario_driver.load import _generate_changing_arrivals
+from ipchain.scenario.driver.load import _generate_changing_arrivals
 
 ACTS = """\
 Date;Act;Office;Right;Party;Note

@@ -5,10 +5,10 @@ from collections import Counter
 import pytest
 
 import ipchain
+from ipchain.foundation.trace import NEVER
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import self_contained
-from ipchain.scenario_driver.topology import build_topology
-from ipchain.trace import NEVER
+from ipchain.scenario.driver.topology import build_topology
 
 ROWS = ["QM,QN,20", "QM,QN,20", "QM,QN,400", "QM,QN,timeout", "QM,QO,60", "QO,QM,80", "QN,QO,10", "QN,QO,-"]
 NETWORK = {"profile": "measured", "delays": "pings.csv", "shape": "measured", "loss": "0 %"}

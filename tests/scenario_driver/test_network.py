@@ -5,20 +5,20 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.experiment.generated_scenarios import build_uniform_network
-from ipchain.experiment.validation.seats import Lines, Seats
-from ipchain.names import OfficeId
-from ipchain.random_streams import RandomStream
-from ipchain.scenario.sections.network import Jitter, Link
-from ipchain.scenario_driver import network as network_model
-from ipchain.scenario_driver.network import DirectedLink, Network, scale_probability
-from ipchain.scenario_driver.topology import (
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import NEVER
+from ipchain.scenario.driver import network as network_model
+from ipchain.scenario.driver.network import DirectedLink, Network, scale_probability
+from ipchain.scenario.driver.topology import (
     build_link_graph,
     build_mesh_links,
     build_route_links,
     find_connected_groups,
 )
-from ipchain.trace import NEVER
+from ipchain.scenario.sections.network import Jitter, Link
+from ipchain.simulator.generated_scenarios import build_uniform_network
+from ipchain.tools.validation.seats import Lines, Seats
 
 EM, RU, AU = OfficeId("EM"), OfficeId("RU"), OfficeId("AU")
 OFFICES = (EM, RU, AU)

@@ -2,9 +2,9 @@
 
 import pytest
 
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.office.clock_check import find_wrong_clocks
-from ipchain.scenario_driver.office_clock import ClockError, OfficeClock, to_true_duration
+from ipchain.scenario.driver.office_clock import ClockError, OfficeClock, to_true_duration
 
 
 def read_both_s(clock, now_s):

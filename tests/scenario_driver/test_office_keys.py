@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import AdmissionRefused, EntryExecuted, KeyChanged, StepDecided
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.key_registry import KEY_FAULTS, KEY_REPLACED, KEY_REVOKED
 from ipchain.problems import ScenarioError
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged, StepDecided
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 

@@ -7,11 +7,11 @@ import pytest
 from test_statements import ask
 
 import ipchain
-from ipchain.answers.recordal_requests import find_earlier_request_day
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
-from ipchain.trace import Requested, StepDecided
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import Requested, StepDecided
+from ipchain.report.answers.recordal_requests import find_earlier_request_day
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 

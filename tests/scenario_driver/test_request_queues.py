@@ -2,9 +2,9 @@
 
 import pytest
 
-from ipchain.experiment.runner import run_without_metrics
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.scenario.loader import parse
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.runner import run_without_metrics
 
 pytestmark = pytest.mark.slow
 

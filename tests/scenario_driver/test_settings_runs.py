@@ -5,30 +5,30 @@ from collections import Counter
 import pytest
 from msgspec.structs import replace
 
-from ipchain.answers.compose import build_draft
-from ipchain.answers.members import describe_motion
-from ipchain.answers.settings import list_setting_remarks, list_setting_statements
-from ipchain.checkers.judge import build_checkers, show_events
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.judge import build_checkers, show_events
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import BlockCommitted, EntryExecuted, QuorumReached, SchemaUnread, VoteCast
 from ipchain.identity.keys import SigningVerifier
 from ipchain.ledger.transaction import decode_transaction, get_endorsements
 from ipchain.office.endorsements import Endorsed, EndorsementCounter
 from ipchain.office.office import Office
 from ipchain.office.state import ReplicatedState
 from ipchain.problems import ScenarioError
+from ipchain.report.answers.compose import build_draft
+from ipchain.report.answers.members import describe_motion
+from ipchain.report.answers.settings import list_setting_remarks, list_setting_statements
 from ipchain.report.data.governance import gather_governance
 from ipchain.scenario.completing.guarantees import is_within_fault_bound
 from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.driver import endorsing
+from ipchain.scenario.driver.office_setup import build_signers_and_verifier
 from ipchain.scenario.loader import load, parse
-from ipchain.scenario_driver import endorsing
-from ipchain.scenario_driver.office_setup import build_signers_and_verifier
-from ipchain.search.fuzz.settings import draw_emergency_schedule, draw_settings_schedule
-from ipchain.simulation.refounding import Refoundings
-from ipchain.trace import BlockCommitted, EntryExecuted, QuorumReached, SchemaUnread, VoteCast
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.refounding import Refoundings
+from ipchain.tools.search.fuzz.settings import draw_emergency_schedule, draw_settings_schedule
 
 ALL = ("EM", "GB", "JP", "KR", "US")
 CLAUSE = "{emergency: {signers: [EM, GB], after: 10 s}}"
@@ -424,7 +424,7 @@ def test_final_entries_that_only_crashed_offices_have_are_listed_as_lost():
 @pytest.mark.parametrize("is_planted", [False, True])
 def test_a_member_that_is_behind_gets_the_newest_block_of_the_others(monkeypatch, is_planted):
     if is_planted:
-        monkeypatch.setattr("ipchain.simulation.refounding.max", min, raising=False)
+        monkeypatch.setattr("ipchain.simulator.virtual.refounding.max", min, raising=False)
     faults = ["{at: 0 s, crash: EM, for: 8 s}", GONE]
     facts = played(filing("mark", 2, "GB"), REFOUND, governance=CLAUSE, faults=faults)
 

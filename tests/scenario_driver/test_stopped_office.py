@@ -3,7 +3,7 @@
 import pytest
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.simulator.facts.run_facts import RunFacts
 
 pytestmark = pytest.mark.slow
 

@@ -8,15 +8,15 @@ from unittest.mock import patch
 import pytest
 
 import ipchain
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.analysis.metrics.motions import build_voting_records
 from ipchain.extend import Vote
+from ipchain.foundation.plugins.mistakes import PluginError
+from ipchain.foundation.trace import BallotTaken
 from ipchain.governance.voting_record import VotingRecord
-from ipchain.metrics.motions import build_voting_records
-from ipchain.plugins.mistakes import PluginError
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.catalogue import load_section
-from ipchain.trace import BallotTaken
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 

@@ -7,16 +7,16 @@ import pytest
 from msgspec import structs
 
 from ipchain.consensus.raft.progress import Leadership
-from ipchain.names import MILLISECOND, SECOND
+from ipchain.foundation.names import MILLISECOND, SECOND
 from ipchain.scenario.sections.faults import Crash, Fault, MessageFault
-from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.schedule import draw_schedule
-from ipchain.search.fuzz.time_bounds import (
+from ipchain.tools.search.fuzz.campaign import play
+from ipchain.tools.search.fuzz.schedule import draw_schedule
+from ipchain.tools.search.fuzz.time_bounds import (
     compute_agreement_bound_us,
     compute_progress_bound_us,
     compute_recovery_bound_us,
 )
-from ipchain.search.fuzz.tuning import ConsortiumTiming
+from ipchain.tools.search.fuzz.tuning import ConsortiumTiming
 
 PACE = ConsortiumTiming(10 * MILLISECOND, 100 * MILLISECOND, 10 * MILLISECOND, 500, has_minimal_limits=False)
 

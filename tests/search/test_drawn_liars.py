@@ -3,11 +3,11 @@
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.scenario.completing.guarantees import find_byzantine_offices, is_within_fault_bound
-from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.schedule import draw_schedule, maybe_with_byzantine_offices, with_byzantine_offices
-from ipchain.search.fuzz.votes import count_remaining_members
+from ipchain.tools.search.fuzz.campaign import play
+from ipchain.tools.search.fuzz.schedule import draw_schedule, maybe_with_byzantine_offices, with_byzantine_offices
+from ipchain.tools.search.fuzz.votes import count_remaining_members
 
 BEAR_LIARS = [name for name, model in MODELS.items() if model.trust == "may lie"]
 

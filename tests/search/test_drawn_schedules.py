@@ -5,13 +5,13 @@ from functools import cache
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.expectations import Eventually
-from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.search.fuzz.fault_kinds import FAULT_KINDS
-from ipchain.search.fuzz.schedule import draw_schedule
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
+from ipchain.tools.search.fuzz.fault_kinds import FAULT_KINDS
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 
 @cache

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.search.fuzz.coverage import FAR_BEHIND_BLOCKS, PROBES, list_situations_reached
-from ipchain.trace import BlockCommitted, NodeProposed, RoundEntered, VoteCast
+from ipchain.foundation.trace import BlockCommitted, NodeProposed, RoundEntered, VoteCast
+from ipchain.tools.search.fuzz.coverage import FAR_BEHIND_BLOCKS, PROBES, list_situations_reached
 
 
 def vote(office, phase, round_, choice, sequence=1):

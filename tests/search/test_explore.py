@@ -9,11 +9,11 @@ from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.consensus.raft import rules
 from ipchain.consensus.raft.core import RaftCore
 from ipchain.errors import UsageError
-from ipchain.search.exploration.diagram import format_story_diagram
-from ipchain.search.exploration.explore import build_exploration
-from ipchain.search.exploration.global_state import CRASH, ExplorationLimits, ExplorationStep
-from ipchain.search.exploration.search import StepNotEnabled
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.trace import CopyConfirmed
+from ipchain.tools.search.exploration.diagram import format_story_diagram
+from ipchain.tools.search.exploration.explore import build_exploration
+from ipchain.tools.search.exploration.global_state import CRASH, ExplorationLimits, ExplorationStep
+from ipchain.tools.search.exploration.search import StepNotEnabled
 
 
 @pytest.mark.slow

@@ -6,14 +6,14 @@ from itertools import islice
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run_without_metrics
+from ipchain.foundation.trace import EntrySkipped
 from ipchain.ledger.entry_order import EntryOrder
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.search.fuzz.guidance import draw_variant
-from ipchain.search.fuzz.pipeline_gaps import GAP_PREFIX
-from ipchain.trace import EntrySkipped
+from ipchain.simulator.runner import run_without_metrics
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
+from ipchain.tools.search.fuzz.guidance import draw_variant
+from ipchain.tools.search.fuzz.pipeline_gaps import GAP_PREFIX
 
 
 def list_gap_faults(schedule):

@@ -6,14 +6,14 @@ from dataclasses import replace
 import pytest
 from wording import mentions
 
-from ipchain.cli import fuzz as command
 from ipchain.cli.app import main
 from ipchain.rights.clauses import EDITION_2026, NEWEST_EDITION
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.campaign import Breach, play_for, schedule_of
-from ipchain.search.fuzz.schedule import draw_history_schedule, draw_schedule
+from ipchain.tools.search.fuzz import command
+from ipchain.tools.search.fuzz.campaign import Breach, play_for, schedule_of
+from ipchain.tools.search.fuzz.schedule import draw_history_schedule, draw_schedule
 
 
 @pytest.mark.parametrize("model", ["hub", "raft", "pbft"])

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.search.fuzz.campaign import play_alone
-from ipchain.search.fuzz.schedule import draw_story_schedule
+from ipchain.tools.search.fuzz.campaign import play_alone
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule
 
 SEEDS = {
     "a national phase has the transitional law of its international filing": 2000389,

@@ -6,21 +6,21 @@ from datetime import date
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.verdict import Finding
-from ipchain.cli import fuzz
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights import dealing
 from ipchain.rights.right import to_plain_values
 from ipchain.rights.royalties import compute_royalty_balance
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
-from ipchain.search.fuzz import campaign
-from ipchain.search.fuzz.campaign import play
-from ipchain.search.fuzz.law import execute_story
-from ipchain.search.fuzz.schedule import draw_story_schedule
-from ipchain.trace import EntryExecuted
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz import campaign
+from ipchain.tools.search.fuzz import command as fuzz
+from ipchain.tools.search.fuzz.campaign import play
+from ipchain.tools.search.fuzz.law import execute_story
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule
 
 
 @pytest.fixture(autouse=True)

@@ -7,20 +7,20 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.cli import fuzz as command
 from ipchain.cli.app import main
 from ipchain.errors import ComputerError
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import LeaderChosen, Rejected, SteppedDown
 from ipchain.office.mempool import Mempool
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
-from ipchain.search.fuzz.campaign import play, schedule_of, variant_of
-from ipchain.search.fuzz.coverage import collect_state_event_pairs, list_unused_refusals
-from ipchain.search.fuzz.guidance import Corpus
-from ipchain.search.fuzz.hash_seeds import find_hash_seed_dependent, send_first_schedule, start_hash_seed_worker
-from ipchain.search.fuzz.schedule import draw_schedule
-from ipchain.trace import LeaderChosen, Rejected, SteppedDown
+from ipchain.tools.search.fuzz import command
+from ipchain.tools.search.fuzz.campaign import play, schedule_of, variant_of
+from ipchain.tools.search.fuzz.coverage import collect_state_event_pairs, list_unused_refusals
+from ipchain.tools.search.fuzz.guidance import Corpus
+from ipchain.tools.search.fuzz.hash_seeds import find_hash_seed_dependent, send_first_schedule, start_hash_seed_worker
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 
 @pytest.mark.slow
@@ -133,7 +133,7 @@ def test_a_clean_schedule_has_one_trace_under_both_hash_seeds():
 @pytest.mark.slow
 def test_one_new_process_is_enough_where_it_agrees_with_this_one(monkeypatch):
     monkeypatch.delenv("PYTHONHASHSEED", raising=False)
-    monkeypatch.delattr("ipchain.search.fuzz.hash_seeds.start_hash_seed_worker")
+    monkeypatch.delattr("ipchain.tools.search.fuzz.hash_seeds.start_hash_seed_worker")
     schedule = draw_schedule("hub", 0)
 
     with start_hash_seed_worker() as first:

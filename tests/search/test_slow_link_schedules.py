@@ -8,16 +8,16 @@ from msgspec import structs
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.raft import rules
-from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.generated_scenarios import build_uniform_network
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from ipchain.search.fuzz.campaign import play, schedule_of
-from ipchain.search.fuzz.schedule import maybe_draw_slow_link_schedule
-from ipchain.search.fuzz.time_bounds import compute_recovery_bound_us, compute_transmission_us
-from ipchain.search.fuzz.tuning import ConsortiumTiming
-from ipchain.search.shrinking.shrink import shrink
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.simulator.generated_scenarios import build_uniform_network
+from ipchain.tools.search.fuzz.campaign import play, schedule_of
+from ipchain.tools.search.fuzz.schedule import maybe_draw_slow_link_schedule
+from ipchain.tools.search.fuzz.time_bounds import compute_recovery_bound_us, compute_transmission_us
+from ipchain.tools.search.fuzz.tuning import ConsortiumTiming
+from ipchain.tools.search.shrinking.shrink import shrink
 
 
 def draw_slow_schedules(model, count):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.search.exploration.state_digest import START_US, compute_state_digest
+from ipchain.tools.search.exploration.state_digest import START_US, compute_state_digest
 
 
 class Office:

@@ -11,15 +11,14 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
-from ipchain.checkers.verdict import observation_sentence
+from ipchain.analysis.checkers.verdict import observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.runner import run
 from ipchain.governance.constitution import KINDS
 from ipchain.governance.reasons import REASONS as MOTION_REASONS
 from ipchain.governance.tally import CHOICES
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.rights.actions import VERBS
 from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.rights.legal_profile import Kind
@@ -43,6 +42,7 @@ from ipchain.sentences.catalogue import LANGUAGES, load_catalogue, load_section,
 from ipchain.sentences.clauses import describe_reason_code
 from ipchain.sentences.models import describe_fault_tolerance
 from ipchain.sentences.sentence import PLACEHOLDER, translate
+from ipchain.simulator.runner import run
 
 PACKAGE = Path(ipchain.__file__).parent
 LATIN_SENTENCE = re.compile(r"[a-z]+ (?:[a-z]+ )+[a-z]+")

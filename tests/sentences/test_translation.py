@@ -12,8 +12,8 @@ from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.files import find_scenario, list_shipped_needs, list_shipped_scenarios
 from ipchain.sentences.catalogue import load_section, read_language_text
 from ipchain.sentences.translation import VALUE_PLACEHOLDER, load_translations, translate_message, translate_text
-from ipchain.workbench.calls import Workbench
-from ipchain.workbench.description import describe_format
+from ipchain.tools.workbench.calls import Workbench
+from ipchain.tools.workbench.description import describe_format
 
 PACKAGE = Path(ipchain.__file__).parent
 CHINESE = load_translations("zh")

@@ -2,10 +2,10 @@
 
 from worlds import world
 
-from ipchain.checkers.judge import build_checkers, build_listeners
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.judge import build_checkers, build_listeners
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 
 def judged(model, *faults, seconds=150, seed=1):

@@ -3,10 +3,10 @@
 import pytest
 from worlds import events, fault, world
 
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import NEVER
+from ipchain.scenario.driver.link_faults import SLOW_BROKER_DELAY_US
 from ipchain.scenario.sections.faults import Broker
-from ipchain.scenario_driver.link_faults import SLOW_BROKER_DELAY_US
-from ipchain.trace import NEVER
 
 
 def blocks(played, from_s, until_s):

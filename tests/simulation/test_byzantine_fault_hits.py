@@ -3,13 +3,13 @@
 import pytest
 from wording import wording
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import FaultHit
+from ipchain.foundation.trace.events import Lied
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import parse
-from ipchain.trace import FaultHit
-from ipchain.trace.events import Lied
+from ipchain.simulator.runner import run
 
 STORY = """\
 ipchain: 1

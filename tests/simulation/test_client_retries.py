@@ -6,8 +6,8 @@ import pytest
 from judged_runs import broken, judged
 from worlds import events, fault
 
-from ipchain.checkers.verdict import Finding
-from ipchain.names import MILLISECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import MILLISECOND
 from ipchain.scenario.sections.faults import Crash, Insist, TargetRole
 
 

@@ -3,13 +3,13 @@
 import pytest
 from wording import wording
 
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import ContentsTried, StepDecided
 from ipchain.identity.confidential import IdealCiphers, make_placeholder_text
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.scenario.describing.writer import redact_secrets
 from ipchain.scenario.loader import load
-from ipchain.trace import ContentsTried, StepDecided
+from ipchain.simulator.runner import run
 
 
 @pytest.fixture(scope="module")

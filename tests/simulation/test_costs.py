@@ -9,10 +9,10 @@ import pytest
 from wording import mentions, pattern
 
 import ipchain
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
+from ipchain.foundation.trace import BlockCommitted, EntryExecuted, Replied, Requested, Sent, Worked
 from ipchain.identity import keys
 from ipchain.node.wire.kinds import KINDS
 from ipchain.problems import ScenarioError
@@ -23,9 +23,9 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load, load_all_cells, parse
 from ipchain.scenario.sections.costs import MESSAGE_KINDS, ClientLine, Costs
-from ipchain.search.fuzz.schedule import draw_schedule
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import BlockCommitted, EntryExecuted, Replied, Requested, Sent, Worked
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
+from ipchain.tools.search.fuzz.schedule import draw_schedule
 
 DOCS = Path(__file__).parents[2] / "docs"
 TEXT = """\

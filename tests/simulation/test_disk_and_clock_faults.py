@@ -4,7 +4,7 @@ import pytest
 from worlds import events, fault, world
 
 from ipchain.consensus.hub.settings import HubSettings
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.scenario.sections.faults import Crash, FullDisk, Skew
 
 

@@ -4,17 +4,17 @@ import pytest
 from judged_runs import broken, judged
 from worlds import events, fault
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
-from ipchain.recovery import diagnosis as recovery
-from ipchain.recovery.diagnosis import RECOVERY, Diagnosis, StoreState
-from ipchain.recovery.restart import RestartProtocol
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import LOST_UNHEARD, LedgerShown, StoreOpened
+from ipchain.office.recovery import diagnosis as recovery
+from ipchain.office.recovery.diagnosis import RECOVERY, Diagnosis, StoreState
+from ipchain.office.recovery.restart import RestartProtocol
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import Crash, DiskFault, Partition
-from ipchain.simulation import faulty_disk
-from ipchain.trace import LOST_UNHEARD, LedgerShown, StoreOpened
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual import faulty_disk
 
 WHO = "X02"
 

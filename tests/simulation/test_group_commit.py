@@ -5,17 +5,17 @@ from worlds import events, fault, world
 
 import ipchain
 from ipchain.consensus.core import Broadcast, Observe, Persist, Send, SetTimer
-from ipchain.names import MILLISECOND, SECOND
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.foundation.trace import Trace
 from ipchain.office.messages import SubmissionRecord
 from ipchain.office.queries import ContentsQuery
+from ipchain.scenario.driver.request_delivery import RequestDelivery
 from ipchain.scenario.sections.faults import Crash, Pause, TargetRole
-from ipchain.scenario_driver.request_delivery import RequestDelivery
-from ipchain.simulation import office_host
-from ipchain.simulation.crash_point import Callback
-from ipchain.simulation.group_commit import GroupCommit
-from ipchain.simulation.office_host import OfficeHost
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import Trace
+from ipchain.simulator.virtual import office_host
+from ipchain.simulator.virtual.crash_point import Callback
+from ipchain.simulator.virtual.group_commit import GroupCommit
+from ipchain.simulator.virtual.office_host import OfficeHost
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 
 class ScriptedHost:

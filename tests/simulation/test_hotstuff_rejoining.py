@@ -5,8 +5,8 @@ from itertools import pairwise
 import pytest
 
 import ipchain
-from ipchain.names import SECOND
-from ipchain.trace import BlockCommitted, FaultBegan, VoteCast
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BlockCommitted, FaultBegan, VoteCast
 
 FAULT_END_US = 20 * SECOND
 LOAD_END_US = 27 * SECOND

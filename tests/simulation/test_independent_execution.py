@@ -3,12 +3,12 @@
 import pytest
 
 import ipchain
-from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.office.office import Office
 from ipchain.rights.actions import Assign
 from ipchain.rights.register import Registers
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.search.shrinking.shrink import shrink
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.search.shrinking.shrink import shrink
 
 SALE = """\
 ipchain: 1

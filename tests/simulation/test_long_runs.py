@@ -8,18 +8,18 @@ import pytest
 from msgspec import json
 
 import ipchain
-from ipchain.checkers import first_shown
-from ipchain.experiment import spill_file
-from ipchain.experiment.runner import run
-from ipchain.metrics.table import measure_run
-from ipchain.metrics.warm_up import find_steady_state
+from ipchain.analysis.checkers import first_shown
+from ipchain.analysis.metrics.table import measure_run
+from ipchain.analysis.metrics.warm_up import find_steady_state
+from ipchain.foundation.trace import RunEnded, Sent, Trace, journal
+from ipchain.foundation.trace.packed_messages import PackedMessages
 from ipchain.office import office
 from ipchain.office.config import SharedExecution
 from ipchain.report.data import messages
 from ipchain.scenario.loader import load
-from ipchain.simulation import world
-from ipchain.trace import RunEnded, Sent, Trace, journal
-from ipchain.trace.packed_messages import PackedMessages
+from ipchain.simulator import spill_file
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual import world
 
 QUIET = """
 ipchain: 1

@@ -2,10 +2,10 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 BUSY = """\
 ipchain: 1

@@ -6,17 +6,17 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.consensus.lost_votes import find_lost_votes
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.consensus.lost_votes import find_lost_votes
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.raft import replication
-from ipchain.experiment.runner import run
-from ipchain.experiment.transports import check_can_run_live
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import KeyChanged, OfficeStopped, StoreOpened
 from ipchain.problems import ScenarioError
 from ipchain.scenario.loader import load
-from ipchain.trace import KeyChanged, OfficeStopped, StoreOpened
+from ipchain.simulator.runner import run
+from ipchain.simulator.transports import check_can_run_live
 
 DATA = Path(__file__).parent / "data"
 MENDED, FORGOTTEN, READMITTED = "mended-office-stays-behind", "forgotten-votes", "readmitted-without-vote"

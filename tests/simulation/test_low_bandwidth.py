@@ -6,7 +6,7 @@ from dataclasses import replace
 from worlds import events, fault, world
 
 from ipchain.scenario.sections.faults import Pause
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 
 def test_a_view_change_on_narrow_lines_does_not_fill_them_with_copies_of_itself():

@@ -4,13 +4,13 @@ from collections import Counter
 
 import pytest
 
-from ipchain.experiment.runner import run
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BlockCommitted, EntryExecuted, ProofCarried, Requested, RoundEntered
 from ipchain.interop import link_end
-from ipchain.names import SECOND
 from ipchain.office.office import Office
 from ipchain.scenario.loader import parse
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import BlockCommitted, EntryExecuted, ProofCarried, Requested, RoundEntered
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 pytestmark = pytest.mark.slow
 

@@ -5,8 +5,8 @@ from fractions import Fraction
 import pytest
 from worlds import fault, world
 
+from ipchain.scenario.driver.topology import Topology
 from ipchain.scenario.sections.faults import Broker, Clog, MessageFault, Partition, Slow
-from ipchain.scenario_driver.topology import Topology
 
 LONG = {
     "bursts": ("lose", MessageFault(Fraction(1, 2), ("X00", "X01"), burst_us=5_000_000)),

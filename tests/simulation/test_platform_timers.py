@@ -5,10 +5,10 @@ from itertools import pairwise
 import pytest
 
 import ipchain
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BlockCommitted
 from ipchain.scenario.loader import load, load_cell, to_scenario_text
-from ipchain.trace import BlockCommitted
+from ipchain.simulator.runner import run
 
 
 def block_times_s(variant, stopped):

@@ -15,12 +15,12 @@ from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
-from ipchain.experiment.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
-from ipchain.names import MILLISECOND, SECOND, PartyId, RightId
+from ipchain.foundation.names import MILLISECOND, SECOND, PartyId, RightId
+from ipchain.foundation.trace import BlockCommitted, Sent
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.sections.steps import Register, Step
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import BlockCommitted, Sent
+from ipchain.simulator.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 DELAY = 40 * MILLISECOND
 DUE = 10 * SECOND

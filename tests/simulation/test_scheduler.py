@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.simulation.scheduler import HeapScheduler, Scheduler, StopScheduler
+from ipchain.simulator.virtual.scheduler import HeapScheduler, Scheduler, StopScheduler
 
 pytestmark = pytest.mark.parametrize("kind", [Scheduler, HeapScheduler])
 

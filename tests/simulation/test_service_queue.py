@@ -6,9 +6,9 @@ from worlds import events, fault, world
 
 from ipchain.consensus.core import NOTHING
 from ipchain.scenario.sections.faults import Partition
-from ipchain.simulation.scheduler import Scheduler
-from ipchain.simulation.service_queue import ServiceQueue
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.scheduler import Scheduler
+from ipchain.simulator.virtual.service_queue import ServiceQueue
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 
 class Ear:

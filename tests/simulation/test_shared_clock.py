@@ -6,14 +6,14 @@ from datetime import date
 import pytest
 from worlds import fault, world
 
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.rights.legal_profile import Term
+from ipchain.scenario.driver.run_calendar import RunCalendar
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.faults import Busy, DiskFault, Partition, TargetRole
 from ipchain.scenario.sections.steps import Jump
-from ipchain.scenario_driver.run_calendar import RunCalendar
-from ipchain.simulation.scheduler import Scheduler
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.scheduler import Scheduler
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 LEADER = TargetRole("leader")
 

@@ -6,16 +6,16 @@ import pytest
 from msgspec import structs
 
 import ipchain
-from ipchain.checkers.guarantees import GuaranteeChecker
-from ipchain.checkers.judge import show_events
-from ipchain.checkers.ledger.ledgers import DurabilityGuarantee
-from ipchain.experiment.runner import run
-from ipchain.metrics.replicas import measure_divergence, measure_staleness
+from ipchain.analysis.checkers.guarantees import GuaranteeChecker
+from ipchain.analysis.checkers.judge import show_events
+from ipchain.analysis.checkers.ledger.ledgers import DurabilityGuarantee
+from ipchain.analysis.metrics.replicas import measure_divergence, measure_staleness
+from ipchain.foundation.trace import EntriesRepeated, EntryExecuted, Sent
+from ipchain.foundation.trace.copies import expand_copies
 from ipchain.office.executed_block import BlockExecuted
 from ipchain.report.run_folder import read_run
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import EntriesRepeated, EntryExecuted, Sent
-from ipchain.trace.copies import expand_copies
+from ipchain.simulator.runner import run
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 TEXT = """
 ipchain: 1

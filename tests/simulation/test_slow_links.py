@@ -6,14 +6,14 @@ from unittest.mock import Mock
 
 import pytest
 
-from ipchain.adversary.byzantine_office import DELAYED_SEND_PREFIX
+from ipchain.analysis.diagram.recording import MessageRecording, SentMessage
 from ipchain.consensus.raft.messages import AppendEntries
-from ipchain.diagram.recording import MessageRecording, SentMessage
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import LeaderChosen
+from ipchain.office.adversary.byzantine_office import DELAYED_SEND_PREFIX
+from ipchain.scenario.driver.flow_control import PacedSender
 from ipchain.scenario.loader import parse
-from ipchain.scenario_driver.flow_control import PacedSender
-from ipchain.simulation.world import SimulatedWorld
-from ipchain.trace import LeaderChosen
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 INPUTS = Path(__file__).with_name("inputs")
 BENCH = runpy.run_path(str(Path(__file__).parents[1] / "bench" / "bench_slow_links.py"))
@@ -88,7 +88,7 @@ def test_without_flow_control_three_filings_prevent_an_election(monkeypatch):
     assert run_scenario(text).ok
 
     monkeypatch.setattr(PacedSender, "try_queue", lambda *_: False)
-    monkeypatch.setattr("ipchain.scenario_driver.network.SMALL_MESSAGE_BYTES", 0)
+    monkeypatch.setattr("ipchain.scenario.driver.network.SMALL_MESSAGE_BYTES", 0)
     assert not run_scenario(text).ok
 
 

@@ -2,12 +2,12 @@
 
 from collections import Counter
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import BlockCommitted, VoteCast
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.loader import parse
-from ipchain.trace import BlockCommitted, VoteCast
+from ipchain.simulator.runner import run
 
 HEAVY = """
 ipchain: 1

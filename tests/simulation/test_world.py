@@ -9,11 +9,11 @@ from datetime import date
 import pytest
 from worlds import events, fault, world
 
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.office.messages import BlockRecord, SubmissionRecord
 from ipchain.scenario.sections.faults import Crash, Partition, Pause, Slow, TargetRole
 from ipchain.scenario.sections.network import Link
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 BOTH = pytest.mark.parametrize("model", ["raft", "pbft"])
 X = [f"X{number:02d}" for number in range(5)]

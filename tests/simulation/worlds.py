@@ -4,15 +4,15 @@ from fractions import Fraction
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import (
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.scenario.sections.faults import Fault
+from ipchain.simulator.generated_scenarios import (
     build_filing_load,
     build_uniform_network,
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.scenario.sections.faults import Fault
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}
 

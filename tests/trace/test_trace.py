@@ -10,9 +10,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-import ipchain.trace
-from ipchain.names import OfficeId
-from ipchain.trace import (
+import ipchain.foundation.trace
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import (
     NEVER,
     BlockCommitted,
     EntryExecuted,
@@ -27,7 +27,7 @@ from ipchain.trace import (
     Sent,
     Trace,
 )
-from ipchain.trace.journal import build_dispatching_reader, feed_readers
+from ipchain.foundation.trace.journal import build_dispatching_reader, feed_readers
 
 EM, RU = OfficeId("EM"), OfficeId("RU")
 STARTED = RunStarted("healthy", 42, "raft", (EM, RU))
@@ -195,7 +195,9 @@ def test_no_name_breaks_a_journal_line(scenario, why, now):
 
 
 def test_every_kind_of_event_has_its_own_name_and_says_what_it_is():
-    kinds = [kind for kind in vars(ipchain.trace).values() if inspect.isclass(kind) and issubclass(kind, Event)]
+    kinds = [
+        kind for kind in vars(ipchain.foundation.trace).values() if inspect.isclass(kind) and issubclass(kind, Event)
+    ]
     kinds.remove(Event)
 
     assert len(kinds) > 20

@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.plugins.plugin import BUILT_IN_PLUGINS
+from ipchain.foundation.plugins.plugin import BUILT_IN_PLUGINS
 from ipchain.problems import Position, Problem, Source
 from ipchain.scenario.files import find_scenario
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.sentences.catalogue import LANGUAGES, load_section
-from ipchain.workbench.calls import Workbench
-from ipchain.workbench.description import describe_format
-from ipchain.workbench.slot_errors import build_slot_error
+from ipchain.tools.workbench.calls import Workbench
+from ipchain.tools.workbench.description import describe_format
+from ipchain.tools.workbench.slot_errors import build_slot_error
 
 PAGE = Path(ipchain.__file__).parents[1] / "workbench"
 SMALL = """\

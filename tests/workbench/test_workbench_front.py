@@ -14,8 +14,8 @@ from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.files import list_shipped_needs, list_shipped_scenarios
 from ipchain.sentences.catalogue import LANGUAGES, load_section
 from ipchain.sentences.translation import load_translations
-from ipchain.workbench.calls import Workbench
-from ipchain.workbench.description import describe_format
+from ipchain.tools.workbench.calls import Workbench
+from ipchain.tools.workbench.description import describe_format
 
 FRONT = runpy.run_path(str(Path(ipchain.__file__).parents[1] / "workbench" / "front.py"))
 STARTERS = FRONT["starters"]()

@@ -6,7 +6,7 @@ import pytest
 from wording import as_sentence, wording
 
 import ipchain
-from ipchain.workbench.calls import Workbench
+from ipchain.tools.workbench.calls import Workbench
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,7 @@ import pytest
 import ipchain
 from ipchain.errors import UsageError
 from ipchain.scenario.files import find_scenario
-from ipchain.workbench.calls import Workbench
+from ipchain.tools.workbench.calls import Workbench
 
 PLEDGE = """\
 ipchain: 1

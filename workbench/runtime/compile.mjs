@@ -12,9 +12,9 @@ from importlib.util import MAGIC_NUMBER
 from pathlib import Path
 
 # These stay source, which is smaller: a simulation in the browser seldom imports them, if ever.
-RARE = re.compile("networkx|_pydecimal|_pydatetime|_pyio|encodings/(cp|mac_|iso)|ipchain/(node|live)")
+RARE = re.compile("networkx|_pydecimal|_pydatetime|_pyio|encodings/(cp|mac_|iso)|ipchain/(node|simulator/live)")
 # A report describes a built-in plugin by its docstring, so the modules that define one stay whole.
-PLUGINS = re.compile("ipchain/(consensus/[a-z]+/core|governance/voting_rules|scenario_driver/(load|network|voters))[.]py")
+PLUGINS = re.compile("ipchain/(consensus/[a-z]+/core|governance/voting_rules|scenario/driver/(load|network|voters))[.]py")
 # PEP 552: bytecode with a hash that is never checked.
 HEADER = MAGIC_NUMBER + (1).to_bytes(4, "little") + bytes(8)
 

@@ -1,4 +1,4 @@
-// The types of what `build.py` writes into site.js, and of the values that Python sends (ipchain/workbench/).
+// The types of what `build.py` writes into site.js, and of the values that Python sends (ipchain/tools/workbench/).
 import type { SearchIndex } from "./finder";
 
 /** A text by language code. English is always there. */
@@ -140,7 +140,7 @@ export interface LawPoint {
   isOpen: boolean;
 }
 
-/** A fact at an office, or an assumption. Its fields are described in ipchain/workbench/law.py. */
+/** A fact at an office, or an assumption. Its fields are described in ipchain/tools/workbench/law.py. */
 export interface LawRow {
   offices: string;
   path: string;
@@ -335,7 +335,7 @@ export interface HarmonisationCell {
   scenario: string;
 }
 
-/** `LocalizedTable` of ipchain/report/findings/harmonisation/texts.py. */
+/** `LocalizedTable` of ipchain/tools/findings/harmonisation/texts.py. */
 export interface HarmonisationTable extends Record<"madrid" | "risks" | "unverified", { title: string; text: string }> {
   question: string;
   headline: string;

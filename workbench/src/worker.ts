@@ -1,4 +1,4 @@
-// The web worker that runs Python. It answers one request at a time with `Workbench.call` of ipchain/workbench/calls.py.
+// The web worker that runs Python. It answers one request at a time with `Workbench.call` of ipchain/tools/workbench/calls.py.
 import sodium from "libsodium-wrappers";
 import { loadPyodide, type PyodideAPI, type PyodideConfig } from "pyodide";
 import type { PyProxy } from "pyodide/ffi";
@@ -41,7 +41,7 @@ const START_SCRIPT = `
 import gc
 
 gc.disable()  # imports make no garbage
-from ipchain.workbench.calls import Workbench
+from ipchain.tools.workbench.calls import Workbench
 gc.freeze()
 gc.set_threshold(20_000)  # as the command does
 gc.enable()

@@ -6,9 +6,9 @@ from functools import cache
 from users import IS_SETTLED
 
 import ipchain
-from ipchain.answers.replies import reply_to
-from ipchain.answers.short import shorten_answer
 from ipchain.api.result import reading_of
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.short import shorten_answer
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS

@@ -4,7 +4,7 @@ import json
 import subprocess
 from pathlib import Path
 
-from ipchain.workbench.syntax import describe_syntax
+from ipchain.tools.workbench.syntax import describe_syntax
 
 WORKBENCH = Path(__file__).parents[1]
 SOURCE = WORKBENCH / "src"

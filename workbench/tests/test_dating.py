@@ -5,7 +5,7 @@ import pytest
 from in_node import call_in_node
 
 from ipchain.scenario.files import find_scenario
-from ipchain.workbench.calls import Workbench
+from ipchain.tools.workbench.calls import Workbench
 
 IMPORTS = """import { canTakeDates, countFaultDays, withDates } from "./dating";
 import { drop, parseValues, put } from "./text";"""

@@ -7,8 +7,8 @@ from checks import accessibility_findings, is_wider_than_the_screen
 from users import BUILT_QUESTIONS, PHONE, SITE, Keyboard, resize
 
 import ipchain
-from ipchain.report.findings.shown import localize_findings
 from ipchain.scenario.files import list_shipped_scenarios
+from ipchain.tools.findings.shown import localize_findings
 
 LISTED = "() => [...document.querySelectorAll('.all a')].map((one) => one.hash.slice(1))"
 OFFERED = "() => [...document.querySelectorAll('[role=option]')].map((one) => one.innerText.split(/\\s*\\n\\s*/))"

@@ -7,7 +7,7 @@ from in_node import WORKBENCH, call_in_node
 
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.sentences.glossary import load_glossary
-from ipchain.workbench.description import describe_format
+from ipchain.tools.workbench.description import describe_format
 
 SEARCH = """({ index, offices, queries }) => {
   const finder = new Finder(index, offices);

@@ -6,13 +6,13 @@ import pytest
 from in_node import WORKBENCH, call_in_node
 
 import ipchain
+from ipchain.foundation.vocabulary import to_id, to_name
 from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_shipped_scenarios
-from ipchain.scenario.needs.reading import NEEDS_FILE
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.reading.translation import translate_setting, translate_tree
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.settings import strip_positions
-from ipchain.vocabulary import to_id, to_name
+from ipchain.tools.advice.needs.reading import NEEDS_FILE
 
 IMPORTS = """import { parse } from "yaml";
 import { drop, insert, parseValues, put, swap, withOfficeReplaced, withSwitchToggled } from "./text";"""

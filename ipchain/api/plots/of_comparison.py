@@ -11,6 +11,7 @@ from typing import Any
 from matplotlib.axes import Axes
 from matplotlib.markers import CARETRIGHTBASE, CARETUPBASE
 
+from ipchain.analysis.metrics.bootstrap import ORDER_STATISTICS, STUDENT_T
 from ipchain.api.errors import NoSuchName
 from ipchain.api.plots.figure import (
     Plot,
@@ -22,16 +23,15 @@ from ipchain.api.plots.figure import (
 )
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.estimates import parse_metric
-from ipchain.experiment.comparisons.pooled_curves import CellCurves, merge_fault_periods
-from ipchain.experiment.comparisons.swept import Settings, parse_setting_numbers
-from ipchain.metrics.bootstrap import ORDER_STATISTICS, STUDENT_T
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.wording import name_compared_metric
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH
+from ipchain.simulator.comparisons.estimates import parse_metric
+from ipchain.simulator.comparisons.pooled_curves import CellCurves, merge_fault_periods
+from ipchain.simulator.comparisons.swept import Settings, parse_setting_numbers
 
 Row = Mapping[str, Any]
 SweptValues = Mapping[str, Mapping[str, float]]

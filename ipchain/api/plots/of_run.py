@@ -13,7 +13,7 @@ from ipchain.api.plots.figure import (
 )
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
 
 _MAX_DEFAULT_SERIES: Final = 7
 

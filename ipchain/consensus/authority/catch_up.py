@@ -22,7 +22,7 @@ from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.core import Broadcast, Effect, Send, SetTimer
 from ipchain.consensus.fetch_window import FetchWindow
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.foundation.names import Height, Micros, OfficeId
 
 OVERRULED: Final = "more than half decided otherwise than this ledger says"
 

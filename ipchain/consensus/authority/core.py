@@ -26,7 +26,7 @@ from ipchain.consensus.backoff import TimeoutStep, next_step
 from ipchain.consensus.block_timing import BATCH, find_last_block_time
 from ipchain.consensus.core import NOTHING, Broadcast, CoreContext, CoreStatus, Effect, Message, SetTimer
 from ipchain.consensus.safety_kernel import drop_effects_after_halt
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 TIMERS: Final = (BATCH, timing.TURN, timing.RESEND, STATUS, timing.CATCH_UP, timing.GO_ON)
 

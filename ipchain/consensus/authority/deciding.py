@@ -18,11 +18,11 @@ from ipchain.consensus.authority.rotation import EPOCH_LAPS, lap_of, last_of
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, statement_of
 from ipchain.consensus.block_timing import has_begun
 from ipchain.consensus.core import Commit, Effect, Observe, SetTimer
-from ipchain.encoding import hexadecimal
+from ipchain.foundation.encoding import hexadecimal
+from ipchain.foundation.names import Digest, Micros, OfficeId
+from ipchain.foundation.trace import TURN_OVER, Contradicted, QuorumReached
+from ipchain.foundation.trace.events import NEW_EPOCH
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId
-from ipchain.trace import TURN_OVER, Contradicted, QuorumReached
-from ipchain.trace.events import NEW_EPOCH
 
 _header: Final[Callable[[Signed], Header]] = attrgetter("header")
 

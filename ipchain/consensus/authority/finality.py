@@ -23,9 +23,9 @@ from ipchain.consensus.authority.messages import LARGEST, Built, Header
 from ipchain.consensus.authority.rotation import committee_name, first_of, lap_of, turns_of
 from ipchain.consensus.authority.statements import PURPOSE, statement_of
 from ipchain.consensus.quorum import majority
+from ipchain.foundation.names import Digest, Height, OfficeId
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, Height, OfficeId
 
 _signer: Final[Callable[[Header], OfficeId]] = attrgetter("signer")
 

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from ipchain.consensus.authority.messages import Signed
-from ipchain.names import Digest, Height
+from ipchain.foundation.names import Digest, Height
 
 MOST_STRAY: Final = 256
 

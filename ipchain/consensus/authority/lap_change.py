@@ -20,8 +20,8 @@ from ipchain.consensus.authority.rotation import EPOCH_LAPS, first_of, lap_of, l
 from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.backoff import compute_ask_time
 from ipchain.consensus.core import Broadcast, Effect, Send, SetTimer
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import TURN_OVER
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import TURN_OVER
 
 
 class LapChange:

@@ -17,7 +17,7 @@ from ipchain.consensus.learner import Decision, LearnerMessages, ProofLearner
 from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable, Question
 from ipchain.consensus.model import Certificate, Model
 from ipchain.consensus.quorum import majority
-from ipchain.names import Height
+from ipchain.foundation.names import Height
 
 
 def _first_of(message: Message) -> Height | None:

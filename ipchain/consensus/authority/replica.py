@@ -14,9 +14,9 @@ from ipchain.consensus.authority.messages import Header, Signed
 from ipchain.consensus.authority.rotation import Committee, first_of, lap_of, last_of, turn_after
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.core import CoreContext, Effect, Message, Observe
-from ipchain.encoding import digest_of
-from ipchain.names import Digest, Height, Micros, OfficeId
-from ipchain.trace import OfficeHalted, Rejected, RoundEntered
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
+from ipchain.foundation.trace import OfficeHalted, Rejected, RoundEntered
 
 BEFORE_ALL = digest_of(("ipchain", "authority", "what lies before the first block"))
 """The digest of the block at height 0."""

@@ -14,9 +14,9 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.consensus.quorum import majority
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, OfficeId
 
 LAP: Final = 1_000
 """Turns in a lap. It must exceed the number of blocks needed for finality without faults."""

@@ -22,10 +22,10 @@ from ipchain.consensus.authority.statements import (
 )
 from ipchain.consensus.core import Effect, Observe, Record
 from ipchain.consensus.safety_kernel import WHOLE_TERM, Promise, SafetyKernel, Statement
+from ipchain.foundation.names import Digest, Height, OfficeId
+from ipchain.foundation.trace import VoteCast
 from ipchain.identity.keys import Signer
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Height, OfficeId
-from ipchain.trace import VoteCast
 
 
 def signing_term(turn: int) -> int:

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.consensus.backoff import backoff_us
 from ipchain.errors import invariant
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.foundation.names import SECOND, Micros, OfficeId
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,9 +15,9 @@ from ipchain.consensus.authority.rotation import lap_of
 from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.block_timing import BlockPacer
 from ipchain.consensus.core import Broadcast, Effect, Observe
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import TURN_OVER, LeaderChosen, RoundEntered
 from ipchain.ledger.block import Batch
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import TURN_OVER, LeaderChosen, RoundEntered
 
 
 class BlockSigner:

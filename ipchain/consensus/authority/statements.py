@@ -7,8 +7,8 @@ from functools import lru_cache
 from typing import Final
 
 from ipchain.consensus.authority.messages import GiveUp, Header
-from ipchain.encoding import encode
-from ipchain.names import Digest, OfficeId
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Digest, OfficeId
 
 PURPOSE: Final = "authority"
 

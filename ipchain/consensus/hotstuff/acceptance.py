@@ -10,8 +10,8 @@ from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff.certificates import is_number
 from ipchain.consensus.hotstuff.committee import Committee
 from ipchain.consensus.hotstuff.messages import Proposal
+from ipchain.foundation.names import Digest, Micros
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros
 
 
 def is_body_of(batch: Batch, digest: Digest, committee: Committee) -> bool:

@@ -24,7 +24,7 @@ from ipchain.consensus.hotstuff.messages import LARGEST, CatchUp, CommitProof, D
 from ipchain.consensus.hotstuff.pacemaker import Pacemaker
 from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.voting import Voting
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.foundation.names import Height, Micros, OfficeId
 
 OVERRULED: Final = "a quorum decided otherwise than this ledger says"
 

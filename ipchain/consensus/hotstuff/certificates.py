@@ -13,10 +13,10 @@ from ipchain.consensus.hotstuff.committee import Committee, committee_name
 from ipchain.consensus.hotstuff.messages import LARGEST, CommitProof, Node, QuorumCertificate, TimeoutCertificate
 from ipchain.consensus.hotstuff.statements import PURPOSE, timeout_statement, vote_statement
 from ipchain.consensus.quorum import byzantine_quorum
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, Height, OfficeId
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, Height, OfficeId
 
 BEFORE_ALL: Final[Digest] = digest_of(("ipchain", "hotstuff", "the root before the first node"))
 """The digest of the node at height 0."""

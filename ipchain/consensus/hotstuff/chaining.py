@@ -13,10 +13,10 @@ from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE
 from ipchain.consensus.hotstuff.messages import CommitProof, Proposal, QuorumCertificate
 from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.tree import Branch
-from ipchain.encoding import hexadecimal
+from ipchain.foundation.encoding import hexadecimal
+from ipchain.foundation.names import Digest, Height, Micros
+from ipchain.foundation.trace import QuorumReached
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Height, Micros
-from ipchain.trace import QuorumReached
 
 
 class Chaining:

@@ -13,9 +13,9 @@ from collections.abc import Mapping
 from typing import Final
 
 from ipchain.consensus.quorum import byzantine_quorum, weak_certificate
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, OfficeId
 
 EPOCH_STRIDE: Final = 1_000_000
 """The jump in view numbers at a new epoch; the old members never get that far."""

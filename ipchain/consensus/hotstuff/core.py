@@ -48,7 +48,7 @@ from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.hotstuff.voting import Voting
 from ipchain.consensus.safety_kernel import drop_effects_after_halt
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 REPAIR = frozenset((Status, CatchUp, Decided))
 """Messages that observers may send too, because they also have to catch up."""

@@ -12,10 +12,10 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, OfficeId, Signature
 from ipchain.ledger.block import Batch
 from ipchain.ledger.cached_field import cached_field
-from ipchain.names import Digest, OfficeId, Signature
 
 LARGEST: Final = 2**53
 """The upper bound of views and heights."""

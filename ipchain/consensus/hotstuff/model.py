@@ -29,7 +29,7 @@ from ipchain.consensus.learner import Decision, LearnerMessages, ProofLearner
 from ipchain.consensus.message_table import MessageKind, MessageTable, Question
 from ipchain.consensus.model import Certificate, Model
 from ipchain.consensus.quorum import byzantine_quorum, faulty_at_most, weak_certificate
-from ipchain.names import Height, OfficeId, Signature
+from ipchain.foundation.names import Height, OfficeId, Signature
 
 
 def _question(first: Height) -> Message:

@@ -18,8 +18,8 @@ from ipchain.consensus.hotstuff.chaining import Chaining
 from ipchain.consensus.hotstuff.messages import QuorumCertificate, Status, Timeout, TimeoutCertificate
 from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.statements import PURPOSE, TIMEOUT, timeout_statement
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import Contradicted
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import Contradicted
 
 
 class Pacemaker:

@@ -19,7 +19,7 @@ from ipchain.consensus.core import Record
 from ipchain.consensus.hotstuff.messages import Proposal, Timeout, TimeoutCertificate
 from ipchain.consensus.hotstuff.statements import TIMEOUT, VOTE, timeout_statement, vote_statement
 from ipchain.consensus.safety_kernel import WHOLE_TERM, Promise, Statement
-from ipchain.names import Digest
+from ipchain.foundation.names import Digest
 
 
 class Accepted(Struct, frozen=True, array_like=True, gc=False, tag=184):

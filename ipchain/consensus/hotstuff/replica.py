@@ -13,9 +13,17 @@ from ipchain.consensus.hotstuff.rules import RULES, Rules
 from ipchain.consensus.hotstuff.safety import SafetyRecord
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.hotstuff.tree import Branch, Lock, Tree
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
+from ipchain.foundation.trace import (
+    TURN_OVER,
+    Contradicted,
+    LeaderChosen,
+    OfficeHalted,
+    Rejected,
+    RoundEntered,
+    SteppedDown,
+)
 from ipchain.identity.keys import Verifier
-from ipchain.names import Digest, Height, Micros, OfficeId
-from ipchain.trace import TURN_OVER, Contradicted, LeaderChosen, OfficeHalted, Rejected, RoundEntered, SteppedDown
 
 
 class Replica:

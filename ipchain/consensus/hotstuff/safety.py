@@ -13,10 +13,10 @@ from ipchain.consensus.hotstuff.records import Accepted, GaveUp, leaving_term, p
 from ipchain.consensus.hotstuff.statements import PURPOSE, TIMEOUT, VOTE, timeout_statement, vote_statement
 from ipchain.consensus.hotstuff.tree import Lock
 from ipchain.consensus.safety_kernel import WHOLE_TERM, SafetyKernel
-from ipchain.encoding import hexadecimal
+from ipchain.foundation.encoding import hexadecimal
+from ipchain.foundation.names import Digest
+from ipchain.foundation.trace import NodeProposed, VoteCast
 from ipchain.identity.keys import Signer
-from ipchain.names import Digest
-from ipchain.trace import NodeProposed, VoteCast
 
 
 class SafetyRecord:

@@ -8,7 +8,7 @@ from typing import Final, Literal
 
 from ipchain.consensus.backoff import backoff_us
 from ipchain.errors import invariant
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.foundation.names import SECOND, Micros, OfficeId
 
 Variant = Literal["three-chain", "two-chain"]
 

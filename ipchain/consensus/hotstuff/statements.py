@@ -8,8 +8,8 @@ Source: HotStuff paper, section 3 (`tsign`), and Jolteon, figure 2, for timeouts
 from functools import lru_cache
 from typing import Final
 
-from ipchain.encoding import encode
-from ipchain.names import Digest
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Digest
 
 PURPOSE: Final = "hotstuff"
 

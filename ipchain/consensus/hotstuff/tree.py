@@ -12,8 +12,8 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.consensus.hotstuff.messages import Node, Proposal, QuorumCertificate
+from ipchain.foundation.names import Digest, Height, OfficeId
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Height, OfficeId
 
 MOST_ORPHANS: Final = 64
 """The maximum number of proposals that wait for their parent; the oldest are dropped first."""

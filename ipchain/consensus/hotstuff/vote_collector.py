@@ -14,8 +14,8 @@ from typing import Final
 from ipchain.consensus.hotstuff.committee import Committee
 from ipchain.consensus.hotstuff.messages import QuorumCertificate, Vote
 from ipchain.consensus.hotstuff.statements import PURPOSE
+from ipchain.foundation.names import Digest, OfficeId, Signature
 from ipchain.identity.keys import Verifier
-from ipchain.names import Digest, OfficeId, Signature
 
 INVALID_NODE: Final = Digest(b"")
 """Marks a vote with an invalid signature. It matches no node, and blocks a second vote of that member."""

@@ -19,9 +19,9 @@ from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.statements import PURPOSE, VOTE, vote_statement
 from ipchain.consensus.hotstuff.tree import Branch
 from ipchain.consensus.hotstuff.vote_collector import VoteCollector
+from ipchain.foundation.names import Digest, Micros, OfficeId
+from ipchain.foundation.trace import Rejected
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId
-from ipchain.trace import Rejected
 
 
 class Voting:

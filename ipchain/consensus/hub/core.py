@@ -10,8 +10,8 @@ from ipchain.consensus.hub.follower import HubFollower
 from ipchain.consensus.hub.orderer import Orderer
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.errors import invariant
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.roster import Membership
-from ipchain.names import OfficeId
 
 
 def hub_of(founders: Membership, settings: HubSettings) -> OfficeId:

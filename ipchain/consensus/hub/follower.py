@@ -19,8 +19,8 @@ from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Stand
 from ipchain.consensus.hub.orderer import ROUND
 from ipchain.consensus.hub.seals import seal_holds
 from ipchain.consensus.hub.settings import HubSettings
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.trace import Contradicted, RoundEntered
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import Contradicted, RoundEntered
 
 ASK: Final = "ask"
 

@@ -8,8 +8,8 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
+from ipchain.foundation.names import Digest, OfficeId, Signature
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, OfficeId, Signature
 
 LARGEST: Final = 2**53
 """The upper bound of heights."""

@@ -34,8 +34,8 @@ from ipchain.consensus.hub.refusals import MALFORMED, refused
 from ipchain.consensus.hub.seals import ordered
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.errors import invariant
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.trace import LeaderChosen, QuorumReached, RoundEntered, VoteCast
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import LeaderChosen, QuorumReached, RoundEntered, VoteCast
 
 
 def send_decisions(seat: CoreContext, to: OfficeId, request: Missed) -> Sequence[Effect]:

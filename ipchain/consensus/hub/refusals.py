@@ -3,8 +3,8 @@
 from typing import Final
 
 from ipchain.consensus.core import Effect, Message, Observe
-from ipchain.names import OfficeId
-from ipchain.trace import Rejected
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import Rejected
 
 UNKNOWN_KIND: Final = "unknown-kind"
 """Not a message for this office under this protocol."""

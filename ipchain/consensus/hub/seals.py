@@ -8,11 +8,11 @@ Not here: which office is the hub. The caller compares it with the office in the
 from typing import Final
 
 from ipchain.consensus.hub.messages import Ordered, Seal
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Digest, Height, OfficeId
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.roster import Membership
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Height, OfficeId
 
 PURPOSE: Final = "hub"
 

@@ -6,7 +6,7 @@ Source: the defaults are ours, for offices on several continents.
 from dataclasses import dataclass
 
 from ipchain.errors import invariant
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.foundation.names import SECOND, Micros, OfficeId
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,8 +13,8 @@ from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.committee import Committee
 from ipchain.consensus.pbft.messages import LARGEST, PrePrepare
 from ipchain.consensus.pbft.request_bodies import null_request
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Height, Micros, OfficeId
 
 
 def is_body_of(batch: Batch, digest: Digest, committee: Committee) -> bool:

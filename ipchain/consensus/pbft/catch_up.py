@@ -25,8 +25,8 @@ from ipchain.consensus.pbft.messages import LARGEST, CatchUp, CommitCertificate,
 from ipchain.consensus.pbft.new_view import NewViewContents
 from ipchain.consensus.pbft.overheard import OverheardVotes
 from ipchain.consensus.pbft.replica import Replica
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.trace import QuorumReached
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import QuorumReached
 
 _FIRST_PAGES_PER_MEMBER: Final = 2
 """Until the first page is complete, further pages wait for the status of further members."""

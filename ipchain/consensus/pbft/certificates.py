@@ -21,10 +21,10 @@ from ipchain.consensus.pbft.statements import (
     checkpoint_statement,
     vote_statement,
 )
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, Height, OfficeId
 from ipchain.identity.keys import Verifier, forged_one_by_one
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, Height, OfficeId
 
 
 @lru_cache(maxsize=1024)  # replicas in one process compute the same digests

@@ -11,9 +11,9 @@ from typing import Final
 from ipchain.consensus.pbft.epochs import EPOCH_STRIDE
 from ipchain.consensus.pbft.messages import CheckpointCertificate
 from ipchain.consensus.quorum import byzantine_quorum, weak_certificate
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, OfficeId
 
 STATE_BEFORE_ALL: Final[Digest] = digest_of(("ipchain", "pbft", "state before the first decision"))
 """The state digest at sequence 0."""

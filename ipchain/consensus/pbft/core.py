@@ -31,7 +31,7 @@ from ipchain.consensus.pbft.records import StableKept, promise_of
 from ipchain.consensus.pbft.settings import PbftSettings, catch_up_wait_us
 from ipchain.consensus.pbft.statements import PURPOSE
 from ipchain.consensus.safety_kernel import SafetyKernel
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 
 class PbftCore:

@@ -16,7 +16,7 @@ from typing import Final
 
 from ipchain.consensus.pbft.message_sizes import largest_checkpoint_interval
 from ipchain.consensus.pbft.settings import PbftSettings
-from ipchain.names import Height
+from ipchain.foundation.names import Height
 
 EPOCH_STRIDE: Final = 1_000_000_000
 """The distance between the first views of two epochs; no epoch has this many view changes."""

@@ -22,9 +22,9 @@ from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.request_bodies import MOST_PER_SEQUENCE
 from ipchain.consensus.pbft.statements import CHECKPOINT, PURPOSE, checkpoint_statement
 from ipchain.errors import invariant
+from ipchain.foundation.names import Digest, Micros, OfficeId
+from ipchain.foundation.trace import CheckpointStable
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId
-from ipchain.trace import CheckpointStable
 
 
 class Checkpoints:

@@ -22,8 +22,8 @@ from ipchain.consensus.pbft.messages import (
 )
 from ipchain.consensus.pbft.overheard import OverheardVotes
 from ipchain.consensus.pbft.read_only import READ, ReadOnlyRequests
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.trace import QuorumReached
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import QuorumReached
 
 AHEAD: Final = 64
 """How many sequences above its ledger it buffers by default."""

@@ -21,8 +21,8 @@ from ipchain.consensus.pbft.messages import (
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.view_change import view_change_refusal
 from ipchain.consensus.pbft.view_changer import ViewChanger
-from ipchain.encoding import digest_of
-from ipchain.names import Digest, Micros, OfficeId
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Digest, Micros, OfficeId
 
 
 class LargeNewView:

@@ -10,7 +10,7 @@ from ipchain.consensus.core import NOTHING, CoreContext, Effect, Message, Send
 from ipchain.consensus.learner import Decision, LearnerMessages, ProofLearner
 from ipchain.consensus.pbft.certificates import proves_decision
 from ipchain.consensus.pbft.messages import LARGEST, CatchUp, Decided, Status
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.foundation.names import Height, Micros, OfficeId
 
 
 def _question(first: Height) -> Message:

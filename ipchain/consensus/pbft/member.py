@@ -69,9 +69,9 @@ from ipchain.consensus.pbft.view_changer import ViewChanger
 from ipchain.consensus.pbft.view_timer import ViewTimer
 from ipchain.consensus.pbft.voting import Voting
 from ipchain.consensus.safety_kernel import SafetyKernel, drop_effects_after_halt
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import LeaderChosen, RoundEntered
-from ipchain.trace.events import NEW_EPOCH
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import LeaderChosen, RoundEntered
+from ipchain.foundation.trace.events import NEW_EPOCH
 
 OPEN_TO_OBSERVERS: Final = frozenset((Status, CatchUp, Decided, ReadRequest))
 """Messages that non-members may send too: requests, and data with its own proof."""

@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.consensus.pbft.messages import NewView, NewViewInBrief, ViewChange
 from ipchain.consensus.quorum import byzantine_quorum
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
 
 MOST_SIGNATURES: Final = 1_900
 """The most signatures in an unabbreviated NEW-VIEW. This many always fit a frame."""

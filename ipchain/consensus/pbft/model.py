@@ -40,7 +40,7 @@ from ipchain.consensus.pbft.statements import (
     vote_statement,
 )
 from ipchain.consensus.quorum import byzantine_quorum, faulty_at_most, weak_certificate
-from ipchain.names import Height, OfficeId, Signature
+from ipchain.foundation.names import Height, OfficeId, Signature
 
 _VIEW: Final = ("view",)
 _SEQUENCE: Final = ("sequence",)

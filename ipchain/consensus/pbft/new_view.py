@@ -15,8 +15,8 @@ from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.slots import Slot
 from ipchain.consensus.pbft.statements import PRE_PREPARE
 from ipchain.consensus.pbft.voting import Voting
+from ipchain.foundation.names import Digest, Micros, OfficeId, Signature
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId, Signature
 
 
 class NewViewContents:

@@ -20,7 +20,7 @@ from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.pbft.slots import Slot
 from ipchain.consensus.pbft.statements import COMMIT, PRE_PREPARE, PREPARE, PURPOSE, vote_statement
 from ipchain.consensus.pbft.voting import Voting
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 EARLY_PER_MEMBER: Final = 64
 """The maximum number of messages buffered per member until the next view starts here."""

@@ -10,8 +10,8 @@ Not here: verifying the certificate; the caller treats it as a fetched decision.
 from ipchain.consensus.core import CoreContext
 from ipchain.consensus.pbft.messages import LARGEST, CommitCertificate, CommitVote, Decided, PrePrepare
 from ipchain.consensus.quorum import byzantine_quorum
+from ipchain.foundation.names import Height, OfficeId
 from ipchain.ledger.block import Batch
-from ipchain.names import Height, OfficeId
 
 
 class OverheardVotes:

@@ -18,8 +18,8 @@ from typing import Final
 from ipchain.consensus.core import Broadcast, CoreContext, Effect, Observe, SetTimer
 from ipchain.consensus.pbft.messages import ReadReply, ReadRequest
 from ipchain.consensus.quorum import byzantine_quorum
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import CopyConfirmed
 
 READ: Final = "read"
 """The name of the timer that repeats the requests of open reads."""

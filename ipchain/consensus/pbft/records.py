@@ -27,8 +27,8 @@ from ipchain.consensus.pbft.statements import (
     vote_statement,
 )
 from ipchain.consensus.safety_kernel import WHOLE_TERM, Promise, Statement
+from ipchain.foundation.names import Digest
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest
 
 
 class Accepted(Struct, frozen=True, array_like=True, gc=False, tag=140):

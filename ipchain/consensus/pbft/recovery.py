@@ -13,8 +13,8 @@ from ipchain.consensus.pbft.messages import CheckpointCertificate, PreparedCerti
 from ipchain.consensus.pbft.records import Accepted, BodyKept, Prepared, StableKept, ViewEntered, ViewLeft
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.names import Digest, Signature
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Signature
 
 
 def recover(replica: Replica, records: Sequence[Record]) -> CheckpointCertificate:

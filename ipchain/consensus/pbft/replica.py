@@ -15,9 +15,9 @@ from ipchain.consensus.pbft.settings import PbftSettings, resend_wait_us
 from ipchain.consensus.pbft.slots import Slots
 from ipchain.consensus.safety_kernel import SafetyKernel
 from ipchain.errors import invariant
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
+from ipchain.foundation.trace import Contradicted, OfficeHalted, Rejected, VoteCast
 from ipchain.identity.keys import Verifier
-from ipchain.names import Digest, Height, Micros, OfficeId
-from ipchain.trace import Contradicted, OfficeHalted, Rejected, VoteCast
 
 
 class Replica:

@@ -9,8 +9,8 @@ from typing import Final
 
 from ipchain.consensus.core import History
 from ipchain.consensus.pbft.committee import Committee
+from ipchain.foundation.names import Digest, OfficeId
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, OfficeId
 
 MOST_PER_SEQUENCE: Final = 4
 

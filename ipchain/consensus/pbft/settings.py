@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from ipchain.errors import invariant
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.foundation.names import SECOND, Micros, OfficeId
 
 
 @dataclass(frozen=True, slots=True)

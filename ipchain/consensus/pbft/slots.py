@@ -19,10 +19,10 @@ from ipchain.consensus.core import NOTHING, Effect, Message, Receive
 from ipchain.consensus.pbft.committee import Committee
 from ipchain.consensus.pbft.messages import CommitCertificate, CommitVote, Prepare, PreparedCertificate
 from ipchain.consensus.pbft.statements import PURPOSE
-from ipchain.encoding import hexadecimal
+from ipchain.foundation.encoding import hexadecimal
+from ipchain.foundation.names import Digest, Micros, OfficeId, Signature
 from ipchain.identity.keys import Verifier
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId, Signature
 
 CLOSED: Final = -1
 """The view of a log that counts no votes, because its replica is between two views."""

@@ -8,8 +8,8 @@ from functools import lru_cache
 from typing import Final
 
 from ipchain.consensus.pbft.messages import Carried, CheckpointCertificate, PreparedCertificate, ViewChange
-from ipchain.encoding import digest_of, encode
-from ipchain.names import Digest, OfficeId
+from ipchain.foundation.encoding import digest_of, encode
+from ipchain.foundation.names import Digest, OfficeId
 
 PURPOSE: Final = "pbft"
 

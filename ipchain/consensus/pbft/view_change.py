@@ -23,8 +23,8 @@ from ipchain.consensus.pbft.statements import (
     view_change_statement,
     vote_statement,
 )
+from ipchain.foundation.names import Digest
 from ipchain.identity.keys import Verifier
-from ipchain.names import Digest
 
 
 def view_change_refusal(

@@ -34,8 +34,8 @@ from ipchain.consensus.pbft.view_change import (
     view_to_join,
 )
 from ipchain.consensus.safety_kernel import WHOLE_TERM
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import TURN_OVER, LeaderChosen, RoundEntered, SteppedDown
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import TURN_OVER, LeaderChosen, RoundEntered, SteppedDown
 
 FAR: Final = 64
 """A VIEW-CHANGE further ahead than this is not kept; only its view is remembered, for joining."""

@@ -9,7 +9,7 @@ from ipchain.consensus.pbft import settings as timing
 from ipchain.consensus.pbft.catch_up import CatchUpSession
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.view_changer import ViewChanger
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 
 
 class ViewTimer:

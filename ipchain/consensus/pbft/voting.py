@@ -13,9 +13,9 @@ from ipchain.consensus.pbft.records import Accepted, Prepared
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.slots import STRUCK_DIGEST, Slot, VoteT, tally
 from ipchain.consensus.pbft.statements import COMMIT, PREPARE, PURPOSE, vote_statement
+from ipchain.foundation.names import Digest, Micros, OfficeId
+from ipchain.foundation.trace import QuorumReached, Rejected
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId
-from ipchain.trace import QuorumReached, Rejected
 
 
 class Voting:

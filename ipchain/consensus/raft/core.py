@@ -27,7 +27,7 @@ from ipchain.consensus.raft.election_timer import ELECTION
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.raft.state import HANDOVER, HEARTBEAT, QUORUM, READ, Replica
 from ipchain.errors import invariant
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 _Check = Callable[[Any], str | None]
 _Handler = Callable[[Replica, Micros, OfficeId, Any], Sequence[Effect]]

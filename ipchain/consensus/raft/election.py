@@ -12,8 +12,8 @@ from ipchain.consensus.core import NOTHING, Broadcast, Effect, Observe, Send
 from ipchain.consensus.raft import reasons, roles, rules
 from ipchain.consensus.raft.messages import ClaimLead, PreVote, PreVoteReply, RequestVote, RequestVoteReply
 from ipchain.consensus.raft.state import Replica
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import VoteCast
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import VoteCast
 
 Candidacy = PreVote | RequestVote | ClaimLead
 

@@ -12,8 +12,8 @@ from typing import Final
 
 from ipchain.consensus.core import CancelTimer, Effect, SetTimer
 from ipchain.errors import InvariantViolation
-from ipchain.names import Micros
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.names import Micros
+from ipchain.foundation.random_streams import RandomStream
 
 ELECTION: Final = "election"
 

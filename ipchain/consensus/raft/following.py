@@ -21,7 +21,7 @@ from ipchain.consensus.raft.messages import (
     HeartbeatReply,
 )
 from ipchain.consensus.raft.state import GAP, Replica
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 
 def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: AppendEntries) -> Sequence[Effect]:

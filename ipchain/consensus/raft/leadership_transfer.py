@@ -17,7 +17,7 @@ from ipchain.consensus.raft import election, reasons, replication, roles
 from ipchain.consensus.raft.messages import StandNow
 from ipchain.consensus.raft.progress import Leadership
 from ipchain.consensus.raft.state import HANDOVER, Replica
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 RETRY_AFTER_TIMEOUTS = 10
 """The pause after a failed transfer, in lowest election timeouts."""

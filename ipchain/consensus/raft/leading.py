@@ -25,7 +25,7 @@ from ipchain.consensus.raft.messages import (
 )
 from ipchain.consensus.raft.progress import Leadership, Progress
 from ipchain.consensus.raft.state import HEARTBEAT, QUORUM, Replica
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 Reply = AppendAccepted | AppendRefused | HeartbeatReply | LedgerWanted
 

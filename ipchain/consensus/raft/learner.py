@@ -4,7 +4,7 @@ It answers a heartbeat by requesting the committed entries after its ledger. The
 quorum, because the learner may have forgotten an entry, a vote or a newer leader. The paper assumes stable storage and
 has no such role (section 5).
 
-Not here: when an office becomes a learner (`ipchain.recovery`).
+Not here: when an office becomes a learner (`ipchain.office.recovery`).
 """
 
 from collections.abc import Sequence
@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Send
 from ipchain.consensus.raft import validation
 from ipchain.consensus.raft.messages import AppendEntries, Heartbeat, LedgerWanted
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 
 class RaftLearner:

@@ -15,8 +15,8 @@ from typing import cast
 
 from ipchain.consensus.raft.messages import ChangeEntry, Entry, LogEntry
 from ipchain.errors import InvariantViolation, invariant
+from ipchain.foundation.names import Height
 from ipchain.ledger.block import Batch
-from ipchain.names import Height
 
 ENVELOPE_BYTES = 16
 """Estimated encoding overhead of a batch, and of each transaction in it."""

@@ -15,8 +15,8 @@ from ipchain.consensus.raft import leadership_transfer, reasons, replication, ru
 from ipchain.consensus.raft.messages import ChangeEntry
 from ipchain.consensus.raft.progress import Leadership
 from ipchain.consensus.raft.state import Replica
+from ipchain.foundation.names import Micros
 from ipchain.ledger.block import Batch
-from ipchain.names import Micros
 
 
 def advance_membership_change(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:

@@ -11,8 +11,8 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId
 from ipchain.ledger.block import Batch
-from ipchain.names import OfficeId
 
 LARGEST_NUMBER: Final = 1 << 62
 """The largest valid term or index."""

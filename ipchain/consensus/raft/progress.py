@@ -8,8 +8,8 @@ from collections import deque
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.identity.roster import Membership
-from ipchain.names import Micros, OfficeId
 
 
 class Progress:

@@ -17,8 +17,8 @@ from ipchain.consensus.raft import reasons, rules
 from ipchain.consensus.raft.messages import ReadIndex, ReadIndexReply
 from ipchain.consensus.raft.progress import Leadership, Round
 from ipchain.consensus.raft.state import READ, Replica
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import CopyConfirmed
 
 
 def confirm(r: Replica, now: Micros, reference: str) -> Sequence[Effect]:

@@ -20,12 +20,12 @@ from ipchain.consensus.raft.log import size_of
 from ipchain.consensus.raft.messages import AppendEntries, Entry, LogEntry, LogRecord
 from ipchain.consensus.raft.progress import Leadership, Progress
 from ipchain.consensus.raft.state import Replica
-from ipchain.encoding import hexadecimal
 from ipchain.errors import InvariantViolation, invariant
+from ipchain.foundation.encoding import hexadecimal
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import QuorumReached
 from ipchain.ledger.block import Batch
 from ipchain.ledger.interned import interned
-from ipchain.names import Micros
-from ipchain.trace import QuorumReached
 
 LARGE_BYTES: Final = 120 * 1024
 """A batch of this size may have been cut off because the next entry did not fit."""

@@ -9,8 +9,8 @@ from ipchain.consensus.raft import replication
 from ipchain.consensus.raft.progress import Leadership
 from ipchain.consensus.raft.state import HANDOVER, HEARTBEAT, QUORUM, Replica
 from ipchain.errors import invariant
-from ipchain.names import Micros, OfficeId
-from ipchain.trace import LeaderChosen, SteppedDown
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import LeaderChosen, SteppedDown
 
 
 def become_follower(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId | None, reason: str) -> None:

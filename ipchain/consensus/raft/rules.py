@@ -13,7 +13,7 @@ from ipchain.consensus.raft import reasons
 from ipchain.consensus.raft.log import Log
 from ipchain.consensus.raft.messages import AppendEntries, LogEntry
 from ipchain.consensus.raft.voters import Voters
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 
 def log_is_current(last_term: int, last_index: int, own_last_term: int, own_last_index: int) -> bool:

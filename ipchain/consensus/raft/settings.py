@@ -7,7 +7,7 @@ and pipelining). The defaults suit offices on several continents, with round tri
 from dataclasses import dataclass
 
 from ipchain.errors import invariant
-from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
+from ipchain.foundation.names import MILLISECOND, SECOND, Micros, OfficeId
 
 KIB = 1024
 MIB = 1024 * KIB

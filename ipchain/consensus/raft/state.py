@@ -17,9 +17,9 @@ from ipchain.consensus.raft.progress import Leadership
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.raft.voters import Voters
 from ipchain.errors import InvariantViolation, invariant
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import Rejected, RoundEntered, VotersChanged
 from ipchain.ledger.interned import interned
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.trace import Rejected, RoundEntered, VotersChanged
 
 Role = Literal["follower", "pre-candidate", "candidate", "leader"]
 

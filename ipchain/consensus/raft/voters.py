@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from ipchain.consensus.quorum import majority
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 
 
 @dataclass(frozen=True, slots=True)

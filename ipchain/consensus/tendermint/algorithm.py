@@ -38,11 +38,11 @@ from ipchain.consensus.tendermint.records import Abstained, Locked, Prevoted, Pr
 from ipchain.consensus.tendermint.state import Lock, State, Step, Valid
 from ipchain.consensus.tendermint.statements import PRECOMMIT, PREVOTE, PROPOSAL, proposal_statement, vote_statement
 from ipchain.consensus.tendermint.votes import ROUNDS_KEPT
-from ipchain.encoding import hexadecimal
+from ipchain.foundation.encoding import hexadecimal
+from ipchain.foundation.names import Digest, Micros, OfficeId, Signature
+from ipchain.foundation.trace import TURN_OVER, LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
+from ipchain.foundation.trace.events import NIL_NAME
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId, Signature
-from ipchain.trace import TURN_OVER, LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
-from ipchain.trace.events import NIL_NAME
 
 Rule = Callable[[Micros, list[Effect]], bool]
 

@@ -35,7 +35,7 @@ from ipchain.consensus.tendermint.state import State, Step
 from ipchain.consensus.tendermint.validators import Validators
 from ipchain.consensus.tendermint.values import is_body_of
 from ipchain.consensus.tendermint.votes import STRUCK, Round
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.foundation.names import Height, Micros, OfficeId
 
 EARLY_PER_MEMBER: Final = 16
 """The maximum number of messages buffered per member until the next height begins here."""

@@ -9,9 +9,9 @@ Not here: certificates that span a membership change; each height has its own.
 from ipchain.consensus.tendermint.messages import LARGEST, NIL, CommitCertificate, Polka
 from ipchain.consensus.tendermint.statements import PRECOMMIT, PREVOTE, PURPOSE, vote_statement
 from ipchain.consensus.tendermint.validators import Validators
+from ipchain.foundation.names import Digest, Height
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
-from ipchain.names import Digest, Height
 
 
 def verify_decision(

@@ -36,7 +36,7 @@ from ipchain.consensus.tendermint.messages import (
 from ipchain.consensus.tendermint.recovery import recover
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.consensus.tendermint.state import State, Step
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 
 Handler = Callable[..., None]
 

@@ -27,8 +27,8 @@ from ipchain.consensus.tendermint.statements import (
 )
 from ipchain.consensus.tendermint.values import is_body_of, value_fault
 from ipchain.consensus.tendermint.votes import ROUNDS_KEPT, SETTLED, STRUCK, Round, VoteSet
+from ipchain.foundation.names import Digest, Micros, OfficeId, Signature
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Micros, OfficeId, Signature
 
 _signature_of: Final = attrgetter("signature")
 

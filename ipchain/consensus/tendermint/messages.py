@@ -11,8 +11,8 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
+from ipchain.foundation.names import Digest, OfficeId, Signature
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, OfficeId, Signature
 
 LARGEST: Final = 2**53
 """No height or round of a run is larger."""

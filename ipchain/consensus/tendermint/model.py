@@ -36,7 +36,7 @@ from ipchain.consensus.tendermint.statements import (
     vote_statement,
 )
 from ipchain.consensus.tendermint.validators import quorum_power
-from ipchain.names import Height, OfficeId, Signature
+from ipchain.foundation.names import Height, OfficeId, Signature
 
 
 def _first_of(message: Message) -> Height | None:

@@ -13,8 +13,8 @@ from operator import add
 from typing import Final
 
 from ipchain.errors import invariant
+from ipchain.foundation.names import Height, OfficeId
 from ipchain.identity.roster import Membership, Roster
-from ipchain.names import Height, OfficeId
 
 Priorities = tuple[int, ...]
 

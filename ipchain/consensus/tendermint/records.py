@@ -20,8 +20,8 @@ from ipchain.consensus.core import Record
 from ipchain.consensus.safety_kernel import Promise, Statement
 from ipchain.consensus.tendermint.messages import Polka, Precommit, Prevote, Proposal
 from ipchain.consensus.tendermint.statements import PRECOMMIT, PREVOTE, PROPOSAL, proposal_statement, vote_statement
+from ipchain.foundation.names import Digest, Height
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Height
 
 
 class Proposed(Struct, frozen=True, array_like=True, gc=False, tag=86):

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from ipchain.errors import invariant
-from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
+from ipchain.foundation.names import MILLISECOND, SECOND, Micros, OfficeId
 
 VotingPower = Literal["equal", "weights"]
 

@@ -21,9 +21,9 @@ from ipchain.consensus.tendermint.statements import PURPOSE
 from ipchain.consensus.tendermint.timeouts import Timeouts
 from ipchain.consensus.tendermint.validators import Validators
 from ipchain.consensus.tendermint.votes import ROUNDS_KEPT, CurrentRound, Round
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
+from ipchain.foundation.trace import Contradicted, OfficeHalted, Rejected
 from ipchain.ledger.block import Batch
-from ipchain.names import Digest, Height, Micros, OfficeId
-from ipchain.trace import Contradicted, OfficeHalted, Rejected
 
 CLOSED: Height = 1 << 62
 """The height of a validator that halted: every vote is late for it."""

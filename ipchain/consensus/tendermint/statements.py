@@ -7,7 +7,7 @@ adds. Source: arXiv 1807.04938, Algorithm 1. Votes bear no time: a block's time 
 from functools import lru_cache
 from typing import Final
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
 
 PURPOSE: Final = "tendermint"
 

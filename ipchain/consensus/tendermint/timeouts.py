@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.consensus.core import Effect, SetTimer
 from ipchain.consensus.tendermint.settings import TendermintSettings
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 
 PROPOSE: Final = "propose"
 PREVOTE: Final = "prevote"

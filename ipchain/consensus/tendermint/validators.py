@@ -8,8 +8,8 @@ Not here: `proposer_rotation`.
 
 from collections.abc import Iterable, Mapping
 
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.roster import Membership
-from ipchain.names import OfficeId
 
 
 def quorum_power(total: int) -> int:

@@ -13,8 +13,8 @@ from typing import Final
 from ipchain.consensus.tendermint import refusals
 from ipchain.consensus.tendermint.messages import LARGEST, Proposal
 from ipchain.consensus.tendermint.validators import Validators
+from ipchain.foundation.names import MILLISECOND, SECOND, Digest, Micros, OfficeId
 from ipchain.ledger.block import Batch
-from ipchain.names import MILLISECOND, SECOND, Digest, Micros, OfficeId
 
 PRECISION_US: Final[Micros] = 505 * MILLISECOND
 """The maximum difference between the clocks of two offices."""

@@ -17,7 +17,7 @@ from typing import Final
 from ipchain.consensus.core import NOTHING, Effect, Message, Receive
 from ipchain.consensus.tendermint.messages import NIL, CommitCertificate, Polka, Precommit, Prevote, Proposal, Vote
 from ipchain.consensus.tendermint.validators import Validators
-from ipchain.names import Digest, Height, Micros, OfficeId
+from ipchain.foundation.names import Digest, Height, Micros, OfficeId
 
 ROUNDS_KEPT: Final = 8
 """Votes are accepted for this many rounds before and after the current one."""

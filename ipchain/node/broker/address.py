@@ -19,9 +19,9 @@ from typing import Final
 from urllib.parse import urlsplit
 
 from ipchain.errors import UsageError
+from ipchain.foundation.text_files import decode_text
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.storage.disk import format_chown_advice
-from ipchain.text_files import decode_text
 
 _DEFAULT_PORTS: Final = {"mqtts": 8883, "mqtt": 1883}
 """URL schemes with their default ports (IANA)."""

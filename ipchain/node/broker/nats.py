@@ -11,7 +11,7 @@ from string import Template
 from typing import Final
 
 from ipchain.errors import UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.broker.address import AUTHORITY_FILE, CERTIFICATE_FILE, KEY_FILE, write_private
 from ipchain.node.broker.plan import BrokerPlan, credentials_of, format_config_path, is_barred
 from ipchain.node.broker.program import BrokerProgram

@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.errors import UsageError, invariant
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.did import NETWORK_NAME
-from ipchain.names import OfficeId
 from ipchain.node.broker.address import Credentials, is_loopback
 
 LOOPBACK: Final = "127.0.0.1"

@@ -18,7 +18,7 @@ from statistics import median_low
 from typing import Final, Self
 
 from ipchain.errors import invariant
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
 from ipchain.node.broker.expiry import RENEWAL_ADVICE, CertificateExpiry, read_expiry, read_peer_expiry

@@ -11,8 +11,8 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Final
 
-from ipchain.child_processes import find_executable
 from ipchain.errors import UsageError
+from ipchain.foundation.child_processes import find_executable
 from ipchain.node.broker.errors import BrokerMissing
 
 

@@ -16,7 +16,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.broker import mosquitto, nats, process
 from ipchain.node.broker.address import CERTIFICATE_FILE, BrokerAddress, Credentials
 from ipchain.node.broker.errors import BrokerRefused, PortTaken

@@ -10,14 +10,14 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.did import format_did
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.identity.keys import fingerprint as fingerprint  # noqa: PLC0414 - the released name
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import PUBLIC_KEYS_PURPOSE, KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.names import OfficeId
 from ipchain.node.keys.key_text import (
     ROLES,
     format_key_lines,

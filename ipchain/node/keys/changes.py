@@ -19,11 +19,11 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.did import format_did
 from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedKeyChange
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import OfficeId
 from ipchain.node.keys.key_text import (
     parse_format_version,
     parse_office_did,

@@ -26,8 +26,9 @@ from nacl.exceptions import CryptoError
 from nacl.public import SealedBox
 from nacl.signing import SigningKey, VerifyKey
 
-from ipchain.encoding import encode
 from ipchain.errors import EncodingError, invariant
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.confidential import (
     BUCKET_BYTES,
     DOMAIN,
@@ -46,7 +47,6 @@ from ipchain.identity.confidential import (
 from ipchain.identity.keys import build_signing_domain
 from ipchain.identity.secret import Secret
 from ipchain.ledger.key_registry import KeyRegistry
-from ipchain.names import OfficeId
 from ipchain.node.keys.key_file import derive_public_key
 
 _KEY_BYTES: Final = 32

@@ -18,8 +18,9 @@ from typing import Final
 
 from nacl.bindings import randombytes
 
-from ipchain.encoding import decode, encode
 from ipchain.errors import ComputerError
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.did import format_did
 from ipchain.identity.key_changes import decode_key_act, encode_key_act, to_key_act, to_signed_change
 from ipchain.identity.key_history import KeyHistory, KeyRenewal, KeyTenure
@@ -28,7 +29,6 @@ from ipchain.identity.keys import Ed25519Signer
 from ipchain.identity.office_signer import OfficeSigner
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.names import OfficeId
 from ipchain.node.keys.consortium import ConsortiumFile
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.keys.key_file import (

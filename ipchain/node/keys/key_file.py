@@ -25,13 +25,13 @@ from nacl.exceptions import CryptoError
 from nacl.pwhash import argon2id
 from nacl.signing import SigningKey
 
-from ipchain.encoding import encode
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.text_files import BYTE_ORDER_MARKS, decode_text
 from ipchain.identity.did import parse_did
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.errors import KeyRefused, Reason
-from ipchain.text_files import BYTE_ORDER_MARKS, decode_text
 
 MAX_KEY_FILE_BYTES: Final = 4_096
 """A key file has about 700."""

@@ -14,11 +14,11 @@ from typing import Final
 from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.did import format_did
 from ipchain.identity.office_signer import OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.names import OfficeId
 from ipchain.node.keys.cards import CARD_FILE, Card, format_card
 from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.consortium import ConsortiumFile

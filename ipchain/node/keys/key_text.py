@@ -12,16 +12,16 @@ from typing import Final
 from nacl.bindings import crypto_core_ed25519_is_valid_point
 
 from ipchain.errors import ComputerError
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.text_files import decode_text
+from ipchain.foundation.user_files import note_input
 from ipchain.identity.did import parse_did
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import OfficeId
 from ipchain.problems import InvalidValue, Problem, truncate
 from ipchain.scenario.yaml.forms import Form
 from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
 from ipchain.scenario.yaml.tree import Node, read_tree
-from ipchain.text_files import decode_text
-from ipchain.user_files import note_input
 
 ROLES: Final = tuple(role.value for role in KeyRole)
 

@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.user_files import note_input
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.storage.disk import describe_exposure
-from ipchain.user_files import note_input
 
 
 def forbid_core_dumps() -> None:

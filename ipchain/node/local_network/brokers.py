@@ -10,7 +10,7 @@ from pathlib import Path
 import msgspec
 
 from ipchain.errors import UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.broker import process
 from ipchain.node.broker.address import write_private
 from ipchain.node.broker.certificates import CertificateAuthority

@@ -20,8 +20,8 @@ from typing import Final
 import msgspec
 
 from ipchain.errors import UsageError
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.office_signer import PublicKeys
-from ipchain.names import OfficeId
 from ipchain.node.broker.address import is_loopback
 from ipchain.node.broker.plan import LOOPBACK, WILDCARD_ADDRESSES
 from ipchain.node.broker.program import Make

@@ -17,11 +17,11 @@ from msgspec import Meta, Struct
 from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.suggestions import did_you_mean
 from ipchain.node.local_network.gateways import TOKEN_FILE
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk, describe_exposure, find_other_owner
 from ipchain.problems import truncate
-from ipchain.suggestions import did_you_mean
 
 TOKENS_FILE: Final = "gateway-tokens.json"
 MAIN_TOKEN_NAME: Final = TOKEN_FILE

@@ -9,13 +9,13 @@ from typing import Final
 from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError, UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.text_files import decode_text
 from ipchain.node.local_network.brokers import is_process_running
 from ipchain.node.local_network.offices import build_early_exit_error, start_tracked_process
 from ipchain.node.local_network.state import NetworkState, list_certified_offices
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk, describe_exposure
-from ipchain.text_files import decode_text
 
 LOOPBACK: Final = "127.0.0.1"
 TOKEN_FILE: Final = "gateway-token"  # noqa: S105 - the name of its file

@@ -16,7 +16,7 @@ from typing import Final
 
 import msgspec
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.broker.plan import OPERATOR
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.control_messages import NodeStatus

@@ -11,9 +11,9 @@ from typing import Final
 
 import msgspec
 
-from ipchain.child_processes import build_module_command
 from ipchain.errors import ComputerError, UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.child_processes import build_module_command
+from ipchain.foundation.names import OfficeId
 from ipchain.node import first_store
 from ipchain.node.broker import process
 from ipchain.node.broker.process import Process

@@ -13,7 +13,7 @@ from typing import Final, Literal
 import msgspec
 
 from ipchain.errors import UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.plan import BridgedBroker, BrokerPlan, is_barred

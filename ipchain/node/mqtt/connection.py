@@ -17,7 +17,7 @@ from typing import Any, Final, Self
 
 from aiomqtt import Client, Message, Will
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.broker.address import BrokerAddress, Credentials
 from ipchain.node.broker.plan import OPERATOR
 from ipchain.node.wire.limits import MAX_FRAME_BYTES, MAX_QUEUED, MIB

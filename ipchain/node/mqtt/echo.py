@@ -17,8 +17,8 @@ from aiomqtt import Client
 from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError
+from ipchain.foundation.names import MILLISECOND, Micros, OfficeId
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.node.mqtt.connection import Topics
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.inbox import Envelope

@@ -20,8 +20,8 @@ from struct import Struct
 from typing import Final
 
 from ipchain.consensus.core import Message
+from ipchain.foundation.names import SECOND, Micros, OfficeId
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.node.wire.limits import KIB, MAX_FRAME_BYTES
 from ipchain.node.wire.node_messages import NODE_MESSAGES
 from ipchain.office.mempool import BATCH_BYTES

@@ -18,11 +18,11 @@ from aiomqtt import Client, MqttError
 
 from ipchain.consensus.core import Message
 from ipchain.consensus.raft.messages import AppendEntries, Heartbeat
-from ipchain.encoding import size_bytes
 from ipchain.errors import ComputerError
+from ipchain.foundation.encoding import size_bytes
+from ipchain.foundation.names import SECOND, Micros, OfficeId
 from ipchain.identity.keys import Signer
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.expiry import RENEWAL_ADVICE, CertificateExpiry, read_expiry
 from ipchain.node.broker.probe import probe

@@ -7,5 +7,5 @@ finds fewer follows the others, but never votes again under its old key.
 
 Start with `opening`, then `store`.
 
-Not here: the chain and the recovery rules (`ipchain.recovery`), the store's thread (`node.record_writer`).
+Not here: the chain and the recovery rules (`ipchain.office.recovery`), the store's thread (`node.record_writer`).
 """

@@ -22,8 +22,8 @@ from ipchain.node.storage.folder import NodeFolder
 from ipchain.node.storage.record_codec import decode_stored_record
 from ipchain.node.storage.sqlite import SqliteDatabase
 from ipchain.office.messages import BlockRecord
-from ipchain.recovery.diagnosis import StoreState
-from ipchain.recovery.record_chain import check_chain
+from ipchain.office.recovery.diagnosis import StoreState
+from ipchain.office.recovery.record_chain import check_chain
 
 
 class BackupDamaged(ComputerError):

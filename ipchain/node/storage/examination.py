@@ -14,8 +14,8 @@ from ipchain.node.storage import tables, witness
 from ipchain.node.storage.database import Database, apply_settings
 from ipchain.node.storage.folder import NodeFolder
 from ipchain.node.storage.witness import WitnessState
-from ipchain.recovery.diagnosis import Diagnosis, StoreFindings, StoreState, diagnose, gather_store_findings
-from ipchain.recovery.record_chain import ChainCheck, StoreIdentity, check_chain
+from ipchain.office.recovery.diagnosis import Diagnosis, StoreFindings, StoreState, diagnose, gather_store_findings
+from ipchain.office.recovery.record_chain import ChainCheck, StoreIdentity, check_chain
 
 Audit = Callable[[Sequence[bytes]], str | None]
 """Replays the records up to the first faulty one. Returns how they differ from what was certified, or None."""

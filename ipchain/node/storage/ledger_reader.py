@@ -16,7 +16,7 @@ from typing import Final, overload
 
 from ipchain.consensus.core import Record
 from ipchain.errors import invariant
-from ipchain.names import Height
+from ipchain.foundation.names import Height
 from ipchain.node.storage.record_codec import decode_stored_record
 from ipchain.node.storage.store import Store
 from ipchain.office.messages import BlockRecord

@@ -44,8 +44,15 @@ from ipchain.node.storage.quarantine_marks import DATABASE_FILE, WAL_FILE
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.store import Store, StoreComponents
 from ipchain.node.storage.witness import WitnessFile, WitnessSlot
-from ipchain.recovery.diagnosis import Diagnosis, RecoveryAction, StoreFindings, StoreRefused, StoreState, diagnose
-from ipchain.recovery.record_chain import StoreIdentity
+from ipchain.office.recovery.diagnosis import (
+    Diagnosis,
+    RecoveryAction,
+    StoreFindings,
+    StoreRefused,
+    StoreState,
+    diagnose,
+)
+from ipchain.office.recovery.record_chain import StoreIdentity
 
 PRIVATE_FILES = (DATABASE_FILE, WAL_FILE, witness.WITNESS_FILE, room.RESERVE_FILE, LOCK_FILE)
 """The files whose owner and mode are checked."""

@@ -2,7 +2,7 @@
 
 Blocks and certificates declare their proof as `Proof`, so the decoder needs the union of all concrete proof types.
 
-Not here: the kinds of records (`ipchain.recovery.record_kinds`), verifying proofs (`consensus.catalogue`).
+Not here: the kinds of records (`ipchain.office.recovery.record_kinds`), verifying proofs (`consensus.catalogue`).
 """
 
 from functools import reduce
@@ -14,7 +14,7 @@ from msgspec import Struct, defstruct, msgpack, structs
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Record
 from ipchain.office.messages import BlockRecord
-from ipchain.recovery.record_kinds import RECORD_KINDS
+from ipchain.office.recovery.record_kinds import RECORD_KINDS
 
 Proven = TypeVar("Proven", bound=Struct)
 

@@ -23,8 +23,8 @@ from ipchain.node.storage.errors import RecordDamaged, StorageFull, StorageStopp
 from ipchain.node.storage.folder import FolderFactory, NodeFolder
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.witness import WitnessFile, WitnessSlot
-from ipchain.recovery.diagnosis import Diagnosis, StoreState
-from ipchain.recovery.record_chain import (
+from ipchain.office.recovery.diagnosis import Diagnosis, StoreState
+from ipchain.office.recovery.record_chain import (
     CHECKPOINT_INTERVAL,
     KIND_CODES,
     ChainCheck,
@@ -34,7 +34,7 @@ from ipchain.recovery.record_chain import (
     digest_of_body,
     seal_record,
 )
-from ipchain.recovery.record_kinds import StoredRecord
+from ipchain.office.recovery.record_kinds import StoredRecord
 
 
 @dataclass(frozen=True, slots=True)

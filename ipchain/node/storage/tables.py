@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind, SqlValue
 from ipchain.office import footprint
-from ipchain.recovery.record_chain import HashCopyRow, RecordLink, RecordRow, RowPair, StoreIdentity
+from ipchain.office.recovery.record_chain import HashCopyRow, RecordLink, RecordRow, RowPair, StoreIdentity
 
 APPLICATION_ID: Final = 0x69704348
 """'ipCH' in the header of the file."""

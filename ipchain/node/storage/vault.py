@@ -11,8 +11,8 @@ from collections.abc import Iterator, MutableMapping
 from contextlib import suppress
 from typing import Final
 
-from ipchain.encoding import decode, digest, encode
 from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import decode, digest, encode
 from ipchain.identity.confidential import DepositContents, DepositKey
 from ipchain.node.storage import tables
 from ipchain.node.storage.database import Database

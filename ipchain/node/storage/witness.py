@@ -14,7 +14,7 @@ from hashlib import blake2b
 from typing import Final, NamedTuple
 
 from ipchain.node.storage.folder import NodeFolder, OpenFile
-from ipchain.recovery.record_chain import DIGEST_BYTES
+from ipchain.office.recovery.record_chain import DIGEST_BYTES
 
 WITNESS_FILE: Final = "safety.w"
 SLOT_BYTES: Final = 4096

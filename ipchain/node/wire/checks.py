@@ -11,9 +11,9 @@ from collections.abc import Callable, Mapping
 from typing import Final
 
 from ipchain.consensus.core import Message
-from ipchain.encoding import encode
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.identity.keys import SIGNATURE_BYTES
-from ipchain.names import Micros, OfficeId
 from ipchain.node.wire import prescan
 from ipchain.node.wire.fields import is_in_range
 from ipchain.node.wire.frame import (

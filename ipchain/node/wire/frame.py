@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from struct import Struct as Layout
 from typing import Final, NamedTuple
 
-from ipchain.encoding import digest, digest_of, encode
+from ipchain.foundation.encoding import digest, digest_of, encode
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.node.wire.limits import MAX_FRAME_BYTES
 from ipchain.office.footprint import FRAME_BYTES, FRAME_HEADER

@@ -11,12 +11,12 @@ Protocols whose votes have no signature always use the keys of the file.
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from ipchain.foundation.names import Height, OfficeId, Signature
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier, forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.consensus_signer import UNSIGNED, ConsensusSigner, KeyRecordingVerifier
 from ipchain.ledger.key_registry import KeyRegistry
-from ipchain.names import Height, OfficeId, Signature
 from ipchain.node.wire.members import Consortium, EpochMembers
 
 

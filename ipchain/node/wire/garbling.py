@@ -10,16 +10,16 @@ from dataclasses import replace
 
 from ipchain.consensus.core import Message
 from ipchain.errors import invariant
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.identity.roster import Member, Membership
-from ipchain.names import Micros, OfficeId
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
 from ipchain.node.wire.sealing import FrameSealer
-from ipchain.random_streams import RandomStream
 from ipchain.scenario.completing.guarantees import has_byzantine_faults
+from ipchain.scenario.driver.office_setup import build_signers_and_verifier
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.office_setup import build_signers_and_verifier
 
 
 class BitErrorInjector:

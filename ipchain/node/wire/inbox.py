@@ -9,7 +9,7 @@ from collections import Counter, deque
 from dataclasses import dataclass
 
 from ipchain.consensus.core import Message
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.node.wire.limits import MAX_QUEUED, MAX_QUEUED_BYTES
 from ipchain.office.send_queue import Traffic
 

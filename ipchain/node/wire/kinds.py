@@ -14,7 +14,6 @@ from typing import Any, Final, cast
 
 from msgspec import Struct, msgpack
 
-from ipchain.adversary.byzantine_office import Aside
 from ipchain.consensus.authority import messages as authority
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message
@@ -26,6 +25,7 @@ from ipchain.consensus.plugin_core import wire_types
 from ipchain.consensus.raft import messages as raft
 from ipchain.consensus.tendermint import messages as tendermint
 from ipchain.errors import invariant
+from ipchain.foundation.plugins.plugin import Plugin, build_catalogue
 from ipchain.node.wire.last_heard import Recall, Recalled
 from ipchain.node.wire.members import Consortium
 from ipchain.node.wire.node_messages import (
@@ -36,11 +36,11 @@ from ipchain.node.wire.node_messages import (
     StartHints,
     VersionReport,
 )
+from ipchain.office.adversary.byzantine_office import Aside
 from ipchain.office.endorsements import EndorsementGiven, EndorsementWanted
 from ipchain.office.equivocation_detector import Notes
 from ipchain.office.messages import Relay
 from ipchain.office.send_queue import Traffic
-from ipchain.plugins.plugin import Plugin, build_catalogue
 
 
 @dataclass(frozen=True, slots=True)

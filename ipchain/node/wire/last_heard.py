@@ -5,16 +5,16 @@ process asks for it (`Recall`) and gets its own signature back (`Recalled`), so 
 
 A proof is the header, the digest of the payload and the signature: 147 bytes.
 
-Not here: what follows from the answers (`ipchain.recovery.restart`).
+Not here: what follows from the answers (`ipchain.office.recovery.restart`).
 """
 
 from typing import Final, NamedTuple
 
 from msgspec import Struct
 
-from ipchain.encoding import digest
+from ipchain.foundation.encoding import digest
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.keys import SIGNATURE_BYTES
-from ipchain.names import OfficeId
 from ipchain.node.wire.frame import HEADER_BYTES, PURPOSE, build_statement_from_digest, unpack
 from ipchain.node.wire.members import Consortium
 

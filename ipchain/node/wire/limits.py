@@ -5,7 +5,7 @@ Each limit is checked before anything of that size is allocated.
 
 from typing import Final
 
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
 
 KIB: Final = 1024
 MIB: Final = 1024 * KIB

@@ -12,11 +12,11 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import invariant
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.plugins.plugin import is_registered
 from ipchain.identity.keys import Verifier
 from ipchain.identity.roster import Membership
-from ipchain.names import OfficeId
 from ipchain.node.wire.frame import EVERYONE
-from ipchain.plugins.plugin import is_registered
 
 LARGEST_EPOCH: Final = 0xFFFF_FFFF
 

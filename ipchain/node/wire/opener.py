@@ -9,7 +9,7 @@ Not here: the checks (`checks`), topics and brokers (`node.mqtt`).
 from collections import Counter
 
 from ipchain.errors import invariant
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.node.wire import checks
 from ipchain.node.wire.frame import EVERYONE, unpack
 from ipchain.node.wire.inbox import Envelope

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from ipchain.errors import invariant
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
 from ipchain.node.wire.limits import MAX_FRAME_BYTES, MIB
 from ipchain.office.send_queue import Traffic
 

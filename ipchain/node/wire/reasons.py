@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 
 
 class Reason(StrEnum):

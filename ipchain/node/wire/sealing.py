@@ -10,10 +10,10 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.consensus.core import Message
-from ipchain.encoding import encode
 from ipchain.errors import IpchainError, invariant
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.identity.keys import Signer
-from ipchain.names import Micros, OfficeId
 from ipchain.node.wire import prescan
 from ipchain.node.wire.fields import is_in_range
 from ipchain.node.wire.frame import (

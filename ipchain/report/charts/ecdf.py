@@ -9,7 +9,7 @@ from typing import Final
 from markupsafe import Markup
 from msgspec import Struct
 
-from ipchain.names import MILLISECOND, SECOND, Micros
+from ipchain.foundation.names import MILLISECOND, SECOND, Micros
 from ipchain.report.charts.formatting import format_duration_tick
 from ipchain.report.charts.plot import (
     AXIS_HEIGHT,

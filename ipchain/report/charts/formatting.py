@@ -6,7 +6,7 @@ language of the page.
 
 from typing import Final
 
-from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
+from ipchain.foundation.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.amounts import LARGE_SIZES, SINGULAR_UNITS, format_readable_time
 from ipchain.sentences.clauses import round_duration

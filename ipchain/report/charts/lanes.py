@@ -13,7 +13,7 @@ from unicodedata import east_asian_width
 
 from msgspec import Struct
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.data.ledgers import DiagramPeriod, LedgersData, PacketArrow
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_run_time

@@ -8,8 +8,8 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99, has_too_few_samples
-from ipchain.names import MILLISECOND, SECOND
+from ipchain.analysis.metrics.metric import MIN_SAMPLES_FOR_P99, has_too_few_samples
+from ipchain.foundation.names import MILLISECOND, SECOND
 from ipchain.report.charts import phrases
 from ipchain.report.charts.ecdf import DistributionCurve, draw_ecdf
 from ipchain.report.charts.formatting import format_duration_tick

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.charts.formatting import format_time_in_ms
 from ipchain.report.charts.share_bar import BarSegment, draw_share_bar
 from ipchain.report.data.leaders import LeadershipData

@@ -10,9 +10,9 @@ from typing import Final, NamedTuple
 
 from markupsafe import Markup
 
-from ipchain.metrics.legal_calendar import LegalCalendar
-from ipchain.metrics.metric import merge_windows
-from ipchain.names import DAY, Micros
+from ipchain.analysis.metrics.legal_calendar import LegalCalendar
+from ipchain.analysis.metrics.metric import merge_windows
+from ipchain.foundation.names import DAY, Micros
 from ipchain.report.charts.formatting import format_time_tick
 from ipchain.report.charts.network_lanes import ELECTION_RADIUS, LANE_HEIGHT, draw_lane, name_lane
 from ipchain.report.charts.network_latency import PANEL_HEIGHT, draw_latency_panel

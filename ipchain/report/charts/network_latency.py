@@ -6,8 +6,8 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.metrics.metric import Window, merge_windows
-from ipchain.names import MILLISECOND, Micros
+from ipchain.analysis.metrics.metric import Window, merge_windows
+from ipchain.foundation.names import MILLISECOND, Micros
 from ipchain.report.charts.formatting import floor_log10, format_duration_tick, format_latency
 from ipchain.report.charts.network_layout import MIN_FAULT_WIDTH, LabelPlacer, find_span, measure_label
 from ipchain.report.charts.scale import LinearScale, LogScale

@@ -5,7 +5,7 @@ from typing import Final, NamedTuple
 
 from markupsafe import Markup
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.charts.scale import LinearScale
 from ipchain.report.charts.svg import EMPTY, estimate_text_width, text
 

@@ -8,8 +8,7 @@ from typing import Final, NamedTuple
 
 from markupsafe import Markup
 
-from ipchain.experiment.comparisons.pooled_curves import CellCurves, SlotRates
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.charts.ecdf import series_class
 from ipchain.report.charts.formatting import format_duration_tick, format_number_tick, format_time_tick
 from ipchain.report.charts.plot import (
@@ -44,6 +43,7 @@ from ipchain.report.charts.svg import (
 )
 from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
+from ipchain.simulator.comparisons.pooled_curves import CellCurves, SlotRates
 
 _THROUGHPUT: Final = ChartSize(540, NARROW.panel_height, NARROW.font_size)
 _ROW_HEIGHT: Final = 18

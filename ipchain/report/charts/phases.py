@@ -10,7 +10,7 @@ from urllib.parse import quote
 
 from markupsafe import Markup
 
-from ipchain.names import MINUTE, SECOND, Micros
+from ipchain.foundation.names import MINUTE, SECOND, Micros
 from ipchain.report.charts.svg import (
     XY,
     Anchor,

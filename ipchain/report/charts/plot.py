@@ -10,7 +10,7 @@ from typing import Final
 from markupsafe import Markup
 from msgspec import Struct
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.charts.formatting import format_time_tick
 from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.scale import LinearScale, Scale, choose_time_step, list_time_ticks

@@ -9,7 +9,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.errors import invariant
-from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
+from ipchain.foundation.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.report.charts.formatting import (
     floor_log10,
 )

@@ -13,7 +13,7 @@ from typing import Final
 from markupsafe import Markup
 from msgspec import Struct
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.charts import phrases
 from ipchain.report.charts.formatting import format_time_in_ms, format_time_in_us
 from ipchain.report.charts.marks import SHAPES, format_marker_class

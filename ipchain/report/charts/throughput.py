@@ -8,7 +8,7 @@ from fractions import Fraction
 
 from markupsafe import Markup
 
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.report.charts import phrases
 from ipchain.report.charts.formatting import format_number_tick
 from ipchain.report.charts.plot import (

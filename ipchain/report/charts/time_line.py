@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from itertools import accumulate, pairwise
 from typing import Final
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.charts.scale import list_time_ticks
 from ipchain.report.data.tracks import DatedTime
 

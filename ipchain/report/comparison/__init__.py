@@ -1,1 +1,5 @@
 """The output of a comparison: its summary, tables, page and terminal text. Read `summary` first."""
+
+from ipchain.old_names import offer_old_modules
+
+offer_old_modules(__name__)

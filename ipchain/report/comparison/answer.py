@@ -4,16 +4,16 @@ A comparison runs each cell (one combination of variants) with several seeds. Th
 alone, so stored comparisons have one too. If the scenario asks no questions, the headline takes the first two of:
 violated guarantees, overload, failed checks, missing runs, the main difference, and steps whose outcomes differ.
 
-`contrasts` decides which metrics differ, and `overview` builds the table. `ipchain.answers` writes the answer of a
-single run.
+`contrasts` decides which metrics differ, and `overview` builds the table. `ipchain.report.answers` writes the answer of
+a single run.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from ipchain.answers.model import RegisterState
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
+from ipchain.report.answers.model import RegisterState
 from ipchain.report.comparison.contrasts import (
     MetricShift,
     VariantContrast,

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from ipchain.answers.model import RegisterState
+from ipchain.report.answers.model import RegisterState
 from ipchain.report.comparison.answer import find_register_states
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.comparison.wording import format_verdict_label

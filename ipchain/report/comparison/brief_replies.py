@@ -4,15 +4,15 @@ from collections.abc import Collection, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from ipchain.answers.assumed import find_unmarked_clause
-from ipchain.answers.model import JurisdictionAnswer, JurisdictionTable, QuestionReply
-from ipchain.experiment.comparisons.finished_runs import BriefReply
+from ipchain.report.answers.assumed import find_unmarked_clause
+from ipchain.report.answers.model import JurisdictionAnswer, JurisdictionTable, QuestionReply
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
+from ipchain.simulator.comparisons.finished_runs import BriefReply
 
 
 def build_brief_reply(

@@ -10,7 +10,7 @@ Outliers can mask a difference from the test, so medians are listed too, as not 
 their intervals do not overlap. If the lower of two values is only a lower bound, their order is inconclusive.
 Between cells with different offered loads, a throughput differs only if it fell while the load rose.
 
-`ipchain.metrics` has the statistical tests, and `answer` writes the sentences.
+`ipchain.analysis.metrics` has the statistical tests, and `answer` writes the sentences.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -18,8 +18,8 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final, Literal
 
-from ipchain.metrics.paired_difference import adjust_by_holm, compute_min_adjusted_p, count_pairs_needed
-from ipchain.metrics.statistics import Why
+from ipchain.analysis.metrics.paired_difference import adjust_by_holm, compute_min_adjusted_p, count_pairs_needed
+from ipchain.analysis.metrics.statistics import Why
 from ipchain.report.comparison.leading import get_leading_estimate
 from ipchain.report.comparison.summary import (
     ComparisonSummary,

@@ -11,10 +11,8 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.checkers.verdict import CheckValues
-from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.comparisons.pooled_curves import CellCurves, pool_curves
-from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings, parse_setting_numbers
+from ipchain.analysis.checkers.verdict import CheckValues
+from ipchain.foundation.vocabulary import to_name
 from ipchain.report.comparison.facts import ComparisonFact, collect_facts
 from ipchain.report.comparison.focus import Focus, choose_focus
 from ipchain.report.comparison.overview import select_main_metric
@@ -36,7 +34,9 @@ from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.models import describe_model_caution
 from ipchain.sentences.sentence import unpack_finding
-from ipchain.vocabulary import to_name
+from ipchain.simulator.comparisons.comparison import Comparison
+from ipchain.simulator.comparisons.pooled_curves import CellCurves, pool_curves
+from ipchain.simulator.comparisons.swept import find_numeric_settings, find_plot_settings, parse_setting_numbers
 
 FORMAT: Final = "ipchain.comparison-page/1"
 

@@ -8,7 +8,7 @@ from typing import Annotated, NamedTuple
 
 from msgspec import Meta, Struct
 
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption

@@ -10,13 +10,7 @@ from typing import Annotated, Final
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.comparisons.swept import (
-    Settings,
-    find_numeric_settings,
-    find_plot_settings,
-    parse_setting_numbers,
-)
+from ipchain.foundation.vocabulary import to_name
 from ipchain.report.comparison.summary import AxisTold, ComparisonSummary
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.data.series import sample_indices
@@ -24,7 +18,13 @@ from ipchain.report.page.words import Localizer
 from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.reading.translation import translate_setting
 from ipchain.sentences.catalogue import find_template
-from ipchain.vocabulary import to_name
+from ipchain.simulator.comparisons.comparison import Comparison
+from ipchain.simulator.comparisons.swept import (
+    Settings,
+    find_numeric_settings,
+    find_plot_settings,
+    parse_setting_numbers,
+)
 
 MAX_LINES: Final = 6
 _OFFICES: Final = "offices"

@@ -24,18 +24,8 @@ from typing import Final, Literal
 import msgspec
 
 from ipchain.errors import UsageError
-from ipchain.experiment.advice.advice import Advice
-from ipchain.experiment.advice.search import derive_advice
-from ipchain.experiment.comparisons.comparison import Comparison, rebuild_comparison
-from ipchain.experiment.comparisons.finished_runs import (
-    DamagedRecord,
-    FinishedRun,
-    decode_cache_line,
-    encode_cache_line,
-)
+from ipchain.foundation.user_files import Output, write_files
 from ipchain.problems import ScenarioError
-from ipchain.report.advice.sheet import render_advice_files
-from ipchain.report.comparison.advised import apply_advice_to_summary, format_advice_junit
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
 from ipchain.report.comparison.junit import format_comparison_junit
@@ -66,7 +56,17 @@ from ipchain.scenario.loader import load_stored
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.user_files import Output, write_files
+from ipchain.simulator.comparisons.comparison import Comparison, rebuild_comparison
+from ipchain.simulator.comparisons.finished_runs import (
+    DamagedRecord,
+    FinishedRun,
+    decode_cache_line,
+    encode_cache_line,
+)
+from ipchain.tools.advice.advice import Advice
+from ipchain.tools.advice.advised import apply_advice_to_summary, format_advice_junit
+from ipchain.tools.advice.report.sheet import render_advice_files
+from ipchain.tools.advice.search import derive_advice
 
 COMPARISON_PAGE_DATA_FILE: Final = "data/comparison.json"
 

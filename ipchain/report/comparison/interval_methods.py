@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from fractions import Fraction
 from typing import Final
 
-from ipchain.metrics.bootstrap import MIN_INTERVAL_RUNS, ORDER_STATISTICS, STUDENT_T, count_bootstrap_runs
+from ipchain.analysis.metrics.bootstrap import MIN_INTERVAL_RUNS, ORDER_STATISTICS, STUDENT_T, count_bootstrap_runs
 from ipchain.report.comparison.leading import get_leading_estimate
 from ipchain.report.comparison.summary import FigureTold, OnlyOne, Spread
 from ipchain.report.page.words import Localizer

@@ -10,8 +10,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from ipchain.errors import ComputerError, InvariantViolation
-from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.runner import run
+from ipchain.foundation.user_files import translate_os_errors
 from ipchain.report.folder import OTHER_RUNS_FOLDER, prepare_runs_folder
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.run_files import write_run_folder
@@ -19,7 +18,8 @@ from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_cell, to_scenario_text
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.sentences.catalogue import Language
-from ipchain.user_files import translate_os_errors
+from ipchain.simulator.comparisons.comparison import Comparison
+from ipchain.simulator.runner import run
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,7 +7,7 @@ the median keeps its coverage. The summary stores the decision as `leading`, and
 from collections.abc import Callable, Iterable, Sequence
 from fractions import Fraction
 
-from ipchain.metrics.order_statistics import count_median_runs
+from ipchain.analysis.metrics.order_statistics import count_median_runs
 from ipchain.report.comparison.summary import DifferenceTold, Estimator, FigureInCell, FigureTold, Number, Spread
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.metric_words import ALL_METRICS

@@ -10,12 +10,12 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.experiment.facts.lost_load import RefusedLoad
 from ipchain.report.comparison.summary import CellBottleneck, CellHeldBackLoad, CellTold
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.amounts import format_whole_percentage, translate_units
 from ipchain.sentences.clauses import round_duration
+from ipchain.simulator.comparisons.finished_runs import FinishedRun
+from ipchain.simulator.facts.lost_load import RefusedLoad
 
 _MIN_REFUSED_SHARE: Final = 0.05
 

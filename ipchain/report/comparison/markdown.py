@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final
 
-from ipchain.answers.model import RegisterState
+from ipchain.report.answers.model import RegisterState
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
 from ipchain.report.comparison.leading import format_leading_value, get_leading_estimate, get_second_estimator

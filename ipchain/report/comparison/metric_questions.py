@@ -10,8 +10,7 @@ from collections.abc import Sequence
 from statistics import fmean
 from typing import Final
 
-from ipchain.experiment.comparisons.finished_runs import Replied
-from ipchain.metrics.order_statistics import compute_sample_median
+from ipchain.analysis.metrics.order_statistics import compute_sample_median
 from ipchain.report.comparison.contrasts import BOUNDED_UNITS, judge_differences
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
 from ipchain.report.comparison.outcome_shares import append_outcome_shares
@@ -29,6 +28,7 @@ from ipchain.report.comparison.wording import (
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.metric_words import ALL_METRICS, OUTCOME_METRICS
+from ipchain.simulator.comparisons.finished_runs import Replied
 
 # An axis does not affect a metric if the estimates of its variants differ by no more than this.
 _RELATIVE_TOLERANCE: Final = 0.1

@@ -10,7 +10,7 @@ from fractions import Fraction
 from itertools import combinations
 from typing import Final
 
-from ipchain.metrics.metric import merge_windows, sum_window_lengths
+from ipchain.analysis.metrics.metric import merge_windows, sum_window_lengths
 from ipchain.report.comparison.summary import CellTold
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger

@@ -1,12 +1,12 @@
 """Names the outlying runs of a comparison with their seeds, because a median over runs hides them.
 
-`ipchain.metrics.order_statistics` has the rule.
+`ipchain.analysis.metrics.order_statistics` has the rule.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from ipchain.metrics.order_statistics import find_outlying_seeds
+from ipchain.analysis.metrics.order_statistics import find_outlying_seeds
 from ipchain.report.comparison.metric_questions import asks_for_whole_metric, collect_run_values, name_asked_metric
 from ipchain.report.comparison.summary import ComparisonSummary, FigureTold, OutlyingRun
 from ipchain.report.comparison.variants import VariantNamer

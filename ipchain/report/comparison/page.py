@@ -13,7 +13,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.metrics.bootstrap import ORDER_STATISTICS
+from ipchain.analysis.metrics.bootstrap import ORDER_STATISTICS
 from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.data import ComparisonPageData

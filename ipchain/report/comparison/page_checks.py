@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.metrics.binomial import format_share_as_percent
+from ipchain.analysis.metrics.binomial import format_share_as_percent
 from ipchain.report.comparison.answer import find_register_states
 from ipchain.report.comparison.data import ComparisonPageData, FailedRun
 from ipchain.report.comparison.overview import GridColumn, build_register_columns

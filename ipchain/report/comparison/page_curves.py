@@ -3,8 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from ipchain.experiment.comparisons.pooled_curves import CellCurves, merge_fault_periods
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.report.charts.option_curves import OptionCurves, draw_option_latencies, draw_option_throughput
 from ipchain.report.charts.svg import build_svg
 from ipchain.report.comparison.data import ComparisonPageData
@@ -14,6 +13,7 @@ from ipchain.report.comparison.wording import format_localized_amount
 from ipchain.report.data.series import FaultBand
 from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
+from ipchain.simulator.comparisons.pooled_curves import CellCurves, merge_fault_periods
 
 LATENCY_METRICS: Final = frozenset({"time_to_final", "time_to_everywhere", "time_to_reply"})
 _PERFORMANCE_METRICS: Final = LATENCY_METRICS | {

@@ -10,8 +10,9 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from ipchain.metrics.bootstrap import STUDENT_T
-from ipchain.metrics.statistics import Why
+from ipchain.analysis.metrics.bootstrap import STUDENT_T
+from ipchain.analysis.metrics.statistics import Why
+from ipchain.foundation.vocabulary import to_name
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.plot import FULL_WIDTH, NARROW, ChartSize
 from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
@@ -68,7 +69,6 @@ from ipchain.report.document.blocks import (
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.reading.translation import translate_setting
 from ipchain.sentences.sentence import format_argument
-from ipchain.vocabulary import to_name
 
 _NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
     Why.TOO_FEW.value: "comparison.why-too-few",

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from ipchain.answers.layout import QuestionLayout
+from ipchain.report.answers.layout import QuestionLayout
 from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.focus import FocusNamer

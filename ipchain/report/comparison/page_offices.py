@@ -10,6 +10,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.report.charts.plot import FULL_WIDTH, ChartSize
 from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter, format_point_value
 from ipchain.report.charts.svg import estimate_text_width
@@ -21,7 +22,6 @@ from ipchain.report.comparison.wording import find_printed_stat, format_metric_t
 from ipchain.report.document.blocks import ChartBlock
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.reading.translation import translate_setting
-from ipchain.vocabulary import to_name
 
 _MAX_CHARTS_PER_METRIC: Final = 4
 """A metric that would need more gets none, because a selection would mislead. The tables have all values."""

@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from ipchain.metrics.metric import sum_window_lengths
+from ipchain.analysis.metrics.metric import sum_window_lengths
 from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.focus import FocusNamer

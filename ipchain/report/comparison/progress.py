@@ -5,13 +5,13 @@ from contextlib import AbstractContextManager, contextmanager
 from functools import partial
 from typing import TextIO
 
-from ipchain.experiment.comparisons.comparison import Standing
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
 from ipchain.report.progress import build_line_printer, say
 from ipchain.report.progress import show_progress_bar as redrawn_bar
 from ipchain.sentences.amounts import translate_units
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.moments import format_wall_time
+from ipchain.simulator.comparisons.comparison import Standing
 
 OnProgress = Callable[[Standing], None]
 

@@ -7,7 +7,7 @@ from msgspec import Meta, Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.comparison.overview import GridColumn
 from ipchain.report.comparison.wording import format_amount_range
 from ipchain.report.document.blocks import GridCell

@@ -12,11 +12,9 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from ipchain.answers.on_run import UNREFUSED_SUFFIX
-from ipchain.answers.replies import localize_reply, reply_to
-from ipchain.answers.window import describe_single_ledger_outcome
-from ipchain.experiment.comparisons.finished_runs import Replied
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.on_run import UNREFUSED_SUFFIX
+from ipchain.report.answers.replies import localize_reply, reply_to
+from ipchain.report.answers.window import describe_single_ledger_outcome
 from ipchain.report.comparison.brief_replies import build_brief_reply
 from ipchain.report.comparison.metric_questions import (
     answer_metric_question,
@@ -32,6 +30,8 @@ from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.localized import in_every_language
 from ipchain.sentences.sentence import format_argument
+from ipchain.simulator.comparisons.finished_runs import Replied
+from ipchain.simulator.facts.run_facts import RunFacts
 
 _MAX_ANSWERS_PER_CELL: Final = 3
 _MAX_QUOTED_ANSWERS: Final = 4

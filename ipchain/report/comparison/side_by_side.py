@@ -11,15 +11,12 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.answers.what_changed import WhatChanged
+from ipchain.analysis.metrics.bootstrap import CONFIDENCE
+from ipchain.analysis.metrics.metric import MetricReading
+from ipchain.analysis.metrics.request_counts import RequestCounts, sum_request_counts
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.estimates import BootstrapSettings, estimate_metrics, list_metric_names
-from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.experiment.comparisons.run_metrics import count_few_samples, count_undecided
-from ipchain.metrics.bootstrap import CONFIDENCE
-from ipchain.metrics.metric import MetricReading
-from ipchain.metrics.request_counts import RequestCounts, sum_request_counts
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.report.answers.what_changed import WhatChanged
 from ipchain.report.comparison.build_summary import average_rate, summarize_metrics
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS
 from ipchain.report.comparison.summary import DifferenceTold, FigureTold
@@ -35,6 +32,9 @@ from ipchain.scenario.sections.metric_grammar import is_message_kind
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH
+from ipchain.simulator.comparisons.estimates import BootstrapSettings, estimate_metrics, list_metric_names
+from ipchain.simulator.comparisons.finished_runs import FinishedRun
+from ipchain.simulator.comparisons.run_metrics import count_few_samples, count_undecided
 
 _LOAD_TOLERANCE: Final = 0.05
 

@@ -5,14 +5,14 @@ A cell is one combination of the variants that are compared. Estimates over seve
 
 from collections.abc import Iterator, Sequence
 
-from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.experiment.comparisons.swept import find_numeric_settings
 from ipchain.report.figure_columns import move_new_metrics_last, sort_metric_columns
 from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS, list_request_values
 from ipchain.report.summary import to_json_number
 from ipchain.report.tables import Column, Table, Value, mark_assumed_law
 from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.simulator.comparisons.comparison import Comparison
+from ipchain.simulator.comparisons.finished_runs import FinishedRun
+from ipchain.simulator.comparisons.swept import find_numeric_settings
 
 _RUN_COLUMNS = (
     Column("cell", "text", "name of the cell"),

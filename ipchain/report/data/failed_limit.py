@@ -6,11 +6,9 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.checkers.guarantees import build_window
-from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.experiment.facts.records import FaultSpan
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import Sample
+from ipchain.analysis.checkers.guarantees import build_window
+from ipchain.analysis.checkers.verdict import Finding, Verdict
+from ipchain.analysis.metrics.metric import Sample
 from ipchain.report.check_values import find_slow_requests
 from ipchain.report.data.localized import localize_sentence
 from ipchain.scenario.completing.change_names import name_fault
@@ -19,6 +17,8 @@ from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
+from ipchain.simulator.facts.records import FaultSpan
+from ipchain.simulator.facts.run_facts import RunFacts
 
 say: Final = Section("failed-limit")
 

@@ -5,12 +5,18 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.expected_subjects import reply_on_expected_subjects
-from ipchain.answers.layout import lay_out_answer
-from ipchain.answers.model import Answer, QuestionReply, Tone, join_sentences, list_reported_answers, split_sentences
-from ipchain.answers.replies import reply_to
-from ipchain.answers.rows import Row, RowKind, list_rows_of_run
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.expected_subjects import reply_on_expected_subjects
+from ipchain.report.answers.layout import lay_out_answer
+from ipchain.report.answers.model import (
+    Answer,
+    QuestionReply,
+    Tone,
+    join_sentences,
+    list_reported_answers,
+    split_sentences,
+)
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.rows import Row, RowKind, list_rows_of_run
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.scenario.completing.questions import list_questions
@@ -18,6 +24,7 @@ from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_FIRST_SHEET_ROWS: Final = 20
 """The limit for the visible rows, and also for the rows in the collapsed section below them."""

@@ -12,21 +12,21 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import asdict
 
-from ipchain.answers.vote_counts import count_votes
-from ipchain.answers.vote_model import VoteCount
-from ipchain.experiment.facts.records import Motion
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.metrics.motions import build_voting_records
+from ipchain.foundation.names import DAY, Micros
+from ipchain.foundation.trace import ConstitutionChanged
 from ipchain.governance.constitution import Constitution, DecisionKind, build_electorate
 from ipchain.governance.electorate import Electorate, Rule
 from ipchain.governance.settings import Emergency, EndorsementPolicy
-from ipchain.metrics.motions import build_voting_records
-from ipchain.names import DAY, Micros
+from ipchain.report.answers.vote_counts import count_votes
+from ipchain.report.answers.vote_model import VoteCount
 from ipchain.report.timeline.decisions import describe_changes, find_last_day
 from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.sections.steps import Propose
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.reasons import VOTE_REASONS
-from ipchain.trace import ConstitutionChanged
+from ipchain.simulator.facts.records import Motion
+from ipchain.simulator.facts.run_facts import RunFacts
 
 Share = tuple[int, int]
 """Numerator and denominator."""

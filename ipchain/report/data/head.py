@@ -5,18 +5,18 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.checkers.consensus.lost_votes import describe_lost_votes
-from ipchain.checkers.dated_findings import add_dates
-from ipchain.checkers.ledger.true_dates import describe_skipped_time
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.checkers.consensus.lost_votes import describe_lost_votes
+from ipchain.analysis.checkers.dated_findings import add_dates
+from ipchain.analysis.checkers.ledger.true_dates import describe_skipped_time
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
 from ipchain.report.data.localized import localize_sentence
 from ipchain.report.scenario_warnings import ScenarioWarning
 from ipchain.report.summary import PlayedLive, Summary
-from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_fault_tolerance, describe_validators
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND, NO_BYZANTINE_OFFICE, describe_model_caution
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class OfficeInfo(Struct, frozen=True):

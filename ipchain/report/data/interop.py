@@ -1,4 +1,4 @@
-"""The data of the interoperability section of a run's page, converted from `ipchain.metrics.interoperability`.
+"""The data of the interoperability section of a run's page, converted from `ipchain.analysis.metrics.interoperability`.
 
 A share is stored as numerator and denominator, so that a page can show both. A denominator of 0 means not measured.
 """
@@ -9,17 +9,17 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.named_metrics import measure_interoperability
-from ipchain.experiment.runner import Result
+from ipchain.analysis.metrics.deadlines import ClaimKind, count_survival
+from ipchain.analysis.metrics.interoperability import Interoperability
 from ipchain.interop.layers import NOT_DELIVERED, SCHEMA_FAULTS, Layer
 from ipchain.interop.office_pairs import OfficePair
 from ipchain.interop.round_trip import RoundTrip, sum_round_trips
 from ipchain.interop.status import Kappa, find_label_conflicts
-from ipchain.metrics.deadlines import ClaimKind, count_survival
-from ipchain.metrics.interoperability import Interoperability
 from ipchain.scenario.data.standards import Standards, load_standards
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
+from ipchain.simulator.named_metrics import measure_interoperability
+from ipchain.simulator.runner import Result
 
 MAX_TABLE_OFFICES: Final = 20
 """The most offices in a table of pairs; a larger one is unreadable. `ipchain list pairs` shows them all."""

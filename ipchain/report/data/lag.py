@@ -12,11 +12,11 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.entries import FinalEntries, find_longest_lag_us
-from ipchain.metrics.metric import Window
-from ipchain.names import Micros, OfficeId
+from ipchain.analysis.metrics.entries import FinalEntries, find_longest_lag_us
+from ipchain.analysis.metrics.metric import Window
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.report.data.series import FaultBand, Point, TimeSeries, downsample, list_fault_bands
+from ipchain.simulator.facts.run_facts import RunFacts
 
 TOTAL_SLOTS: Final = 1_800
 """The total number of time slots for all offices, which gives a drawing of about 60 kB."""

@@ -9,11 +9,10 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import SampleFilter
-from ipchain.metrics.requests import RequestTimeline, RequestTracker, collect_waits, find_commit_time
-from ipchain.metrics.waits import read_durations, select_waits
-from ipchain.names import Micros
+from ipchain.analysis.metrics.metric import SampleFilter
+from ipchain.analysis.metrics.requests import RequestTimeline, RequestTracker, collect_waits, find_commit_time
+from ipchain.analysis.metrics.waits import read_durations, select_waits
+from ipchain.foundation.names import Micros
 from ipchain.report.data.series import (
     FaultBand,
     list_fault_bands,
@@ -21,6 +20,7 @@ from ipchain.report.data.series import (
     list_windows_outside_faults,
     sample_indices,
 )
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_CURVE_POINTS: Final = 300
 """The most points of one distribution curve. More cannot be told apart in a drawing."""

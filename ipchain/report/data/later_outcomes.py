@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from typing import Final, Literal
 
-from ipchain.answers.rights import has_ended
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.report.answers.rights import has_ended
 from ipchain.rights.acts import get_act_kind
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.sections.identities import Correction
 from ipchain.scenario.sections.steps import Step
+from ipchain.simulator.facts.run_facts import RunFacts
 
 LaterOutcome = Literal["", "upheld", "partly-upheld", "dismissed", "moot", "stay-ended", "seconded"]
 """A request is `moot` if what it concerned ended first. `seconded`: a second office confirmed a merge or split."""

@@ -5,14 +5,14 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.analysis.metrics.leadership import LeaderTenure
+from ipchain.analysis.metrics.metric import Window
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.model import RoundWord
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.leadership import LeaderTenure
-from ipchain.metrics.metric import Window
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import LeaderChosen, RoundEntered
 from ipchain.report.data.series import FaultBand, Point, TimeSeries, downsample, list_fault_bands
-from ipchain.trace import LeaderChosen, RoundEntered
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_PERIODS: Final = 400
 """The most periods of leadership to draw and list. Later ones are only counted."""

@@ -13,13 +13,14 @@ from typing import Final, Literal
 from msgspec import Struct, json
 from msgspec.structs import replace
 
-from ipchain.answers.ballots import find_ballot_outcomes, keep_counted_ballots
-from ipchain.answers.model import StepLine
-from ipchain.answers.moves import find_accepted_forgeries
-from ipchain.diagram.model import Diagram
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.packets import PacketJourney
-from ipchain.names import Micros
+from ipchain.analysis.diagram.model import Diagram
+from ipchain.analysis.metrics.packets import PacketJourney
+from ipchain.foundation.names import Micros
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
+from ipchain.foundation.trace import OnLedger, PacketSettled, ProofCarried, ProofRefused
+from ipchain.report.answers.ballots import find_ballot_outcomes, keep_counted_ballots
+from ipchain.report.answers.model import StepLine
+from ipchain.report.answers.moves import find_accepted_forgeries
 from ipchain.report.captions import caption_fault, caption_finished_step
 from ipchain.report.data.first_sheet import FirstSheet, gather_first_sheet
 from ipchain.report.data.head import ScenarioNames, gather_scenario_names
@@ -31,7 +32,6 @@ from ipchain.report.data.transactions import TransactionsData, gather_transactio
 from ipchain.report.measure_tiles import MeasureTile, build_measure_tiles
 from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import Summary
-from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_fault_tolerance, list_remote_offices
@@ -42,7 +42,7 @@ from ipchain.sentences.clauses import answer_clause, describe_reason_code, make_
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence
 from ipchain.sentences.visible_text import escape_json_controls
-from ipchain.trace import OnLedger, PacketSettled, ProofCarried, ProofRefused
+from ipchain.simulator.facts.run_facts import RunFacts
 
 FILE: Final = "data/ledgers.json"
 FOLDER: Final = "ledgers"

@@ -11,14 +11,14 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.grounds import find_traced_facts
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.coexisting_marks import CoexistingMarks
-from ipchain.metrics.deals import DealStatus
-from ipchain.metrics.legal_effect import ReportedEffect, collect_legal_effects
-from ipchain.metrics.licence_conflicts import find_licence_conflicts
-from ipchain.metrics.priority import PriorityClaim, count_surviving_claims
-from ipchain.names import OfficeId
+from ipchain.analysis.metrics.coexisting_marks import CoexistingMarks
+from ipchain.analysis.metrics.deals import DealStatus
+from ipchain.analysis.metrics.legal_effect import ReportedEffect, collect_legal_effects
+from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.analysis.metrics.priority import PriorityClaim, count_surviving_claims
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import BlockCommitted, EffectShown, EntryExecuted, LifeShown, Requested
+from ipchain.report.answers.grounds import find_traced_facts
 from ipchain.report.data.story import Story, localize_reason
 from ipchain.rights.acts import get_act_kind
 from ipchain.rights.legal_profile import collect_regions
@@ -26,7 +26,7 @@ from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.sections.steps import License
 from ipchain.sentences.citation import find_authority
 from ipchain.sentences.localized import LocalizedText
-from ipchain.trace import BlockCommitted, EffectShown, EntryExecuted, LifeShown, Requested
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_ACTS = 40
 """The most acts on a page; the trace has all."""

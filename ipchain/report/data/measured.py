@@ -8,10 +8,10 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
+from ipchain.analysis.metrics.request_counts import RequestCounts
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import Result
-from ipchain.metrics.request_counts import RequestCounts
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import DeferredShown, EntrySkipped
 from ipchain.report.costs import list_busy_shares, tabulate_office_payments
 from ipchain.report.data.localized import localize_sentence
 from ipchain.report.summary import Summary
@@ -20,7 +20,7 @@ from ipchain.scenario.sections.costs import format_client_link, format_costs_inl
 from ipchain.scenario.sections.metric_words import ALL_METRICS, YEARLY_METRIC_NAMES, translate_definition
 from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.localized import LocalizedText
-from ipchain.trace import DeferredShown, EntrySkipped
+from ipchain.simulator.runner import Result
 
 
 class MetricData(Struct, frozen=True, kw_only=True):

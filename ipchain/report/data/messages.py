@@ -12,16 +12,13 @@ from typing import Any, Final, cast
 
 from msgspec import Struct
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.metric import compute_sample_statistic
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.model import Model
 from ipchain.errors import invariant
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import compute_sample_statistic
-from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import FaultBand, list_fault_bands
-from ipchain.simulation import service_queue
-from ipchain.trace import (
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import (
     NEVER,
     BlockCommitted,
     Contradicted,
@@ -41,7 +38,10 @@ from ipchain.trace import (
     SteppedDown,
     VoteCast,
 )
-from ipchain.trace.packed_messages import PackedMessages
+from ipchain.foundation.trace.packed_messages import PackedMessages
+from ipchain.report.data.series import FaultBand, list_fault_bands
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.virtual import service_queue
 
 MAX_EVENTS: Final = 25_000
 """The most events on one page. They take about 0.5 MB."""

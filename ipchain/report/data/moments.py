@@ -12,13 +12,13 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.metrics.forks import LedgerFork
-from ipchain.metrics.further_requests import is_resubmitted_copy
-from ipchain.names import Micros
+from ipchain.analysis.metrics.forks import LedgerFork
+from ipchain.analysis.metrics.further_requests import is_resubmitted_copy
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.report.data.series import sample_indices
 from ipchain.report.data.story import StepData, Story
 from ipchain.report.data.tracks import MAX_PROMPT_DELAY_US, DatedTime, TrackBuilder, TrackSubject
-from ipchain.trace import EntryExecuted
 
 MAX_SCENES: Final = 40
 

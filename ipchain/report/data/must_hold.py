@@ -6,8 +6,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.checkers.verdict import CheckValues, Verdict
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.checkers.verdict import CheckValues, Verdict
 from ipchain.report.data.failed_limit import FailedLimit, describe_failed_limit
 from ipchain.report.data.localized import localize_sentence, wrap_author_text
 from ipchain.report.summary import CheckVerdictName, Counts, Evidence, Judged, RunVerdictName, Summary
@@ -16,6 +15,7 @@ from ipchain.scenario.completing.requirements import describe_requirement as req
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.scenario.terms import restore_check_term
 from ipchain.sentences.localized import LocalizedText
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class CheckData(Struct, frozen=True, kw_only=True):

@@ -14,14 +14,14 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.leadership import Leadership, LeaderTenure
+from ipchain.analysis.metrics.legal_calendar import LegalCalendar
+from ipchain.analysis.metrics.metric import Window
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.model import RoundWord
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.leadership import Leadership, LeaderTenure
-from ipchain.metrics.legal_calendar import LegalCalendar
-from ipchain.metrics.metric import Window
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import BlockCommitted, CalendarJumped, FaultBegan, FaultEnded, Refounded
 from ipchain.report.data.leaders import list_leader_periods
 from ipchain.report.timeline.conditions import OfficeConditions
 from ipchain.report.timeline.ledger_state import LedgerState
@@ -31,7 +31,7 @@ from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import Partition
 from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
-from ipchain.trace import BlockCommitted, CalendarJumped, FaultBegan, FaultEnded, Refounded
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_LANES: Final = 8
 """With more offices, the last lane stands for all that have none of their own."""

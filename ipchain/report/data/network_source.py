@@ -2,7 +2,7 @@
 
 from msgspec import Struct
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.data.first_sheet import FirstSheet
 from ipchain.report.data.head import RunHeader, ScenarioNames
 from ipchain.report.data.latency import LatencyData

@@ -7,13 +7,13 @@ from itertools import groupby, pairwise
 from operator import attrgetter, itemgetter
 from typing import Final
 
-from ipchain.experiment.facts.records import FaultSpan
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import MILLISECOND, Micros, OfficeId
+from ipchain.foundation.names import MILLISECOND, Micros, OfficeId
+from ipchain.foundation.trace import Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
 from ipchain.report.data.phase_messages import Message, Period
 from ipchain.report.data.phase_model import Arrow, Lane, Outage, Phase
 from ipchain.scenario.sections.faults import Partition
-from ipchain.trace import Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
+from ipchain.simulator.facts.records import FaultSpan
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_PHASES: Final = 10
 

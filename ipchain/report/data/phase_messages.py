@@ -10,13 +10,13 @@ from itertools import pairwise
 from operator import itemgetter
 from typing import Final, NamedTuple, TypeVar, cast
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import MILLISECOND, Micros, OfficeId
+from ipchain.foundation.names import MILLISECOND, Micros, OfficeId
+from ipchain.foundation.trace import NEVER, Event, Lost, Sent, VoteCast
+from ipchain.foundation.trace.events import NIL_NAME, Lied
+from ipchain.foundation.trace.packed_messages import PackedMessages
 from ipchain.report.charts.message_families import get_family_id
 from ipchain.report.data.messages import ARRIVED, MessageLog, may_delay_delivery
-from ipchain.trace import NEVER, Event, Lost, Sent, VoteCast
-from ipchain.trace.events import NIL_NAME, Lied
-from ipchain.trace.packed_messages import PackedMessages
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_PERIOD_MESSAGES: Final = 60_000
 """The most messages to read for one diagram. A view change and a round of PBFT among 115 offices fit."""

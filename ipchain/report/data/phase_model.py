@@ -5,7 +5,7 @@ from typing import Literal
 from msgspec import Struct
 
 from ipchain.consensus.model import RoundWord
-from ipchain.names import Height, Micros, OfficeId
+from ipchain.foundation.names import Height, Micros, OfficeId
 
 Subject = Literal["step", "election", "slowest"]
 Outcome = Literal["committed", "rolled-back", "refused", "pending", "unsent", "elected"]

@@ -12,10 +12,10 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.model import Answer
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.forks import LedgerFork
-from ipchain.names import Micros
+from ipchain.analysis.metrics.forks import LedgerFork
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import BlockCommitted
+from ipchain.report.answers.model import Answer
 from ipchain.report.data.moments import SceneCandidate, SceneKind, list_moments, select_moments
 from ipchain.report.data.story import Story
 from ipchain.report.data.subjects import QuestionOverlay, SubjectChooser
@@ -33,7 +33,7 @@ from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.questions import Question
-from ipchain.trace import BlockCommitted
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_FULL_MESH_OFFICES: Final = 5
 """The map draws every link within a ledger of up to this many offices, and a larger ledger as a star."""

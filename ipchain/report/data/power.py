@@ -10,7 +10,15 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.analysis.metrics.concentration import (
+    ShareConcentration,
+    count_blocks_proposed,
+    measure_share_concentration,
+    sum_time_led_us,
+)
+from ipchain.analysis.metrics.weak_points import find_weak_points, list_two_way_links
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import BlockCommitted
 from ipchain.governance.coalitions import count_minimal_blocking, count_minimal_winning
 from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
@@ -22,16 +30,8 @@ from ipchain.governance.power import (
     compute_vote_power_gap,
     count_fewest_to_decide,
 )
-from ipchain.metrics.concentration import (
-    ShareConcentration,
-    count_blocks_proposed,
-    measure_share_concentration,
-    sum_time_led_us,
-)
-from ipchain.metrics.weak_points import find_weak_points, list_two_way_links
-from ipchain.names import OfficeId
 from ipchain.scenario.tolerance import build_initial_tolerance
-from ipchain.trace import BlockCommitted
+from ipchain.simulator.facts.run_facts import RunFacts
 
 _MAX_FRACTION_LENGTH: Final = 12
 """A fraction with more characters is shown only as a decimal."""
@@ -122,7 +122,7 @@ class Enough(Struct, frozen=True, kw_only=True):
 
 
 class WeakSpots(Struct, frozen=True, kw_only=True):
-    """The offices and links whose loss halts the network; see `ipchain.metrics.weak_points`.
+    """The offices and links whose loss halts the network; see `ipchain.analysis.metrics.weak_points`.
 
     `lines` counts all links. `offices` and `cut` are smallest such sets, or None if there were too many to search.
     """

@@ -9,10 +9,8 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.model import Answer
-from ipchain.diagram.model import Diagram
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import Result
+from ipchain.analysis.diagram.model import Diagram
+from ipchain.report.answers.model import Answer
 from ipchain.report.data.first_sheet import FirstSheet, gather_first_sheet
 from ipchain.report.data.governance import GovernanceData, gather_governance
 from ipchain.report.data.head import RunHeader, gather_run_header
@@ -38,8 +36,10 @@ from ipchain.report.measure_tiles import MeasureTile, build_measure_tiles
 from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import Summary, collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import Language, language_or_english
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import Result
 
 
 class ReproductionData(Struct, frozen=True, kw_only=True):

@@ -18,10 +18,10 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import Measurement
-from ipchain.names import SECOND, Micros
+from ipchain.analysis.checkers.verdict import Finding, Verdict
+from ipchain.analysis.metrics.metric import Measurement
+from ipchain.foundation.names import SECOND, Micros
+from ipchain.foundation.trace import CertificateChecked, CertificateIssued, EntryExecuted
 from ipchain.report.data.governance import GovernanceData
 from ipchain.report.data.name_search import NameSearch
 from ipchain.report.data.power import PowerShown
@@ -29,7 +29,7 @@ from ipchain.scenario.data.offices import is_office_code
 from ipchain.scenario.sections.expectations import Always, Outcome
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.scenario.sections.steps import NOT_COMMITTED
-from ipchain.trace import CertificateChecked, CertificateIssued, EntryExecuted
+from ipchain.simulator.facts.run_facts import RunFacts
 
 Workstream = Literal["regulation", "governance", "technical-standards", "use-cases"]
 Rating = Literal["met", "partly", "not-met", "not-measured"]

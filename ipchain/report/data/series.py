@@ -8,9 +8,9 @@ from itertools import groupby
 
 from msgspec import Struct
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import Window
-from ipchain.names import Micros
+from ipchain.analysis.metrics.metric import Window
+from ipchain.foundation.names import Micros
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class FaultBand(Struct, frozen=True):
@@ -30,7 +30,7 @@ def list_fault_bands(run: RunFacts) -> tuple[FaultBand, ...]:
 def list_windows_during_faults(bands: Sequence[FaultBand], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
     """List the disjoint windows from `since_us` on in which at least one fault is active, in order.
 
-    They are the windows that `ipchain.metrics.table` calls "during faults".
+    They are the windows that `ipchain.analysis.metrics.table` calls "during faults".
     """
     windows: list[Window] = []
     for band in sorted(bands, key=lambda band: band.since_us):

@@ -5,7 +5,7 @@ from typing import Final, TypeVar
 
 from msgspec.structs import replace
 
-from ipchain.answers.model import Answer
+from ipchain.report.answers.model import Answer
 from ipchain.report.data.ledgers import LedgersData
 from ipchain.report.data.run import RunData
 from ipchain.sentences.localized import LocalizedText, in_every_language

@@ -7,11 +7,11 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.ballots import find_ballot_outcomes
-from ipchain.answers.circumstances import describe_fault_period
-from ipchain.answers.recordal_requests import find_earlier_request_day, is_unsent
-from ipchain.answers.rewrites import find_missing_certified_block
-from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.foundation.trace import FaultHit, Requested
+from ipchain.report.answers.ballots import find_ballot_outcomes
+from ipchain.report.answers.circumstances import describe_fault_period
+from ipchain.report.answers.recordal_requests import find_earlier_request_day, is_unsent
+from ipchain.report.answers.rewrites import find_missing_certified_block
 from ipchain.report.captions import caption_fault, caption_finished_step
 from ipchain.report.data.later_outcomes import LaterOutcome, find_later_outcomes
 from ipchain.report.summary import Summary
@@ -23,7 +23,7 @@ from ipchain.scenario.sections.steps import Disclose, Prove, Step, Verify
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.reasons import REQUEST_REASONS, find_step_reason
 from ipchain.sentences.sentence import Section
-from ipchain.trace import FaultHit, Requested
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class StepData(Struct, frozen=True, kw_only=True):

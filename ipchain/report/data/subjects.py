@@ -12,13 +12,14 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.answers.effects import name_headline_verdict
-from ipchain.answers.holder_names import name_holder
-from ipchain.answers.owners import describe_owners
-from ipchain.answers.replies import reply_to
-from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
-from ipchain.metrics.forks import LedgerFork
-from ipchain.names import OfficeId
+from ipchain.analysis.metrics.forks import LedgerFork
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import EntryExecuted, KeyChanged
+from ipchain.report.answers.effects import name_headline_verdict
+from ipchain.report.answers.holder_names import name_holder
+from ipchain.report.answers.owners import describe_owners
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
 from ipchain.report.data.story import map_steps_to_rights
 from ipchain.report.data.title_places import list_title_locations
 from ipchain.report.data.tracks import DatedTime, TrackBuilder, TrackSubject, find_last_owners
@@ -28,7 +29,6 @@ from ipchain.scenario.sections.steps import Recognise, Step, Vote
 from ipchain.sentences import clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
-from ipchain.trace import EntryExecuted, KeyChanged
 
 Style = Literal["on", "past", "wait", "doubt", "off", "stop"]
 _StripChange = tuple[DatedTime, Style, LocalizedText]

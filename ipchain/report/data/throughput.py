@@ -13,12 +13,12 @@ from fractions import Fraction
 
 from msgspec import Struct
 
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.entries import count_per_window
-from ipchain.metrics.metric import Window, sum_window_lengths
-from ipchain.metrics.requests import SUCCESSFUL_OUTCOMES
-from ipchain.metrics.slots import choose_slot_length
-from ipchain.names import Micros
+from ipchain.analysis.metrics.entries import count_per_window
+from ipchain.analysis.metrics.metric import Window, sum_window_lengths
+from ipchain.analysis.metrics.requests import SUCCESSFUL_OUTCOMES
+from ipchain.analysis.metrics.slots import choose_slot_length
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import Requested
 from ipchain.report.data.series import (
     FaultBand,
     list_fault_bands,
@@ -26,7 +26,7 @@ from ipchain.report.data.series import (
     list_windows_outside_faults,
 )
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
-from ipchain.trace import Requested
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class SlotCounts(Struct, frozen=True):

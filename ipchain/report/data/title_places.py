@@ -6,15 +6,15 @@ from typing import Literal
 
 from msgspec import Struct, field
 
-from ipchain.answers.holder_names import name_holder
-from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import Micros
+from ipchain.analysis.checkers.entries import EFFECTIVE_OUTCOMES
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import EntryExecuted, OnLedger, PacketSent, PacketSettled, PacketTaken
+from ipchain.report.answers.holder_names import name_holder
 from ipchain.rights.acts import get_act_kind
 from ipchain.rights.view import Owners
 from ipchain.sentences.clauses import answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.sentence import Sentence
-from ipchain.trace import EntryExecuted, OnLedger, PacketSent, PacketSettled, PacketTaken
+from ipchain.simulator.facts.run_facts import RunFacts
 
 Tone = Literal["title", "on-its-way", "doubled"]
 

@@ -4,14 +4,14 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.figures import get_outcomes
-from ipchain.experiment.runner import Result
-from ipchain.metrics.outcome_metrics import list_target_offices, measure_outcome
-from ipchain.metrics.outcomes import Outcomes
-from ipchain.names import OfficeId
+from ipchain.analysis.metrics.outcome_metrics import list_target_offices, measure_outcome
+from ipchain.analysis.metrics.outcomes import Outcomes
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.figures import get_outcomes
 from ipchain.report.outcome_line import describe_outcomes
 from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
 from ipchain.sentences.localized import LocalizedText
+from ipchain.simulator.runner import Result
 
 
 class JurisdictionOutcome(Struct, frozen=True, kw_only=True):

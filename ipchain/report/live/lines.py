@@ -4,8 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Final, TextIO
 
-from ipchain.experiment.runner import Progress
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
 from ipchain.report.document.blocks import HangingLine
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
 from ipchain.report.live.ticker import update_periodically
@@ -14,6 +13,7 @@ from ipchain.report.progress import RunDisplay, build_line_printer, describe_pro
 from ipchain.report.terminal.timeline import format_row_as_line
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section
+from ipchain.simulator.runner import Progress
 
 say: Final = Section("run-view")
 

@@ -8,15 +8,8 @@ from typing import Final, Literal
 
 from ipchain.consensus.catalogue import model_of
 from ipchain.consensus.model import split_round
-from ipchain.experiment.runner import Signatures
-from ipchain.identity.purposes import KeyRole
-from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.names import Height, OfficeId
-from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import KeyFault
-from ipchain.scenario_driver.clients import WAITING
-from ipchain.scenario_driver.office_keys import derive_public_key
-from ipchain.trace import (
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.trace import (
     TURN_OVER,
     BlockCommitted,
     EntryExecuted,
@@ -30,6 +23,13 @@ from ipchain.trace import (
     StepDecided,
     VoteCast,
 )
+from ipchain.identity.purposes import KeyRole
+from ipchain.ledger.key_registry import KEY_FAULTS
+from ipchain.scenario.driver.clients import WAITING
+from ipchain.scenario.driver.office_keys import derive_public_key
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.faults import KeyFault
+from ipchain.simulator.runner import Signatures
 
 SigningKey = bytes | Literal["ideal", "lost", "revoked"]
 """An Ed25519 public key, or the reason why the office signs with none."""

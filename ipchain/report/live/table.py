@@ -14,9 +14,9 @@ from rich.padding import Padding
 from rich.table import Table
 from rich.text import Text
 
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.keys import fingerprint
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import OfficeId
 from ipchain.report.live.offices import LedgerStatus, OfficeStatus, SigningKey
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section

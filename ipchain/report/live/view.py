@@ -8,8 +8,8 @@ from collections.abc import Collection
 from dataclasses import replace
 from operator import itemgetter
 
-from ipchain.experiment.runner import Progress, Signatures
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import Event
 from ipchain.report.live.offices import LedgerStatus
 from ipchain.report.timeline.model import TimelineRow
 from ipchain.report.timeline.recorder import TimelineRecorder
@@ -18,7 +18,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.clauses import as_sentence
-from ipchain.trace import Event
+from ipchain.simulator.runner import Progress, Signatures
 
 _QueuedEvent = tuple[Micros, Event, str]
 """An event with its time and its ledger."""

@@ -4,7 +4,6 @@ The frame receives the messages `{picture, before, only}` and `{go}`, and sends 
 `assets/alone.js`.
 """
 
-from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.charts.office_map import STRIDES, build_land_path
 from ipchain.report.data.head import gather_scenario_names
 from ipchain.report.data.picture import gather_picture
@@ -14,6 +13,7 @@ from ipchain.report.page.picture import render_picture
 from ipchain.report.page.scenes import PictureSource
 from ipchain.report.summary import Summary
 from ipchain.sentences.catalogue import LANGUAGES, Language
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 def render_standalone_picture(summary: Summary, run: RunFacts, question: int = 0) -> dict[Language, str]:

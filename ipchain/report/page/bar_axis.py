@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from typing import Final
 
-from ipchain.names import SECOND
+from ipchain.foundation.names import SECOND
 from ipchain.report.charts.office_map import MAX_OFFICES_WITH_LABELS
 from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.charts.time_line import TimelineAxis

@@ -5,7 +5,7 @@ The yearly amounts assume the same pace as in the run.
 
 from collections.abc import Callable, Iterator
 
-from ipchain.names import HOUR, Micros
+from ipchain.foundation.names import HOUR, Micros
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Content, Paragraph, SectionFinding, add_notes
 from ipchain.report.page.writer import SectionLocalizer

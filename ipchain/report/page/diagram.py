@@ -9,7 +9,7 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS, Diagram, Row
+from ipchain.analysis.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS, Diagram, Row
 from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.space_time import MessageArrow, build_arrowhead_path, build_shaft_path
 from ipchain.report.charts.svg import build_shape_path, element, text

@@ -7,8 +7,8 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.answers.model import Tone
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.report.answers.model import Tone
 from ipchain.report.charts.formatting import format_latency
 from ipchain.report.data.first_sheet import FirstSheetRow
 from ipchain.report.data.network_source import NetworkSource

@@ -20,7 +20,7 @@ from markupsafe import Markup
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.answers.layout import QuestionLayout
+from ipchain.report.answers.layout import QuestionLayout
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import Block, Content, SectionFinding, TextWithCaveats, build_badge
 from ipchain.report.document.html import HtmlRenderer

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Final
 
+from ipchain.foundation.names import Micros
 from ipchain.governance.constitution import KINDS
 from ipchain.governance.periods import count_months
-from ipchain.names import Micros
 from ipchain.report.data.governance import GovernanceData, MotionData, NoticeData, RuleData, VoterData
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (

@@ -7,7 +7,7 @@ from urllib.parse import quote
 
 from markupsafe import Markup
 
-from ipchain.answers.model import Answer, StepLine
+from ipchain.report.answers.model import Answer, StepLine
 from ipchain.report.charts.lanes import LaneCaptions, lay_out_lanes
 from ipchain.report.data.ledgers import FOLDER, LedgersData
 from ipchain.report.document.blocks import (

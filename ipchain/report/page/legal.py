@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.names import HOUR
+from ipchain.foundation.names import HOUR
 from ipchain.report.data.legal import ActData, EffectRow, LegalData, LegalGroundData, LifecycleRow
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (

@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Final
 
-from ipchain.metrics.metric import has_too_few_samples
+from ipchain.analysis.metrics.metric import has_too_few_samples
+from ipchain.foundation.vocabulary import to_metric_name
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.data.measured import MetricData
 from ipchain.report.data.run import RunData
@@ -23,7 +24,6 @@ from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.request_counts import describe_request_counts
 from ipchain.scenario.sections.metric_words import METRICS, OFFICE_COST_METRICS
-from ipchain.vocabulary import to_metric_name
 
 STATS: Final = ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
 """The statistics that have a name in the catalogue."""

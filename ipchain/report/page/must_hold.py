@@ -5,7 +5,7 @@ from typing import Any, Final
 
 from markupsafe import Markup
 
-from ipchain.answers.model import Answer
+from ipchain.report.answers.model import Answer
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.document.blocks import (

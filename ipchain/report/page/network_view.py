@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from markupsafe import Markup
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.report.charts.network import CALENDAR_FROM_US, ElectionMark, StepMark, draw_network_chart
 from ipchain.report.charts.network_latency import classify_request
 from ipchain.report.data.latency import LatencyData

@@ -11,8 +11,8 @@ from typing import Final, NamedTuple
 from markupsafe import Markup
 from msgspec import Struct
 
-from ipchain.answers.layout import AnswerLayout, QuestionLayout, lay_out_answer
-from ipchain.answers.model import Answer, list_reported_answers
+from ipchain.report.answers.layout import AnswerLayout, QuestionLayout, lay_out_answer
+from ipchain.report.answers.model import Answer, list_reported_answers
 from ipchain.report.check_values import join_values
 from ipchain.report.data.first_sheet import FirstSheet, FirstSheetRow
 from ipchain.report.data.head import RunHeader

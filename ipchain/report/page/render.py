@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from markupsafe import Markup
 
-from ipchain.answers.model import list_reported_answers
+from ipchain.report.answers.model import list_reported_answers
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import SectionFinding
 from ipchain.report.page import diagram, failure_summary, network_view, overview, picture

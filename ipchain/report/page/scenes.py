@@ -11,7 +11,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.answers.model import Answer
+from ipchain.report.answers.model import Answer
 from ipchain.report.data.head import RunHeader, ScenarioNames
 from ipchain.report.data.picture import Picture, Scene
 from ipchain.report.data.rights import Owners

@@ -10,7 +10,7 @@ from typing import Final, Literal, TypeVar
 from markupsafe import Markup
 from msgspec.structs import replace
 
-from ipchain.choices import Reader as Reader  # noqa: PLC0414 - part of this interface
+from ipchain.foundation.choices import Reader as Reader  # noqa: PLC0414 - part of this interface
 from ipchain.report.charts.lag import draw_lag_in_entries, draw_lag_in_time
 from ipchain.report.charts.latency import draw_latency_breakdown, draw_latency_distribution
 from ipchain.report.charts.leaders import build_leadership_blocks

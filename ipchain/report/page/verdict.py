@@ -9,7 +9,7 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.answers.model import Answer, RegisterState
+from ipchain.report.answers.model import Answer, RegisterState
 from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.page.failure_summary import list_broken_guarantees
 from ipchain.report.page.frame import VerdictBar, VerdictTone

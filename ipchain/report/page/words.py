@@ -12,8 +12,8 @@ from functools import cache
 from markupsafe import Markup
 
 from ipchain.errors import InvariantViolation
-from ipchain.names import HOUR, SECOND, Micros
-from ipchain.run_clock import CONTINUOUS, RunClock
+from ipchain.foundation.names import HOUR, SECOND, Micros
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
 from ipchain.sentences.amounts import LARGE_SIZES, format_readable_time, translate_units
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template, translate_word
 from ipchain.sentences.clauses import round_duration

@@ -3,11 +3,11 @@
 from collections.abc import Callable, Iterable, Mapping
 from typing import TypeVar
 
+from ipchain.foundation.run_clock import CONTINUOUS
 from ipchain.report.data.head import RunHeader, ScenarioNames
 from ipchain.report.data.rights import Life
 from ipchain.report.document.blocks import Content, StyledText, Table
 from ipchain.report.page.words import Localizer
-from ipchain.run_clock import CONTINUOUS
 from ipchain.sentences.catalogue import ENGLISH, Language, find_template
 
 _Item = TypeVar("_Item")

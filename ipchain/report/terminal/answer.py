@@ -5,9 +5,9 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.answers.bottlenecks import describe_bottlenecks
-from ipchain.answers.layout import lay_out_answer, lay_out_question
-from ipchain.answers.model import (
+from ipchain.report.answers.bottlenecks import describe_bottlenecks
+from ipchain.report.answers.layout import lay_out_answer, lay_out_question
+from ipchain.report.answers.model import (
     Answer,
     Asked,
     LawQuestion,

@@ -7,8 +7,8 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.answers.model import RegisterState, join_sentences, list_headline_sentences, list_reported_answers
 from ipchain.report.alerts import find_run_alerts
+from ipchain.report.answers.model import RegisterState, join_sentences, list_headline_sentences, list_reported_answers
 from ipchain.report.check_values import LABELS
 from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import BLANK, Tone, count_columns, pad_left, pad_right

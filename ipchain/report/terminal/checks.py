@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from ipchain.diagram.model import Diagram
+from ipchain.analysis.diagram.model import Diagram
 from ipchain.problems import OVERRIDE_SOURCE
 from ipchain.report.check_values import LABELS, LabelledValue, label_values
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, SpreadLine, StyledText

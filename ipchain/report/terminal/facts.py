@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.answers.model import has_asked_question
-from ipchain.answers.short_grounds import case_clause
-from ipchain.answers.table_rows import format_short_date
+from ipchain.report.answers.model import has_asked_question
+from ipchain.report.answers.short_grounds import case_clause
+from ipchain.report.answers.table_rows import format_short_date
 from ipchain.report.case_facts import CaseFact, FactResult
 from ipchain.report.document.blocks import (
     Block,

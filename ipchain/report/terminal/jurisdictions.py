@@ -6,9 +6,9 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.answers.model import JurisdictionAnswer, JurisdictionTable, RivalAssignment
-from ipchain.answers.short_grounds import case_clause
-from ipchain.answers.table_rows import format_short_date
+from ipchain.report.answers.model import JurisdictionAnswer, JurisdictionTable, RivalAssignment
+from ipchain.report.answers.short_grounds import case_clause
+from ipchain.report.answers.table_rows import format_short_date
 from ipchain.report.document.blocks import (
     Block,
     Content,

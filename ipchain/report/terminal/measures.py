@@ -9,9 +9,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 from typing import Final, NamedTuple
 
-from ipchain.metrics.metric import has_too_few_samples
-from ipchain.metrics.ordinary_latency import LONG_WAIT_US
-from ipchain.metrics.request_counts import RequestCounts
+from ipchain.analysis.metrics.metric import has_too_few_samples
+from ipchain.analysis.metrics.ordinary_latency import LONG_WAIT_US
+from ipchain.analysis.metrics.request_counts import RequestCounts
 from ipchain.report.document.blocks import (
     Block,
     Content,

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import Final
 
-from ipchain.answers.bottlenecks import describe_bottlenecks
-from ipchain.answers.model import split_sentences
+from ipchain.report.answers.bottlenecks import describe_bottlenecks
+from ipchain.report.answers.model import split_sentences
 from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.document.terminal import Tone
 from ipchain.report.markdown import describe_differences, describe_lateness

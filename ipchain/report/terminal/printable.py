@@ -5,8 +5,8 @@ from pathlib import Path
 
 from msgspec import Struct
 
-from ipchain.diagram.model import Diagram
-from ipchain.names import Micros
+from ipchain.analysis.diagram.model import Diagram
+from ipchain.foundation.names import Micros
 from ipchain.report.data.ledgers import LedgersData
 from ipchain.report.data.run import RunData
 from ipchain.report.folder import WriteOutcome

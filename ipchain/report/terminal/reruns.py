@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from ipchain.answers.model import Cause
-from ipchain.answers.short_grounds import case_clause
+from ipchain.report.answers.model import Cause
+from ipchain.report.answers.short_grounds import case_clause
 from ipchain.report.document.blocks import (
     Block,
     Content,

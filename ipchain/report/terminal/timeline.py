@@ -8,6 +8,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
 from ipchain.report.document.blocks import (
     Block,
     Content,
@@ -29,7 +30,6 @@ from ipchain.report.timeline.layout import (
     number_footnotes,
 )
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS, RowKind, Seat, Timeline, TimelineRow
-from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.moments import format_run_time, format_wait
 from ipchain.sentences.sentence import Section

@@ -2,8 +2,8 @@
 
 from typing import Final
 
-from ipchain.answers.layout import lay_out_question
-from ipchain.answers.model import Asked
+from ipchain.report.answers.layout import lay_out_question
+from ipchain.report.answers.model import Asked
 from ipchain.report.document.blocks import Block, Content, StackedLines, StyledText, TerminalColumn, TerminalTable
 from ipchain.report.terminal.vote_results import format_blockers, format_decision
 from ipchain.sentences.catalogue import Language

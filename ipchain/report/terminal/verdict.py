@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Final
 
-from ipchain.answers.model import list_reported_answers
 from ipchain.report.alerts import find_run_alerts
+from ipchain.report.answers.model import list_reported_answers
 from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.markdown import format_verdict
 from ipchain.report.summary import ASSUMED_LAW_NOTE, TERRITORIAL_NOTE, CheckVerdictName, Judged, Summary

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from typing import Final, NamedTuple
 
-from ipchain.answers.vote_model import BlockingGroup, ChamberVotes, VoteCount, Voter
+from ipchain.report.answers.vote_model import BlockingGroup, ChamberVotes, VoteCount, Voter
 from ipchain.report.document.blocks import (
     Block,
     Content,

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple, get_args
 
-from ipchain.answers.vote_model import BallotState, ChamberVotes, VoteCount, Voter
+from ipchain.report.answers.vote_model import BallotState, ChamberVotes, VoteCount, Voter
 from ipchain.report.data.governance import NoticeData
 from ipchain.report.document.blocks import (
     Block,

@@ -4,11 +4,11 @@ from collections.abc import Callable, Hashable, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from ipchain.answers.recordal_requests import find_earlier_request_day
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.recordal_requests import find_earlier_request_day
 from ipchain.report.timeline.recorder import TimelineEvent
 from ipchain.scenario.sections.steps import Step
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 def group_added_steps(

@@ -10,12 +10,11 @@ from typing import Final
 
 from msgspec import structs
 
-from ipchain.answers.circumstances import describe_fault_periods, find_waiting_days
-from ipchain.answers.model import Tone
-from ipchain.answers.recordal_requests import find_earlier_request_day, is_unsent
-from ipchain.experiment.facts.missed_faults import find_faults_without_effect
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import SECOND, Micros
+from ipchain.foundation.names import SECOND, Micros
+from ipchain.foundation.trace import Event
+from ipchain.report.answers.circumstances import describe_fault_periods, find_waiting_days
+from ipchain.report.answers.model import Tone
+from ipchain.report.answers.recordal_requests import find_earlier_request_day, is_unsent
 from ipchain.report.captions import caption_added_steps, caption_finished_step
 from ipchain.report.timeline.added_steps import group_added_steps
 from ipchain.report.timeline.condense import condense_timeline, merge_elections
@@ -27,7 +26,8 @@ from ipchain.report.timeline.wording import describe_final_copies, describe_ledg
 from ipchain.scenario.sections.steps import Jump, Step, Vote, Withdraw
 from ipchain.sentences.clauses import as_clause, as_sentence, format_date, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
-from ipchain.trace import Event
+from ipchain.simulator.facts.missed_faults import find_faults_without_effect
+from ipchain.simulator.facts.run_facts import RunFacts
 
 MAX_STORED_ROWS: Final = 200
 

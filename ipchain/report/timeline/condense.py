@@ -7,9 +7,9 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
 from ipchain.report.timeline.model import RowKind, Timeline, TimelineRow
 from ipchain.report.timeline.wording import say
-from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.sentences.clauses import as_clause, as_sentence
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Count

@@ -6,10 +6,11 @@ from fractions import Fraction
 from functools import partial
 from typing import Final
 
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import ConstitutionChanged, DecisionEnacted, DecisionScheduled, MotionRecounted
 from ipchain.governance.constitution import TwoChamber
 from ipchain.governance.motions import Content
 from ipchain.governance.periods import LedgerCalendar
-from ipchain.names import Micros, OfficeId
 from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.run_names import RunNames
@@ -19,7 +20,6 @@ from ipchain.scenario.sections.steps import Propose, Step
 from ipchain.sentences.clauses import describe_reason_code, format_date, join_clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
-from ipchain.trace import ConstitutionChanged, DecisionEnacted, DecisionScheduled, MotionRecounted
 
 say: Final = Section("timeline")
 

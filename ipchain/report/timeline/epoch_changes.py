@@ -2,9 +2,9 @@
 
 from typing import Final, NamedTuple
 
+from ipchain.foundation.names import Height
+from ipchain.foundation.trace import BlockCommitted, DecisionEnacted, Event, KeyChanged
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import Height
-from ipchain.trace import BlockCommitted, DecisionEnacted, Event, KeyChanged
 
 MEMBER_CHANGES: Final = ("admit-office", "expel-office")
 

@@ -2,8 +2,8 @@
 
 from msgspec.structs import replace
 
-from ipchain.answers.layout import lay_out_answer
-from ipchain.answers.model import Answer, Asked, list_reported_answers
+from ipchain.report.answers.layout import lay_out_answer
+from ipchain.report.answers.model import Answer, Asked, list_reported_answers
 from ipchain.report.timeline.model import Timeline, TimelineRow
 from ipchain.sentences.catalogue import ENGLISH, get_template
 from ipchain.sentences.clauses import answer_clause

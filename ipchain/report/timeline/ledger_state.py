@@ -3,15 +3,9 @@
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from ipchain.metrics.leadership import Leadership, LeaderTenure
-from ipchain.names import Height, Micros, OfficeId
-from ipchain.report.timeline.conditions import OfficeConditions
-from ipchain.report.timeline.epoch_changes import MEMBER_CHANGES, EpochChanges, NewEpoch
-from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS
-from ipchain.report.timeline.view_waits import ViewWaits
-from ipchain.scenario.completing.guarantees import find_byzantine_offices
-from ipchain.scenario.model import Scenario
-from ipchain.trace import (
+from ipchain.analysis.metrics.leadership import Leadership, LeaderTenure
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import (
     BlockCommitted,
     DecisionEnacted,
     Event,
@@ -24,7 +18,13 @@ from ipchain.trace import (
     RoundEntered,
     VoteCast,
 )
-from ipchain.trace.events import NEW_EPOCH
+from ipchain.foundation.trace.events import NEW_EPOCH
+from ipchain.report.timeline.conditions import OfficeConditions
+from ipchain.report.timeline.epoch_changes import MEMBER_CHANGES, EpochChanges, NewEpoch
+from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS
+from ipchain.report.timeline.view_waits import ViewWaits
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
+from ipchain.scenario.model import Scenario
 
 _STATE_OF_CONDITION: Final = {
     "stopped": "down",

@@ -5,8 +5,8 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.answers.model import Tone
-from ipchain.run_clock import CONTINUOUS, RunClock
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
+from ipchain.report.answers.model import Tone
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 

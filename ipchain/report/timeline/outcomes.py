@@ -3,11 +3,10 @@
 from collections.abc import Iterator
 from typing import Final
 
-from ipchain.answers.assumed import find_unmarked_clause, mark_as_assumed
-from ipchain.answers.recordal_requests import is_unsent
-from ipchain.answers.refusals import describe_refusal_reason
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.assumed import find_unmarked_clause, mark_as_assumed
+from ipchain.report.answers.recordal_requests import is_unsent
+from ipchain.report.answers.refusals import describe_refusal_reason
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.steps import Step
@@ -18,6 +17,7 @@ from ipchain.sentences.clauses import (
     with_as_of_date,
 )
 from ipchain.sentences.sentence import Section, Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
 
 _PARTS_OF_A_RULE: Final = ("rule", "first-day", "last-day", "right-last-day")
 

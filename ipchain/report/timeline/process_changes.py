@@ -2,11 +2,11 @@
 
 from typing import Literal, NamedTuple
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace.events import StopReason
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.sentences.sentence import Sentence
-from ipchain.trace.events import StopReason
 
 
 class ProcessChange(NamedTuple):

@@ -6,30 +6,9 @@ from datetime import date
 from functools import partial
 from typing import Final
 
-from ipchain.answers.ballots import BallotOutcomes, add_uncounted_ballots
-from ipchain.answers.model import Tone
-from ipchain.answers.recordal_requests import describe_unsent
-from ipchain.metrics.leadership import LeaderTenure, TenureCause
-from ipchain.names import Micros, OfficeId
-from ipchain.report.captions import caption_step
-from ipchain.report.timeline import decisions, wording
-from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
-from ipchain.report.timeline.ledger_state import LedgerState
-from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
-from ipchain.report.timeline.outcomes import find_outcome_detail
-from ipchain.report.timeline.process_changes import ProcessChange, ProcessChanges
-from ipchain.report.timeline.wording import say
-from ipchain.scenario.completing.captions import format_added_steps_caption
-from ipchain.scenario.completing.guarantees import find_byzantine_offices
-from ipchain.scenario.completing.run_names import RunNames
-from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario.recordal_times import name_unsent_outcome
-from ipchain.scenario.sections.faults import Byzantine, Fault
-from ipchain.scenario.sections.steps import Step, Vote, Withdraw
-from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
-from ipchain.sentences.sentence import Sentence
-from ipchain.trace import (
+from ipchain.analysis.metrics.leadership import LeaderTenure, TenureCause
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import (
     BlockCommitted,
     CalendarJumped,
     ConstitutionChanged,
@@ -53,7 +32,28 @@ from ipchain.trace import (
     StoreOpened,
     VoteCast,
 )
-from ipchain.trace.events import NEW_STORE, ClocksCompared, EvidenceHeld, Lied
+from ipchain.foundation.trace.events import NEW_STORE, ClocksCompared, EvidenceHeld, Lied
+from ipchain.report.answers.ballots import BallotOutcomes, add_uncounted_ballots
+from ipchain.report.answers.model import Tone
+from ipchain.report.answers.recordal_requests import describe_unsent
+from ipchain.report.captions import caption_step
+from ipchain.report.timeline import decisions, wording
+from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
+from ipchain.report.timeline.ledger_state import LedgerState
+from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
+from ipchain.report.timeline.outcomes import find_outcome_detail
+from ipchain.report.timeline.process_changes import ProcessChange, ProcessChanges
+from ipchain.report.timeline.wording import say
+from ipchain.scenario.completing.captions import format_added_steps_caption
+from ipchain.scenario.completing.guarantees import find_byzantine_offices
+from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.recordal_times import name_unsent_outcome
+from ipchain.scenario.sections.faults import Byzantine, Fault
+from ipchain.scenario.sections.steps import Step, Vote, Withdraw
+from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
+from ipchain.sentences.sentence import Sentence
 
 _FAILED_OUTCOMES: Final = ("refused", "invalid", "outdated")
 _CONSEQUENCES: Final = ("membership", "fork", "agreement")

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from ipchain.experiment.facts.records import Executed
-from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.further_requests import is_resubmitted_copy
-from ipchain.names import SECOND
+from ipchain.analysis.metrics.further_requests import is_resubmitted_copy
+from ipchain.foundation.names import SECOND
 from ipchain.report.timeline.recorder import TimelineEvent
 from ipchain.report.timeline.wording import say
 from ipchain.rights.receipt import name_outcome
 from ipchain.sentences.clauses import describe_reason_code
+from ipchain.simulator.facts.records import Executed
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 def list_resubmissions(run: RunFacts) -> Iterator[TimelineEvent]:

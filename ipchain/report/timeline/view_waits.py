@@ -5,8 +5,8 @@ Such an office never votes in the old view again (Castro and Liskov, section 4.4
 
 from typing import Final, NamedTuple
 
-from ipchain.names import Height, OfficeId
-from ipchain.trace import VoteCast
+from ipchain.foundation.names import Height, OfficeId
+from ipchain.foundation.trace import VoteCast
 
 _VIEW_CHANGE_PHASE: Final = "view-change"
 

@@ -7,7 +7,7 @@ warning about a single value or fault is reported where that is read. `warning_c
 
 from collections.abc import Collection
 
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.problems import has_errors
 from ipchain.rights import clauses
 from ipchain.rights.acts import get_act_kind

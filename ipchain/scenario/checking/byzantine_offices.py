@@ -3,8 +3,9 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.suggestions import format_short_list
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.problems import Edit, Position
 from ipchain.scenario.byzantine_leaders import list_possible_leaders
 from ipchain.scenario.checking.office_edits import WrittenFile, format_declaration
@@ -12,7 +13,6 @@ from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_real_office
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
-from ipchain.suggestions import format_short_list
 
 
 class _RealTarget(NamedTuple):

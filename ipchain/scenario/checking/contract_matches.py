@@ -10,7 +10,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import DAY, OfficeId
+from ipchain.foundation.names import DAY, OfficeId
 from ipchain.rights.actions import Import
 from ipchain.rights.calendar import add_term
 from ipchain.rights.clauses import CONTRACT_ONCE

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import cast
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance.constitution import Constitution, DecisionKind, get_chamber_weights
 from ipchain.governance.council import Amended
 from ipchain.governance.electorate import Rule
@@ -10,7 +11,6 @@ from ipchain.governance.motions import AdmitOffice, AdmitWithVotes, ChangeRules
 from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.governance.voting_record import Poll
-from ipchain.names import OfficeId
 from ipchain.rights.clauses import EDITION_2027_05, NAMED_CHANGES
 from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.describing.vote_forecast import VoteForecast

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import Position
 from ipchain.scenario.reading.binding import KeyGroup, ListOf, MappingOf, OneOf, Shape, ShapeByYamlForm, TaggedGroup
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ParsedValue
-from ipchain.vocabulary import to_name
 
 
 def find_newer_keys(shape: Shape | None, value: ParsedValue | None) -> Iterator[tuple[str, Position, str]]:

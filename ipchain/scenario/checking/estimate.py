@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros
+from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND, Micros
 from ipchain.problems import has_errors
 from ipchain.scenario.checking.limits import count_requests_until
 from ipchain.scenario.completing.guarantees import has_short_trace

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Problem, Source, truncate
 from ipchain.scenario.completing.questions import derive_question, list_questions
 from ipchain.scenario.model import Scenario
@@ -18,7 +19,6 @@ from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.questions import list_question_blocks, parse_question
 from ipchain.scenario.sections.steps import Assign, Extend
 from ipchain.scenario.switches import list_switchable_ids
-from ipchain.vocabulary import to_name
 
 
 def find_ignored(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:

@@ -16,7 +16,7 @@ from statistics import median_low
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import DAY, SECOND, Micros
+from ipchain.foundation.names import DAY, SECOND, Micros
 from ipchain.scenario.data.offices import MAX_OFFICES
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.dates import has_resolved_dates

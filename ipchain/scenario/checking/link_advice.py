@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from msgspec import structs
 
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.governance.motions import AdmitOffice, Content, ExpelOffice
-from ipchain.names import Micros, OfficeId
 from ipchain.problems import has_errors
 from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Term

@@ -1,13 +1,13 @@
 """Warns about a load that the law of an office will refuse."""
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import REFUSED_LOAD_CODE
 from ipchain.rights.law import build_office_laws, clear_kinds_of_courts
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.steps import Load
 from ipchain.sentences.reasons import REGISTER_REASONS
-from ipchain.suggestions import format_short_list
 
 
 def warn_of_refused_load(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:

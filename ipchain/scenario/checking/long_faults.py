@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from ipchain.names import HOUR, Micros
+from ipchain.foundation.names import HOUR, Micros
 from ipchain.problems import COST_ADVICE_CODE
 from ipchain.scenario.modes.table import get_cell
 from ipchain.scenario.modes.uses import find_fault_length, find_file_uses

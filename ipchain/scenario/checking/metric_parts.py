@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
+from ipchain.foundation.suggestions import did_you_mean
 from ipchain.problems import truncate
 from ipchain.scenario.checking.references import check_name_exists, report_absent_office
 from ipchain.scenario.model import Scenario
@@ -16,7 +17,6 @@ from ipchain.scenario.sections.expectations import VERB_KEYWORDS
 from ipchain.scenario.sections.faults import Fault, Partition, RelayFault, TargetRole
 from ipchain.scenario.sections.metric_grammar import is_message_kind, split_metric_name
 from ipchain.scenario.sections.metric_words import ALL_METRICS
-from ipchain.suggestions import did_you_mean
 
 
 def check_metrics_of_limits(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:

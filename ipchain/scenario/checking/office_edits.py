@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.problems import Edit
 from ipchain.scenario.data.offices import find_offices_by_name
 from ipchain.scenario.reading.edits import find_span, insert_before, insert_key, is_editable, replace_scalar

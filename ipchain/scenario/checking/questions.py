@@ -9,6 +9,8 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.foundation.suggestions import format_short_list
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import InvalidValue, Problem
 from ipchain.rights.acts import list_verbs_where
 from ipchain.rights.treaty_states import EPC_STATES, EPO
@@ -29,8 +31,6 @@ from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, RE
 from ipchain.scenario.sections.questions import KINDS_FOR_MEMBER_STATES, Question, parse_question, read_slot_scalars
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Step
 from ipchain.scenario.sections.witness import WITNESS_AGREES, describe_missing_witness
-from ipchain.suggestions import format_short_list
-from ipchain.vocabulary import to_name
 
 Slots = Mapping[str, ParsedScalar]
 """The arguments of a question as they are written, by key."""

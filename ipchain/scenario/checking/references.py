@@ -8,7 +8,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.suggestions import did_you_mean, format_short_list
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import Edit, Position, truncate
 from ipchain.rights.actions import VERBS
 from ipchain.rights.acts import list_verbs_where
@@ -31,8 +33,6 @@ from ipchain.scenario.reading.parsed import (
 from ipchain.scenario.reading.scalars import EventBoundary
 from ipchain.scenario.sections.steps.deposits import find_unfiled_rights
 from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
-from ipchain.suggestions import did_you_mean, format_short_list
-from ipchain.vocabulary import to_name
 
 _TAKES_NO_PART = "{} takes no part in this scenario"
 _NAME_THE_STEP = "a step is named with 'id:'; add that key to the step that you mean"

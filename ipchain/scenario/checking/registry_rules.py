@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from ipchain.foundation.names import OfficeId
 from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.fit import count_offices_needed
 from ipchain.governance.game import build_voting_game
-from ipchain.names import OfficeId
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.identities import list_registries
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink, find_link_between

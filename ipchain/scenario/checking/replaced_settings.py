@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final, NamedTuple
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import FOREIGN_SETTING_CODE, IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Source, truncate
 from ipchain.scenario.reading.abbreviations import find_child_shape
 from ipchain.scenario.reading.binding import TRIAL_AXIS, KeyGroup
@@ -21,7 +22,6 @@ from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.reading.sweeps import SweptVariantName
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.vocabulary import to_name
 
 DROPPED_BY_VARIANT_CODE: Final = "W663"
 

@@ -11,15 +11,15 @@ from datetime import date, timedelta
 from msgspec import structs
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import DAY, Micros
+from ipchain.foundation.names import DAY, Micros
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
+from ipchain.foundation.voting_days import NO_VOTING_DAYS, VotingDays
 from ipchain.rights.calendar import LAST_DAY, add_term
 from ipchain.rights.legal_profile import Term
-from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.steps import Jump, Step
 from ipchain.scenario.sections.steps.ids import assign_ids
-from ipchain.voting_days import NO_VOTING_DAYS, VotingDays
 
 
 def find_earliest_step_times(steps: tuple[Step, ...]) -> Mapping[str, Micros]:

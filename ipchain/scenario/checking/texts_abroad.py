@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.scenario.parts import list_ledgers_sharing_deposits
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport, iter_scalars
 from ipchain.scenario.sections.expectations import Expectation

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.foundation.names import DAY, HOUR, MINUTE, Micros
 from ipchain.governance.electorate import Rule
 from ipchain.governance.periods import count_months
-from ipchain.names import DAY, HOUR, MINUTE, Micros
 from ipchain.scenario.checking.step_dates import (
     find_earliest_step_times,
 )

@@ -2,6 +2,7 @@
 
 from contextlib import suppress
 
+from ipchain.foundation.names import DAY, Micros
 from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import KINDS, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
@@ -10,7 +11,6 @@ from ipchain.governance.game import build_voting_game, find_disjoint_winning_coa
 from ipchain.governance.motions import KIND_OF, AdmitOffice, AmendRule, ChangeRules, Content, Upgrade
 from ipchain.governance.settings import parse_settings_change
 from ipchain.governance.voting_record import Poll
-from ipchain.names import DAY, Micros
 from ipchain.problems import Position
 from ipchain.rights.calendar import add_term
 from ipchain.rights.law import parse_law_version

@@ -8,7 +8,8 @@ from dataclasses import replace
 
 from msgspec import structs
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.suggestions import find_nearest_word, format_short_list
 from ipchain.problems import InvalidValue, Position, has_errors, truncate
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.law import parse_law_version
@@ -37,7 +38,6 @@ from ipchain.scenario.sections.assume import ASSUME, ASSUMED_FACTS, ASSUMED_VALU
 from ipchain.scenario.yaml.tree import MapNode, ScalarNode, parse_tree
 from ipchain.scenario.yaml.values import MAX_TEXT_LENGTH
 from ipchain.scenario.yaml.writing import format_yes_no
-from ipchain.suggestions import find_nearest_word, format_short_list
 
 ReadFile = Callable[[ParsedScalar], bytes | None]
 """Reads a file that the scenario names. After an error, which it reports, it returns None."""

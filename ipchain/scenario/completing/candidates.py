@@ -9,7 +9,7 @@ A candidate is added only if the file gives it something to do or to show. Other
 from collections.abc import Sequence
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.problems import Position
 from ipchain.rights.legal_profile import collect_regions
 from ipchain.scenario.checking.references import find_absent_offices

@@ -7,7 +7,8 @@ from datetime import date
 from functools import partial
 from typing import Final, TypeVar
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.changes import CounterfactualChange, is_awaited
 from ipchain.scenario.completing.assumption_names import assumed_clause, state_fact
 from ipchain.scenario.completing.captions import describe_motion
@@ -22,7 +23,6 @@ from ipchain.scenario.sections.faults import FAULT, Broker, Fault, KeyFault, Par
 from ipchain.scenario.sections.steps import STEP, Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
 from ipchain.sentences.clauses import format_date, join_with_and
 from ipchain.sentences.sentence import Section, Sentence
-from ipchain.vocabulary import to_name
 
 Event = TypeVar("Event", Step, Fault)
 

@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.scenario.data.st3 import load_st3_offices
 from ipchain.sentences.clauses import make_literal_clause
 from ipchain.sentences.localized import in_every_language

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights.law import OfficeLaw, build_office_laws, clear_kinds_of_courts
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.model import Scenario

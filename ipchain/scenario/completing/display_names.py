@@ -5,12 +5,12 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.foundation.structs import replaceable
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.scenario.sections.steps import StepAction
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section, Sentence
-from ipchain.structs import replaceable
 
 _say: Final = Section("caption")
 

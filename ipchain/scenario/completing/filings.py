@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping
 from typing import Final, NamedTuple
 
-from ipchain.names import OfficeId, PartyId
+from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.rights import clauses
 from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU

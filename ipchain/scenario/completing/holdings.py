@@ -11,11 +11,15 @@ from datetime import date
 from functools import lru_cache
 from typing import Final
 
-from ipchain.names import Micros, OfficeId, PartyId, RightId
+from ipchain.foundation.names import Micros, OfficeId, PartyId, RightId
+from ipchain.foundation.suggestions import did_you_mean, format_short_list
 from ipchain.problems import InvalidValue, Position, ScenarioError, truncate
-from ipchain.register_files.cells import normalise_number_for_name
-from ipchain.register_files.reading import read_register
-from ipchain.register_files.records import (
+from ipchain.rights.earlier_marks import normalise_mark
+from ipchain.rights.law import OfficeLaw, build_office_law
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register_files.cells import normalise_number_for_name
+from ipchain.rights.register_files.reading import read_register
+from ipchain.rights.register_files.records import (
     EQUAL_SHARES_NOTE,
     MAX_REGISTER_BYTES,
     MAX_REGISTER_FILES,
@@ -25,9 +29,6 @@ from ipchain.register_files.records import (
     ParsedRight,
     UnreadableRegister,
 )
-from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.rights.law import OfficeLaw, build_office_law
-from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.imported_names import (
     build_party_resolver,
     convert_records,
@@ -44,7 +45,6 @@ from ipchain.scenario.sections.identities import list_registries
 from ipchain.scenario.sections.ledgers import check_ledger_or_link_name
 from ipchain.scenario.sections.steps import Assign, License, Register, Step
 from ipchain.scenario.yaml.values import parse_name as checked_name
-from ipchain.suggestions import did_you_mean, format_short_list
 from ipchain.version import VERSION
 
 _MAX_LISTED_REFUSALS: Final = 10

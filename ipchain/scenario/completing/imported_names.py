@@ -7,9 +7,7 @@ the name that the file gives it, unless the scenario has a party of that name.
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date
 
-from ipchain.names import OfficeId, PartyId, RightId
-from ipchain.register_files.cells import normalise_number_for_name
-from ipchain.register_files.records import EarlierFiling, Licence, ParsedRight
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import HeldLicence, HeldPledge, Holding, Particulars
 from ipchain.rights.calendar import day_after
@@ -17,6 +15,8 @@ from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.extracts import UNKNOWN_OFFICE
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register_files.cells import normalise_number_for_name
+from ipchain.rights.register_files.records import EarlierFiling, Licence, ParsedRight
 from ipchain.scenario.data.offices import Party
 
 

@@ -6,7 +6,7 @@ Only the hub runs. The other offices keep their load, whose clients send it to t
 from dataclasses import replace
 from typing import Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_scalars
 

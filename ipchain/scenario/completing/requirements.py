@@ -8,8 +8,8 @@ The wording is in the section `required` of the sentence catalogue.
 from fractions import Fraction
 from typing import Final, assert_never
 
-from ipchain.names import DAY
-from ipchain.plugins.plugin import is_current_plugin
+from ipchain.foundation.names import DAY
+from ipchain.foundation.plugins.plugin import is_current_plugin
 from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.reading.figures import (
     format_decimal,

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.rights.legal_profile import UNCITED, Confidence, Kind, LegalProfile
 from ipchain.rights.unknown_law import build_unknown_profile
 from ipchain.scenario.data.law_editions import (

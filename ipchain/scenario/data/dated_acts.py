@@ -17,15 +17,15 @@ from fractions import Fraction
 from typing import Final
 from unicodedata import normalize
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
-from ipchain.register_files.cells import require_intact_number, require_intact_text
-from ipchain.register_files.dates import DateReader, infer_date_order
-from ipchain.register_files.delimited import TableRow, read_table, split_header_words
-from ipchain.register_files.records import InvalidField
+from ipchain.rights.register_files.cells import require_intact_number, require_intact_text
+from ipchain.rights.register_files.dates import DateReader, infer_date_order
+from ipchain.rights.register_files.delimited import TableRow, read_table, split_header_words
+from ipchain.rights.register_files.records import InvalidField
 from ipchain.scenario.sections.load_shape import DatedAct
 from ipchain.scenario.yaml import values
-from ipchain.suggestions import format_short_list
 
 _EXAMPLE_HEADER: Final = "date,act,office,right,party"
 _COLUMN_NAMES: Final = {

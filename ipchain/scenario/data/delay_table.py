@@ -14,9 +14,15 @@ from fractions import Fraction
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
-from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros, OfficeId
+from ipchain.foundation.names import MILLISECOND, MINUTE, SECOND, Micros, OfficeId
 from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, truncate
-from ipchain.register_files.delimited import DelimitedTable, NumberReader, TableRow, read_table, split_header_words
+from ipchain.rights.register_files.delimited import (
+    DelimitedTable,
+    NumberReader,
+    TableRow,
+    read_table,
+    split_header_words,
+)
 from ipchain.scenario.data.offices import index_office_names
 from ipchain.scenario.yaml.guard import SCENARIO_LIMITS
 

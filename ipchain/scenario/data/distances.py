@@ -12,7 +12,7 @@ from functools import lru_cache
 from math import isqrt
 from typing import Final
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 
 EARTH_RADIUS_M: Final = 6_371_009
 """Mean radius of the Earth in metres (IUGG, WGS 84), rounded up."""

@@ -22,7 +22,7 @@ from typing import Any, Final, NamedTuple
 import msgspec
 
 from ipchain.errors import ComputerError, UsageError
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.problems import Position, Problem, ScenarioError, Source, truncate
 from ipchain.rights.clauses import (
     CORRECTIONS_2027_03,

@@ -9,10 +9,12 @@ from dataclasses import fields, replace
 from importlib.resources import files
 from typing import Final, TypeVar
 
-from ipchain.folder_search import list_resources
+from ipchain.foundation.folder_search import list_resources
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import ScenarioError, has_errors, truncate
-from ipchain.register_files.open_points import ImportSurvey
-from ipchain.register_files.records import (
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register_files.open_points import ImportSurvey
+from ipchain.rights.register_files.records import (
     FIELDS,
     NO_STATE,
     PLAIN,
@@ -23,7 +25,6 @@ from ipchain.register_files.records import (
     Names,
     UnreadableRegister,
 )
-from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import KeyGroup, ReadContext, read_fields, write_fields
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import read_typed_values
@@ -31,7 +32,6 @@ from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.holdings import HOLDINGS_SOURCE, format_columns_by_field
 from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
 from ipchain.scenario.yaml.writing import quote_if_needed
-from ipchain.suggestions import format_short_list
 
 SUFFIX: Final = ".mapping.yaml"
 _HINT_NAMES: Final = frozenset(field.name for field in fields(Hints))
@@ -79,7 +79,7 @@ def with_mapping(hints: HintsType, name: str, read_file: Callable[[str], bytes])
 
 
 def _read_mapping(name: str, read_file: Callable[[str], bytes]) -> bytes:
-    folder = files("ipchain.register_files") / "mappings"
+    folder = files("ipchain.rights.register_files") / "mappings"
     shipped = {file.name.removesuffix(SUFFIX): file for file in list_resources(folder)}
     if name in shipped:
         return shipped[name].read_bytes()

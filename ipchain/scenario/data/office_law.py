@@ -10,7 +10,7 @@ from datetime import date
 from enum import Enum
 from typing import Any, Final
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.problems import InvalidValue, Problem
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.items import FEES

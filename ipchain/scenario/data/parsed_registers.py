@@ -14,8 +14,8 @@ from typing import Final
 import msgspec
 from msgspec import Struct
 
-from ipchain.register_files.records import STATES, File, Hints, ParsedRight, Refusal
 from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register_files.records import STATES, File, Hints, ParsedRight, Refusal
 
 _KINDS: Final = frozenset(kind.value for kind in Kind)
 

@@ -10,9 +10,10 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.interop.record_form import RULES, CommonField, CommonModel
 from ipchain.interop.status import CommonStatus, StatusByLabel, StatusLabel, StatusTable
-from ipchain.names import OfficeId
 from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
 from ipchain.rights.legal_profile import Confidence, Fact
 from ipchain.rights.lifecycle import State
@@ -20,7 +21,6 @@ from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.yaml.forms import FACT_KEYS, Form, make_enum_parser, open_form
 from ipchain.scenario.yaml.tree import MapNode, read_tree
 from ipchain.scenario.yaml.values import parse_bool, parse_date, parse_free_text, parse_non_negative_integer
-from ipchain.structs import replaceable
 
 LANGUAGES: Final = ("en", "zh")
 """The languages in which the meaning of a field is given."""

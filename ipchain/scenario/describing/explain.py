@@ -15,7 +15,8 @@ from typing import Final
 
 from ipchain.consensus.tolerance import FaultTolerance
 from ipchain.errors import UsageError
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.foundation.suggestions import suggest_name
 from ipchain.problems import truncate
 from ipchain.scenario.checking.left_out import describe_law_simplifications
 from ipchain.scenario.checking.step_dates import find_earliest_step_times
@@ -58,7 +59,6 @@ from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.glossary import GlossaryEntry, find_meanings, load_glossary
 from ipchain.sentences.sentence import Count, Section
-from ipchain.suggestions import suggest_name
 
 _KEYS_AFFECTING_VOTES: Final = frozenset({"governance", "offices", "steps", "duration"})
 

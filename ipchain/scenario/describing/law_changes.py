@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 from datetime import date
 
-from ipchain.names import RightId
+from ipchain.foundation.names import RightId
 from ipchain.rights.acts import get_act_kind
 from ipchain.rights.clauses import EDITION_2026
 from ipchain.rights.earlier_marks import normalise_mark

@@ -4,7 +4,8 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from typing import Final, assert_never
 
-from ipchain.names import DAY
+from ipchain.foundation.names import DAY
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.checking.limits import LONGEST_RUN_US, MAX_FAULTS, MAX_REQUESTS, MAX_STEPS
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, MAX_OFFICES, list_real_offices
 from ipchain.scenario.describing.lexicon import list_named_keys, list_named_keywords
@@ -29,7 +30,6 @@ from ipchain.scenario.sections.guarantee_words import GUARANTEE_BY_VIOLATION
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS, MAX_NESTING_DEPTH, SCENARIO_LIMITS
 from ipchain.scenario.yaml.values import MAX_DURATION_US, MAX_NAME_LENGTH, MAX_TEXT_LENGTH
-from ipchain.vocabulary import to_name
 
 _INTRODUCTION: Final = """\
 # Scenario format

@@ -1,4 +1,4 @@
-"""Replace the ids in a scenario's text with their names (`ipchain.vocabulary`), for files that people edit.
+"""Replace the ids in a scenario's text with their names (`ipchain.foundation.vocabulary`), for files that people edit.
 
     consensus: {model: raft}    ->  consensus: {protocol: raft}
     - always: same-ledger       ->  - always: agreement
@@ -14,13 +14,13 @@ from collections import defaultdict
 from collections.abc import Callable
 from typing import Final
 
-from ipchain.scenario.needs.reading import NEEDS_FILE
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.reading.edits import is_editable
 from ipchain.scenario.reading.translation import translate_tree
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.scenario.yaml.tree import MapNode, ScalarNode, iter_scalar_nodes, parse_tree
-from ipchain.vocabulary import to_name
+from ipchain.tools.advice.needs.reading import NEEDS_FILE
 
 _BYTE_ORDER_MARK: Final = "\ufeff"
 _LINE: Final = re.compile(r"[^\r\n]*(?:\r\n?|\n|\Z)")

@@ -20,7 +20,8 @@ from typing import assert_never
 
 from msgspec import Struct
 
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.names import Height, Micros, OfficeId
 from ipchain.governance.constitution import (
     KINDS,
     Constitution,
@@ -49,7 +50,6 @@ from ipchain.governance.power import (
 )
 from ipchain.governance.tally import ChamberCount
 from ipchain.governance.voting_record import Poll
-from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.clauses import NAMED_CHANGES
 from ipchain.rights.law import parse_law_version
 from ipchain.scenario.checking.step_dates import estimate_step_dates, find_earliest_step_times, find_voting_days

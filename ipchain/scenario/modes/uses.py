@@ -10,10 +10,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
-from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
+from ipchain.foundation.vocabulary import to_name
+from ipchain.office.adversary.by_type import TYPE_DRIVEN_ATTACKS
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.problems import OVERRIDE_SOURCE, Position, Source
 from ipchain.scenario.completing.guarantees import has_byzantine_faults, has_refounding
 from ipchain.scenario.model import DEFAULT_SEED, Scenario
@@ -28,7 +29,6 @@ from ipchain.scenario.sections.metric_grammar import split_off_metric
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.questions import list_question_blocks
 from ipchain.scenario.windows import MIN_SETTLING_US
-from ipchain.vocabulary import to_name
 
 _SHORT_TRACE: Final = "trace: short"
 

@@ -14,12 +14,12 @@ from ipchain.consensus.bridge import Bridge
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.plugin_core import record_decoders, wire_types
 from ipchain.consensus.quorum import byzantine_quorum, majority
-from ipchain.plugins.child import ChildFailed, compute_checksums, resolve_command
-from ipchain.plugins.mistakes import call_plugin, check_call, make_plugin_error
-from ipchain.plugins.plugin import BUILT_IN_PLUGINS, INSTALLED_PREFIX, Description, Plugin, list_entry_points
+from ipchain.foundation.plugins.child import ChildFailed, compute_checksums, resolve_command
+from ipchain.foundation.plugins.mistakes import call_plugin, check_call, make_plugin_error
+from ipchain.foundation.plugins.plugin import BUILT_IN_PLUGINS, INSTALLED_PREFIX, Description, Plugin, list_entry_points
+from ipchain.foundation.trace.events import KINDS
 from ipchain.problems import InvalidValue
 from ipchain.scenario.yaml import values
-from ipchain.trace.events import KINDS
 
 _MAX_MEMBERS: Final = 256
 """A description stores the quorum for each number of members up to this one."""

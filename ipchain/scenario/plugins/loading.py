@@ -9,15 +9,15 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from ipchain.plugins.imports import collect_plugin_files
-from ipchain.plugins.mistakes import PluginError
-from ipchain.plugins.plugin import BUILT_IN_PLUGINS, INSTALLED_PREFIX, Plugin, list_entry_points
+from ipchain.foundation.plugins.imports import collect_plugin_files
+from ipchain.foundation.plugins.mistakes import PluginError
+from ipchain.foundation.plugins.plugin import BUILT_IN_PLUGINS, INSTALLED_PREFIX, Plugin, list_entry_points
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import Position
 from ipchain.scenario.files import ScenarioSource, UnreadableFile
 from ipchain.scenario.plugins.interfaces import inspect_plugin, is_bridge, parse_plugin_arguments
 from ipchain.scenario.plugins.section import PLUGIN_DESCRIPTIONS_FILE, read_descriptions
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.suggestions import format_short_list
 
 _CODE_WARNING: Final = "Code can do whatever you can do on this computer. In Python write allow_code=True."
 

@@ -4,7 +4,7 @@ import os
 import re
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.plugins.plugin import list_entry_points
+from ipchain.foundation.plugins.plugin import list_entry_points
 from ipchain.scenario.files import make_source_from_code
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario

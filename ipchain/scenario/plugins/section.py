@@ -5,7 +5,7 @@ from typing import Final
 
 import msgspec
 
-from ipchain.plugins.plugin import KINDS, Description, Plugin
+from ipchain.foundation.plugins.plugin import KINDS, Description, Plugin
 from ipchain.scenario.reading.binding import Key, KeyGroup, MappingOf, Scalar
 from ipchain.scenario.reading.parsed import ParsedMapping, iter_scalars
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping, quote_if_needed

@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Final
 
-from ipchain.names import DAY
+from ipchain.foundation.names import DAY
 from ipchain.problems import InvalidValue
 from ipchain.rights.calendar import add_term
 from ipchain.scenario.model import DEFAULT_CALENDAR

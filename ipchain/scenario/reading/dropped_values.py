@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from ipchain.foundation.suggestions import format_short_list
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import Position, truncate
 from ipchain.scenario.reading.abbreviations import find_child_shape
 from ipchain.scenario.reading.binding import KeyGroup, Shape, TaggedGroup
@@ -12,8 +14,6 @@ from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.reading.translation import translate_path
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, get_text
-from ipchain.suggestions import format_short_list
-from ipchain.vocabulary import to_name
 
 KeyPath = tuple[str, ...]
 """The ids of the keys that lead to a value. An entry of a list goes by its id, or else by its index."""

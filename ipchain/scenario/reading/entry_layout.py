@@ -16,6 +16,8 @@ from dataclasses import replace
 from itertools import permutations
 from typing import Final, NamedTuple
 
+from ipchain.foundation.suggestions import find_nearest_word, find_synonym, find_unmodelled_dealing, index_spellings
+from ipchain.foundation.vocabulary import to_id, to_name
 from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import (
     Key,
@@ -30,8 +32,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
 from ipchain.scenario.reading.reader import NOTE_PREFIX, lacks_space_after_colon, list_allowed_keywords
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.suggestions import find_nearest_word, find_synonym, find_unmodelled_dealing, index_spellings
-from ipchain.vocabulary import to_id, to_name
 
 KEYS_NAMING_A_TYPE: Final = frozenset({"action", "type", "kind", "op", "operation", "do", "event", "fault", "check"})
 _DETAILS_OF_ANY_TYPE: Final = KEYS_NAMING_A_TYPE | {"duration", "for", "until"}

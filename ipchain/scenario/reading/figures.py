@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from fractions import Fraction
 from typing import Final
 
+from ipchain.foundation.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR, Micros
 from ipchain.governance.periods import count_months
-from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR, Micros
 from ipchain.rights.legal_profile import Term
 from ipchain.sentences.amounts import LARGE_SIZES, format_count
 

@@ -7,6 +7,8 @@ import re
 from collections.abc import Mapping
 from typing import Final, assert_never
 
+from ipchain.foundation.suggestions import format_short_list
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.reading.binding import (
     Key,
     KeyGroup,
@@ -21,8 +23,6 @@ from ipchain.scenario.reading.binding import (
     Variants,
 )
 from ipchain.scenario.reading.scalars import SCALARS, ScalarName
-from ipchain.suggestions import format_short_list
-from ipchain.vocabulary import to_name
 
 _MAX_LISTED_WORDS: Final = 16
 

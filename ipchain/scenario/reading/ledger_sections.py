@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import Final
 
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import IGNORED_OPTION_CODE, truncate
 from ipchain.scenario.reading.abbreviations import find_child_shape
 from ipchain.scenario.reading.dropped_values import find_dropped_values, format_dropped_values
@@ -11,7 +12,6 @@ from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import MapNode, Node
-from ipchain.suggestions import format_short_list
 
 SECTIONS_OF_LEDGERS: Final = ("consensus", "governance")
 

@@ -16,6 +16,7 @@ Not here: parsing overrides (`overrides`), and named variants, which are not mer
 from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple
 
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import FOREIGN_SETTING_CODE, IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, truncate
 from ipchain.scenario.reading.abbreviations import expand_value, find_child_shape
 from ipchain.scenario.reading.assumed_paths import flatten_facts
@@ -43,7 +44,6 @@ from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.questions import ASK
 from ipchain.scenario.sections.top_level import PARTIES, TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, get_text
-from ipchain.suggestions import format_short_list
 
 REPLACED_VALUES_CODE: Final = "W661"
 KEPT_ENTRIES_CODE: Final = "W664"

@@ -10,6 +10,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final, NamedTuple
 
+from ipchain.foundation.suggestions import find_synonym, list_meanings
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, truncate
 from ipchain.scenario.reading.binding import KeyGroup, find_subkey_group
 from ipchain.scenario.reading.edits import delete_entry, find_span, insert_before, insert_key
@@ -21,8 +23,6 @@ from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import Entry, MapNode, ScalarNode
 from ipchain.scenario.yaml.writing import format_inline_yaml
-from ipchain.suggestions import find_synonym, list_meanings
-from ipchain.vocabulary import to_name
 
 _TOP: Final = ""
 _SECTION_NAMES: Final = ("network", "consensus", "governance", "compare", "measure")

@@ -3,13 +3,13 @@
 from collections.abc import Iterator
 from typing import Final
 
+from ipchain.foundation.vocabulary import to_id
 from ipchain.scenario.reading.binding import KeyGroup, OneOf, Shape
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
 from ipchain.scenario.reading.named_rules import QUOTA_KEYS
 from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.governance import GOVERNANCE
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, get_text
-from ipchain.vocabulary import to_id
 
 MODEL_KEY: Final = "model"
 

@@ -15,11 +15,11 @@ from typing import Final, NamedTuple
 
 from msgspec import structs
 
+from ipchain.foundation.suggestions import did_you_mean
 from ipchain.problems import InvalidValue, truncate
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.yaml.tree import Node, ScalarNode
 from ipchain.scenario.yaml.values import parse_share
-from ipchain.suggestions import did_you_mean
 
 
 class NamedRule(NamedTuple):

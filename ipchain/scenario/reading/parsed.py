@@ -11,11 +11,11 @@ from typing import Final, TypeVar, assert_never
 
 from msgspec import Struct
 
-from ipchain.names import Micros
-from ipchain.plugins.plugin import Plugin
+from ipchain.foundation.names import Micros
+from ipchain.foundation.plugins.plugin import Plugin
+from ipchain.foundation.structs import replaceable
 from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, InvalidValue, Position, Problem
 from ipchain.scenario.yaml.tree import ScalarNode
-from ipchain.structs import replaceable
 
 ValueT = TypeVar("ValueT")
 

@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterator
 from functools import cached_property
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import Position
 from ipchain.scenario.reading.binding import Key, KeyGroup, Shape
 from ipchain.scenario.reading.edits import find_span
 from ipchain.scenario.reading.translation import translate_tree
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.writing import format_inline_yaml
-from ipchain.vocabulary import to_name
 
 
 class Rewriter:

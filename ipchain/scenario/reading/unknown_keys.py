@@ -6,14 +6,14 @@ Not here: keys that can be corrected (`guesses`), and what the language lacks (`
 from collections.abc import Collection, Sequence
 from typing import Final
 
+from ipchain.foundation.suggestions import find_nearest_word, list_meanings, list_related_keywords
+from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import InvalidValue, truncate
 from ipchain.scenario.reading.binding import Key, KeyGroup, Scalar, TaggedGroup, has_subkey
 from ipchain.scenario.reading.key_examples import describe_key
 from ipchain.scenario.reading.remedies import find_list_remedy
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.yaml.tree import Entry, ScalarNode
-from ipchain.suggestions import find_nearest_word, list_meanings, list_related_keywords
-from ipchain.vocabulary import to_name
 
 Group = KeyGroup | TaggedGroup
 

@@ -12,6 +12,7 @@ from typing import Final, Literal, cast, get_args
 
 from msgspec import structs
 
+from ipchain.foundation.suggestions import did_you_mean, format_short_list
 from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import Key, KeyGroup, OneOf, Scalar, ShapeByYamlForm
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
@@ -19,7 +20,6 @@ from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import assign_ids
 from ipchain.scenario.yaml.writing import YamlLine, quote_if_needed
-from ipchain.suggestions import did_you_mean, format_short_list
 
 IfHolds = Literal["yes", "no", "neither"]
 

@@ -19,9 +19,12 @@ from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
+from ipchain.foundation.names import MILLISECOND, Micros, OfficeId
+from ipchain.foundation.plugins.plugin import Plugin
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.suggestions import format_short_list
+from ipchain.foundation.vocabulary import to_name
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import MILLISECOND, Micros, OfficeId
-from ipchain.plugins.plugin import Plugin
 from ipchain.problems import FOREIGN_SETTING_CODE, OVERRIDE_SOURCE, Position
 from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.reading.binding import (
@@ -43,9 +46,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ParsedValue, ProblemReport
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_list
 from ipchain.sentences.amounts import format_count
-from ipchain.structs import replaceable
-from ipchain.suggestions import format_short_list
-from ipchain.vocabulary import to_name
 
 RELAY_WINDOW_US: Final[Micros] = 50 * MILLISECOND
 

@@ -4,7 +4,7 @@ Costs are processor times in whole picoseconds, so that a byte can cost less tha
 wins: an office's over the general one, and that of a kind of message over both. The scenario's own costs win over
 those of the costs file that it names.
 
-Not here: applying them (`ipchain.simulation.processor`, `ipchain.scenario_driver.client_lines`).
+Not here: applying them (`ipchain.simulator.virtual.processor`, `ipchain.scenario.driver.client_lines`).
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -14,9 +14,11 @@ from typing import Final, cast
 from msgspec import Struct
 
 from ipchain.consensus.plugin_core import wire_types
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.plugins.plugin import Plugin
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.suggestions import did_you_mean, format_short_list
 from ipchain.identity.keys import SIGNATURE_BYTES
-from ipchain.names import Micros, OfficeId
-from ipchain.plugins.plugin import Plugin
 from ipchain.problems import InvalidValue, has_errors, truncate
 from ipchain.scenario.reading.binding import (
     Key,
@@ -34,8 +36,6 @@ from ipchain.scenario.reading.reader import TreeReader
 from ipchain.scenario.sections.network import FileFetcher
 from ipchain.scenario.yaml.tree import parse_tree
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping, format_yes_no
-from ipchain.structs import replaceable
-from ipchain.suggestions import did_you_mean, format_short_list
 
 Picos = int
 Prices = Mapping[str, Picos]

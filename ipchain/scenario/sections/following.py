@@ -11,6 +11,8 @@ from typing import Final, cast
 
 from msgspec import Struct
 
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.suggestions import did_you_mean, format_short_list
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import FOLLOWING_TESTS, FollowingTest
 from ipchain.problems import truncate
@@ -29,8 +31,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_scalars
 from ipchain.scenario.sections.governance import PROPOSABLE_DECISIONS
 from ipchain.scenario.yaml.writing import format_inline_list, format_inline_mapping, quote_if_needed
-from ipchain.structs import replaceable
-from ipchain.suggestions import did_you_mean, format_short_list
 
 DEFAULT_TEST: Final[FollowingTest] = "own-quota"
 

@@ -8,8 +8,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, fields
 from typing import Final
 
-from ipchain.names import Micros, OfficeId, RightId
-from ipchain.register_files.records import (
+from ipchain.foundation.names import Micros, OfficeId, RightId
+from ipchain.rights.actions import Holding, Particulars
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register_files.records import (
     DAY_FIRST,
     ENCODINGS,
     FIELDS,
@@ -21,8 +23,6 @@ from ipchain.register_files.records import (
     Hints,
     Refusal,
 )
-from ipchain.rights.actions import Holding, Particulars
-from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import (
     ExclusiveMinimum,
     Key,

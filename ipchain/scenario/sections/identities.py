@@ -9,12 +9,12 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.names import OfficeId, PartyId
+from ipchain.foundation.structs import replaceable
 from ipchain.identity import holders
 from ipchain.identity.holder_names import Spelling, transliterate
-from ipchain.names import OfficeId, PartyId
 from ipchain.scenario.reading.binding import Fields, Key, ListOf, OneOf, ReadContext, Scalar, make_dataclass_key
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_scalars
-from ipchain.structs import replaceable
 
 
 @replaceable

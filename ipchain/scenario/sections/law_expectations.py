@@ -1,6 +1,7 @@
 """Expectations about the law: legal effect, deals, settled status, rank, amounts owed, readers of confidential texts.
 
-This module declares their keys under `expect`, and `ipchain.checkers` judges them. See docs/concepts/legal-effect.md.
+This module declares their keys under `expect`, and `ipchain.analysis.checkers` judges them. See
+docs/concepts/legal-effect.md.
 """
 
 from datetime import date
@@ -9,7 +10,9 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.suggestions import did_you_mean, format_short_list
 from ipchain.problems import truncate
 from ipchain.rights.acts import get_act_kind, list_verbs_where
 from ipchain.rights.clauses import EDITION_2027
@@ -26,8 +29,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.duties import DUTY_KEYWORDS
 from ipchain.scenario.yaml.money import Money
-from ipchain.structs import replaceable
-from ipchain.suggestions import did_you_mean, format_short_list
 
 
 @replaceable

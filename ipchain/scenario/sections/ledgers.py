@@ -12,9 +12,11 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.foundation.names import MINUTE, SECOND, Micros, OfficeId
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.suggestions import did_you_mean, format_short_list
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import FollowingTest
-from ipchain.names import MINUTE, SECOND, Micros, OfficeId
 from ipchain.problems import has_errors, truncate
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.neighbours import SHAREABLE_GROUPS
@@ -40,8 +42,6 @@ from ipchain.scenario.sections.identities import LEDGER_ROLE
 from ipchain.scenario.sections.network import Network, compute_delays
 from ipchain.scenario.sections.steps import assign_ids
 from ipchain.scenario.yaml.writing import YamlLine, format_entry_lines, format_inline_list, quote_if_needed
-from ipchain.structs import replaceable
-from ipchain.suggestions import did_you_mean, format_short_list
 
 MAX_LEDGERS: Final = 32
 MAX_RELAYERS: Final = 16

@@ -1,7 +1,8 @@
 """The two motions about a link between ledgers that a scenario can only draft: `reopens: LINK` and `releases: STEP`.
 
 Both are an `upgrade`. The ledger needs the link's signers or the packet's number, which are known only during the run.
-So the scenario holds a draft as the upgrade's version, and `ipchain.ecosystem.link_motions` completes it.
+So the scenario holds a draft as the upgrade's version, and `ipchain.simulator.linked_ledgers.link_motions` completes
+it.
 """
 
 from typing import Final

@@ -7,7 +7,8 @@ from typing import Final, NamedTuple
 
 from msgspec import Struct
 
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.foundation.names import SECOND, Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
     ExclusiveMinimum,
@@ -24,7 +25,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.costs import MAX_REQUEST_BYTES
-from ipchain.structs import replaceable
 
 MAX_CLIENTS: Final = 10_000
 

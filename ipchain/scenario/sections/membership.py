@@ -1,6 +1,6 @@
 """The expectations on who is a member of the consortium, which are written under `eventually` and `at_end`.
 
-Not here: evaluating them (`ipchain.checkers.expectations.membership`).
+Not here: evaluating them (`ipchain.analysis.checkers.expectations.membership`).
 """
 
 from collections.abc import Sequence
@@ -8,11 +8,11 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.scenario.reading.binding import Key, ListOf, ReadContext, Scalar, read_offices, read_value
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.yaml.writing import format_inline_list, format_inline_mapping
-from ipchain.structs import replaceable
 
 
 @replaceable

@@ -13,10 +13,10 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
+from ipchain.foundation.suggestions import describe_candidates, did_you_mean, format_short_list
+from ipchain.foundation.vocabulary import to_metric_id, to_metric_name, to_name
 from ipchain.problems import InvalidValue, truncate
 from ipchain.scenario.sections.metric_words import ALL_METRICS, OUTCOME_VERBS, STATS, Metric
-from ipchain.suggestions import describe_candidates, did_you_mean, format_short_list
-from ipchain.vocabulary import to_metric_id, to_metric_name, to_name
 
 MetricParts = Mapping[str, str]
 """The written parts of a metric's name, by their keys in a limit: `metric`, `stat` and the filters."""

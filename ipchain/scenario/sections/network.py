@@ -14,9 +14,10 @@ from typing import Final, Literal, cast
 from msgspec import Struct
 
 from ipchain.errors import UsageError
-from ipchain.folder_search import list_resources
-from ipchain.names import Micros, OfficeId
-from ipchain.plugins.plugin import Plugin
+from ipchain.foundation.folder_search import list_resources
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.plugins.plugin import Plugin
+from ipchain.foundation.structs import replaceable
 from ipchain.problems import ScenarioError, truncate
 from ipchain.scenario.data.delay_table import Samples, read_delays, read_samples
 from ipchain.scenario.data.distances import one_way_delay_us
@@ -38,7 +39,6 @@ from ipchain.scenario.reading.figures import format_duration, format_exact_share
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.network_profile import parse_network_profile
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping
-from ipchain.structs import replaceable
 
 
 @replaceable

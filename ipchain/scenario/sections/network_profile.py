@@ -9,7 +9,7 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.names import Micros
+from ipchain.foundation.names import Micros
 from ipchain.problems import InvalidValue, Problem, ScenarioError
 from ipchain.scenario.yaml.forms import Form, Parse, Value, explain_invalid_choice, open_form
 from ipchain.scenario.yaml.tree import read_tree

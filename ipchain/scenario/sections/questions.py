@@ -3,7 +3,7 @@
 A question is like an expectation without the expected value. It has a kind, and the keys of that kind are its *slots*.
 
 `checking.questions` checks that a question's subject exists, `completing.questions` chooses the questions for a file
-without `ask`, and `ipchain.answers` answers them.
+without `ask`, and `ipchain.report.answers` answers them.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -12,6 +12,7 @@ from typing import Any, Final, Literal, cast
 
 from msgspec import Struct
 
+from ipchain.foundation.structs import replaceable
 from ipchain.scenario.reading.binding import Key, KeyGroup, ListOf, OneOf, Scalar, ShapeByYamlForm, TaggedGroup
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar
 from ipchain.scenario.sections.expectations import (
@@ -23,7 +24,6 @@ from ipchain.scenario.sections.expectations import (
     Expectation,
 )
 from ipchain.scenario.yaml.writing import YamlData, YamlLine, format_inline_yaml
-from ipchain.structs import replaceable
 
 QuestionKind = Literal[
     "owner", "status", "ranks_from", "settles", "legal_effect", "owed",

@@ -9,6 +9,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.foundation.suggestions import format_short_list
 from ipchain.governance.settings import (
     Emergency,
     EndorsementPolicy,
@@ -33,7 +34,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport, iter_scalars
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping
-from ipchain.suggestions import format_short_list
 
 MAX_BLOCK_NUMBER: Final = 999_999_999
 """The highest block number that a motion may name."""

@@ -1,6 +1,6 @@
 """The keys `motions` and `voters`: a background load of motions, and the model of how each office votes on them.
 
-`ipchain.scenario_driver.voters` draws the motions and ballots. Motions with written ballots are in `steps.members`.
+`ipchain.scenario.driver.voters` draws the motions and ballots. Motions with written ballots are in `steps.members`.
 """
 
 from collections.abc import Iterator
@@ -10,8 +10,8 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.names import SECOND, Micros, OfficeId
 from ipchain.governance.constitution import DecisionKind
-from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.modes.table import get_cell
 from ipchain.scenario.reading.binding import (
     OFFICES,

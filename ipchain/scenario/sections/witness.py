@@ -1,7 +1,7 @@
 """The key `witness`: an observer outside the consortium who regularly records the hash of the newest block.
 
-`ipchain.metrics.witness` computes what it observes. The witness file of an office's store (`ipchain.node.storage`) is
-a different thing.
+`ipchain.analysis.metrics.witness` computes what it observes. The witness file of an office's store
+(`ipchain.node.storage`) is a different thing.
 """
 
 from collections.abc import Iterator
@@ -9,7 +9,8 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import Micros, OfficeId
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.structs import replaceable
 from ipchain.scenario.reading.binding import (
     OFFICES,
     ExclusiveMinimum,
@@ -23,7 +24,6 @@ from ipchain.scenario.reading.binding import (
 )
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping
-from ipchain.structs import replaceable
 
 WITNESS_AGREES: Final = "witness-agrees"
 TIME_TO_WITNESSED: Final = "time_to_witnessed"

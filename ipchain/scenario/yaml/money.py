@@ -8,9 +8,9 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
+from ipchain.foundation.suggestions import did_you_mean
 from ipchain.problems import InvalidValue, truncate
 from ipchain.rights.items import LARGEST_AMOUNT
-from ipchain.suggestions import did_you_mean
 
 
 class Money(NamedTuple):

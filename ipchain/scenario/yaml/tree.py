@@ -16,6 +16,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.structs import replaceable
 from ipchain.problems import Position, Problem, ScenarioError, Source, has_errors, in_order, truncate
 from ipchain.scenario.yaml.guard import (
     DATA_FILE_LIMITS,
@@ -36,7 +37,6 @@ from ipchain.scenario.yaml.parser import (
     parse_with_libyaml,
     parse_with_ruamel,
 )
-from ipchain.structs import replaceable
 
 # (part of the parser's message, our message, suggestion)
 _EXPLANATIONS: Final = (

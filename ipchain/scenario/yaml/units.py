@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Final
 
-from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR, Micros
+from ipchain.foundation.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR, Micros
 
 # Microseconds per unit.
 TIME_UNITS: Final[Mapping[str, Micros]] = MappingProxyType(

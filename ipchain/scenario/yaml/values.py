@@ -13,9 +13,9 @@ from fractions import Fraction
 from functools import partial
 from typing import Final
 
+from ipchain.foundation.names import DAY, SECOND, Micros
 from ipchain.governance.periods import MEAN_MONTH_US
 from ipchain.governance.voting_record import MAX_VOTING_PERIOD_US
-from ipchain.names import DAY, SECOND, Micros
 from ipchain.problems import InvalidValue, truncate
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.yaml.guard import (

@@ -7,7 +7,7 @@ from typing import Final, TypeAlias
 
 from msgspec import Struct
 
-from ipchain.structs import replaceable
+from ipchain.foundation.structs import replaceable
 
 YamlData: TypeAlias = str | list["YamlData"] | dict[str, "YamlData"]
 """The contents of a YAML file. Every scalar is a string, as in a scenario file."""

@@ -12,7 +12,7 @@ from ipchain.consensus.anti_entropy import STATUS
 from ipchain.consensus.authority import rotation
 from ipchain.consensus.authority.core import AuthorityCore
 from ipchain.consensus.authority.settings import AuthoritySettings
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 
 
 def ledgers_agree(cluster):

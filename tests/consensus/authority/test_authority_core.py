@@ -26,11 +26,11 @@ from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, sign_statement
 from ipchain.consensus.core import Broadcast, Persist, with_fast_path
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import Contradicted, OfficeHalted, Rejected, VoteCast
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import SECOND
-from ipchain.trace import Contradicted, OfficeHalted, Rejected, VoteCast
 
 AT_ONCE = AuthoritySettings(block_interval_us=0, block_size=1)
 EVERYBODY = AuthoritySettings(block_interval_us=0, block_size=1, spacing=Fraction(1))

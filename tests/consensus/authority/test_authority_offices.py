@@ -6,20 +6,20 @@ from itertools import pairwise
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.settings import AuthoritySettings
-from ipchain.experiment.generated_scenarios import (
+from ipchain.foundation.names import MILLISECOND, MINUTE, SECOND
+from ipchain.foundation.trace import TURN_OVER, BlockCommitted, RoundEntered
+from ipchain.scenario.loader import load
+from ipchain.scenario.sections.faults import Crash, Fault, Partition, Pause, Skew, Slow, TargetRole
+from ipchain.simulator.generated_scenarios import (
     build_filing_load,
     build_uniform_network,
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.experiment.runner import run
-from ipchain.names import MILLISECOND, MINUTE, SECOND
-from ipchain.scenario.loader import load
-from ipchain.scenario.sections.faults import Crash, Fault, Partition, Pause, Skew, Slow, TargetRole
-from ipchain.trace import TURN_OVER, BlockCommitted, RoundEntered
+from ipchain.simulator.runner import run
 
 HUNT = (("crash", Crash(TargetRole("leader"))), ("partition", Partition(isolate=TargetRole("leader"))))
 

@@ -4,7 +4,7 @@ import pytest
 from authority_schedule import ledgers_agree, play
 
 from ipchain.consensus.authority.lap_change import LapChange
-from ipchain.trace import OfficeHalted
+from ipchain.foundation.trace import OfficeHalted
 
 pytestmark = pytest.mark.slow
 

@@ -11,7 +11,7 @@ from msgspec import structs
 from ipchain.consensus.core import Send
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of
 from ipchain.consensus.hotstuff.messages import Vote
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 
 LIAR, HONEST = 1, (0, 2, 3)
 

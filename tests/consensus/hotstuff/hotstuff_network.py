@@ -21,7 +21,7 @@ from ipchain.consensus.hotstuff.messages import (
 from ipchain.consensus.hotstuff.records import Accepted, GaveUp
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.hotstuff.statements import PURPOSE, timeout_statement, vote_statement
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
 from ipchain.ledger.block import Batch
 
 QUICK = HotStuffSettings(

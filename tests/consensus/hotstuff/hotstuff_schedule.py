@@ -6,8 +6,8 @@ from fault_schedule import Schedule
 from hotstuff_network import MS, QUICK, Net
 
 from ipchain.consensus.hotstuff.messages import Proposal, TimeoutCertificate, Vote
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.ledger.block import Batch
-from ipchain.random_streams import RandomStream
 
 
 def drawn_run(

@@ -15,8 +15,8 @@ from ipchain.consensus.hotstuff.messages import CatchUp, Decided, Proposal, Stat
 from ipchain.consensus.hotstuff.model import HotStuffLearner
 from ipchain.consensus.hotstuff.records import promise_of
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.trace import OfficeHalted
 from ipchain.ledger.block import Batch
-from ipchain.trace import OfficeHalted
 
 FORGED = b"\0" * 64
 

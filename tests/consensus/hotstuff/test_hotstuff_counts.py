@@ -4,7 +4,7 @@ import pytest
 from hotstuff_network import MS, QUICK, Net
 
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
-from ipchain.trace import QuorumReached
+from ipchain.foundation.trace import QuorumReached
 
 DELAY_US = 40 * MS
 SIZES = [4, 5, 6, 7, 10, 13, 16, 31]

@@ -9,7 +9,7 @@ from hotstuff_schedule import drawn_run
 from ipchain.consensus.catalogue import proves
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff.model import HOTSTUFF
-from ipchain.trace import VoteCast
+from ipchain.foundation.trace import VoteCast
 
 FIVE = OFFICES[:5]
 

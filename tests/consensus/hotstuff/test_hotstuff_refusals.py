@@ -8,11 +8,11 @@ from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of
 from ipchain.consensus.hotstuff.messages import LARGEST, CatchUp, Decided, Status, Vote
 from ipchain.consensus.hotstuff.tree import MOST_ORPHANS
+from ipchain.foundation.names import HOUR, OfficeId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import Contradicted
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import HOUR, OfficeId
-from ipchain.random_streams import RandomStream
-from ipchain.trace import Contradicted
 
 HUGE = 2**70
 ME = 3

@@ -8,7 +8,7 @@ from hotstuff_network import MS, QUICK
 from hotstuff_schedule import drawn_run, probes
 
 from ipchain.consensus.hotstuff import refusals
-from ipchain.trace import Contradicted
+from ipchain.foundation.trace import Contradicted
 
 VARIANTS = [replace(QUICK, variant=variant) for variant in ("three-chain", "two-chain")]
 

@@ -5,9 +5,9 @@ import pytest
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of
 from ipchain.consensus.hotstuff.messages import Node, Proposal
 from ipchain.consensus.hotstuff.tree import Branch, Tree
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.random_streams import RandomStream
 
 
 @pytest.mark.parametrize("forks_in_ten", [0, 1, 5])

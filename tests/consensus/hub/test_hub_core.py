@@ -16,11 +16,11 @@ from ipchain.consensus.hub.orderer import BATCH, REMIND
 from ipchain.consensus.hub.seals import PURPOSE, ordered, seal_holds, sealed_by, statement
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import Contradicted, LeaderChosen
 from ipchain.identity.roster import Member
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import SECOND
-from ipchain.trace import Contradicted, LeaderChosen
 
 AT_ONCE = HubSettings(block_interval_us=0, block_size=1)
 

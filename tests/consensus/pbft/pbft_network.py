@@ -32,8 +32,8 @@ from ipchain.consensus.pbft.statements import (
     view_change_statement,
     vote_statement,
 )
+from ipchain.foundation.trace import QuorumReached
 from ipchain.ledger.block import Batch
-from ipchain.trace import QuorumReached
 
 QUICK = PbftSettings(
     view_change_timeout_us=400 * MS,

@@ -7,7 +7,7 @@ import pytest
 from pbft_network import MS, Net
 
 from ipchain.consensus.pbft.settings import PbftSettings
-from ipchain.trace import QuorumReached
+from ipchain.foundation.trace import QuorumReached
 
 DELAY_US = 40 * MS
 

@@ -12,12 +12,12 @@ from ipchain.consensus.pbft.certificates import next_state_digest
 from ipchain.consensus.pbft.committee import STATE_BEFORE_ALL
 from ipchain.consensus.pbft.epochs import EPOCH_STRIDE, next_epoch
 from ipchain.consensus.pbft.model import PBFT
-from ipchain.encoding import digest_of
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.encoding import digest_of
+from ipchain.foundation.trace import Contradicted, CopyConfirmed, OfficeHalted
 from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.trace import Contradicted, CopyConfirmed, OfficeHalted
 
 ME = 3
 LAST = next_epoch(QUICK, 1) - 1

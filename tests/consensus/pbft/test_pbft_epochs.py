@@ -11,7 +11,7 @@ from ipchain.consensus.pbft.epochs import EPOCH_STRIDE, interval_for, next_epoch
 from ipchain.consensus.pbft.learner import PbftLearner
 from ipchain.consensus.pbft.messages import Checkpoint, CommitVote, Prepare, PrePrepare
 from ipchain.consensus.pbft.request_bodies import null_request
-from ipchain.names import HOUR
+from ipchain.foundation.names import HOUR
 
 K = QUICK.checkpoint_interval
 LAST = next_epoch(QUICK, 3) - 1

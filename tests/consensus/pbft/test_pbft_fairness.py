@@ -7,8 +7,8 @@ from pbft_network import MS, QUICK, Net
 from pbft_schedule import drawn_run
 
 from ipchain.consensus.pbft.messages import PrePrepare
-from ipchain.names import SECOND
-from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import LeaderChosen, RoundEntered, SteppedDown
 
 PATIENT = replace(QUICK, request_age_limit_us=1_200 * MS)
 

@@ -7,7 +7,7 @@ from pbft_network import Net
 
 from ipchain.consensus.core import NOTHING
 from ipchain.consensus.pbft.messages import CommitVote, Prepare
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 
 MEMBERS = 7
 ME = 3

@@ -7,7 +7,7 @@ from pbft_schedule import drawn_run
 from ipchain.consensus.pbft import message_sizes, refusals
 from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft.message_sizes import abbreviate_if_large, largest_checkpoint_interval, signatures_in
-from ipchain.encoding import digest_of
+from ipchain.foundation.encoding import digest_of
 
 
 @pytest.fixture

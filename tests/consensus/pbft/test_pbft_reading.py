@@ -6,7 +6,7 @@ from pbft_schedule import CHAOS_US, drawn_run
 
 from ipchain.consensus.pbft import read_only
 from ipchain.consensus.pbft.messages import ReadReply
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.trace import CopyConfirmed
 
 
 def asks(net, seat, reference="q"):

@@ -12,11 +12,11 @@ from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.committee import NO_CHECKPOINT
 from ipchain.consensus.pbft.normal_case import EARLY_PER_MEMBER
 from ipchain.consensus.pbft.statements import new_view_statement
+from ipchain.foundation.names import HOUR, OfficeId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import Contradicted, Rejected
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import HOUR, OfficeId
-from ipchain.random_streams import RandomStream
-from ipchain.trace import Contradicted, Rejected
 
 HUGE = 2**70
 SELF = 3

@@ -9,12 +9,7 @@ from pbft_network import MS, OFFICES, Net
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.generated_scenarios import (
-    build_filing_load,
-    build_uniform_network,
-    generate_office_codes,
-    generate_scenario,
-)
+from ipchain.foundation.names import MILLISECOND, SECOND
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.key_history import apply_key_change, build_initial_key_history
 from ipchain.identity.office_signer import OfficeSigner, PublicKeys
@@ -25,10 +20,15 @@ from ipchain.interop.certificate import ISSUER_NOT_SIGNED, PURPOSE, check_certif
 from ipchain.ledger.block import Batch
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.transaction import Transaction, sign
-from ipchain.names import MILLISECOND, SECOND
 from ipchain.office.mempool import NEW, NOT_SIGNED, Mempool
 from ipchain.rights.actions import decode_action
-from ipchain.simulation.world import SimulatedWorld
+from ipchain.simulator.generated_scenarios import (
+    build_filing_load,
+    build_uniform_network,
+    generate_office_codes,
+    generate_scenario,
+)
+from ipchain.simulator.virtual.world import SimulatedWorld
 
 NETWORK = "test"
 CONSENSUS, EVENT, RECOVERY, READING = KeyRole
@@ -147,7 +147,7 @@ def played(model, monkeypatch=None):
     offices = generate_office_codes(4)
     if monkeypatch is not None:
         pair = signers(offices), beginning(offices).verifier_at(0)
-        monkeypatch.setattr("ipchain.simulation.world.build_signers_and_verifier", lambda *_: pair)
+        monkeypatch.setattr("ipchain.simulator.virtual.world.build_signers_and_verifier", lambda *_: pair)
     settings = {"raft": RaftSettings(), "pbft": PbftSettings()}[model]
     load = (build_filing_load(Fraction(2), offices, 0, 3 * SECOND),)
     network = build_uniform_network(20 * MILLISECOND)

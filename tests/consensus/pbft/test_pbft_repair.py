@@ -12,7 +12,7 @@ from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft.certificates import next_state_digest
 from ipchain.consensus.pbft.committee import STATE_BEFORE_ALL
 from ipchain.consensus.pbft.records import Accepted, Prepared, StableKept
-from ipchain.trace import CheckpointStable, LeaderChosen, OfficeHalted, VoteCast
+from ipchain.foundation.trace import CheckpointStable, LeaderChosen, OfficeHalted, VoteCast
 
 
 def without(kind):

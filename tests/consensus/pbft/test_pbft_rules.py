@@ -19,11 +19,11 @@ from ipchain.consensus.pbft.records import PbftRecord
 from ipchain.consensus.pbft.request_bodies import MOST_PER_SEQUENCE, RequestBodies, null_request
 from ipchain.consensus.pbft.settings import PbftSettings, view_change_wait_us
 from ipchain.consensus.pbft.view_change import view_to_join
-from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError, InvariantViolation
+from ipchain.foundation.encoding import decode, encode
+from ipchain.foundation.names import OfficeId
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.block import Batch
-from ipchain.names import OfficeId
 
 NET = Net(4)
 COMMITTEE = Committee(NET.membership)

@@ -10,7 +10,7 @@ from pbft_network import MS
 from pbft_schedule import drawn_run, probes
 
 from ipchain.consensus.pbft import refusals
-from ipchain.trace import Contradicted
+from ipchain.foundation.trace import Contradicted
 
 
 def test_sixty_drawn_schedules_break_no_predicate_and_commit_everything_after_healing():

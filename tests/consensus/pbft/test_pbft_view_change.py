@@ -10,7 +10,7 @@ from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft.committee import Committee
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.pbft.view_change import carried_over, new_view_refusal, view_change_refusal
-from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
+from ipchain.foundation.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
 
 
 def drop(*kinds, to=None, sender=None):

@@ -22,8 +22,8 @@ from ipchain.consensus.raft.messages import (
     RequestVote,
     RequestVoteReply,
 )
-from ipchain.names import OfficeId
-from ipchain.trace import CopyConfirmed, LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import CopyConfirmed, LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
 
 BOUND = {
     AppendAccepted,

@@ -11,13 +11,13 @@ from ipchain.consensus.raft.core import RaftCore
 from ipchain.consensus.raft.election_timer import _DRAWN
 from ipchain.consensus.raft.messages import Entry, HardState, LogRecord, RequestVoteReply
 from ipchain.consensus.raft.settings import RaftSettings
+from ipchain.foundation.names import MILLISECOND, SECOND, Micros, OfficeId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import Rejected
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
-from ipchain.random_streams import RandomStream
-from ipchain.trace import Rejected
 
 AT_ONCE = RaftSettings(block_interval_us=0, block_size=1)
 """One entry per proposal, no waiting: what the message counts are defined for."""

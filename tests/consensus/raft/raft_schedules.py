@@ -13,8 +13,8 @@ from stepped_cluster import OfficeState
 
 from ipchain.consensus.core import Effect, Message
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.names import MILLISECOND, SECOND, Micros, OfficeId
+from ipchain.foundation.random_streams import RandomStream
 
 TROUBLE_US: Micros = 25 * SECOND
 QUIET_US: Micros = 40 * SECOND

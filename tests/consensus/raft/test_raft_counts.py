@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from raft_network import AA, AT_ONCE, MILLISECOND, SECOND, Network, transaction
 
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 
 DELAY_US = 40 * MILLISECOND
 SIZES = range(4, 32)

@@ -38,7 +38,7 @@ from ipchain.consensus.raft.messages import (
     RequestVoteReply,
     StandNow,
 )
-from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
+from ipchain.foundation.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
 
 PLAIN = replace(AT_ONCE, pre_vote=False, check_quorum=False)
 

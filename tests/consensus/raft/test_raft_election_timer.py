@@ -6,7 +6,7 @@ from raft_network import MILLISECOND
 from ipchain.consensus.core import CancelTimer, SetTimer
 from ipchain.consensus.raft.election_timer import ELECTION, ElectionTimer
 from ipchain.errors import InvariantViolation
-from ipchain.random_streams import RandomStream
+from ipchain.foundation.random_streams import RandomStream
 
 LOWEST, HIGHEST = 100 * MILLISECOND, 200 * MILLISECOND
 

@@ -36,7 +36,7 @@ from ipchain.consensus.raft.messages import (
     RequestVote,
 )
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.trace import QuorumReached
+from ipchain.foundation.trace import QuorumReached
 
 
 def leader(*terms: int, settings: RaftSettings = AT_ONCE, n: int = 3, in_step: bool = True, **keywords):

@@ -13,8 +13,8 @@ from ipchain.consensus.raft.messages import (
     LedgerWanted,
     RequestVote,
 )
-from ipchain.names import SECOND
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import CopyConfirmed
 
 
 def learner(*held: str) -> RaftLearner:

@@ -7,7 +7,7 @@ from raft_network import AA, AB, AC, AD, AE, AT_ONCE, SECOND, Network, transacti
 
 from ipchain.consensus.raft import rules
 from ipchain.consensus.raft.messages import HeartbeatReply, ReadIndex, ReadIndexReply
-from ipchain.trace import CopyConfirmed
+from ipchain.foundation.trace import CopyConfirmed
 
 LED_BY_AA = replace(AT_ONCE, first_leader=AA)
 

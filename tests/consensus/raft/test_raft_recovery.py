@@ -23,7 +23,7 @@ from raft_network import (
 from ipchain.consensus.raft.core import RaftCore
 from ipchain.consensus.raft.messages import AppendEntries, ChangeEntry, HardState, LogRecord
 from ipchain.errors import InvariantViolation
-from ipchain.trace import VotersChanged
+from ipchain.foundation.trace import VotersChanged
 
 
 def test_term_and_vote_come_back_together():

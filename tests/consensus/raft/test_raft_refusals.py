@@ -43,8 +43,8 @@ from ipchain.consensus.raft.messages import (
     RequestVoteReply,
     StandNow,
 )
-from ipchain.names import OfficeId
-from ipchain.trace import Rejected
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import Rejected
 
 HUGE = (1 << 62) + 1
 
@@ -257,7 +257,7 @@ def test_no_lie_of_a_peer_makes_a_core_fail_or_lose_what_is_committed(make, talk
 
 
 def test_messages_and_records_survive_the_wire_and_have_tags_of_their_own():
-    from ipchain.encoding import decode, encode
+    from ipchain.foundation.encoding import decode, encode
 
     shown = [
         PreVote(5, 1, 1),

@@ -10,7 +10,7 @@ from ipchain.consensus.raft import reasons, rules
 from ipchain.consensus.raft.log import Log
 from ipchain.consensus.raft.messages import AppendEntries
 from ipchain.consensus.raft.voters import Voters
-from ipchain.names import OfficeId
+from ipchain.foundation.names import OfficeId
 
 EM, RU, AU = OfficeId("EM"), OfficeId("RU"), OfficeId("AU")
 

@@ -6,8 +6,8 @@ from fault_schedule import Schedule
 from tendermint_network import MS, QUICK, Net
 
 from ipchain.consensus.tendermint.messages import NIL, Polka, Precommit, Prevote, Proposal
+from ipchain.foundation.random_streams import RandomStream
 from ipchain.ledger.block import Batch
-from ipchain.random_streams import RandomStream
 
 WEIGHTS = ((1, 1, 1, 1), (4, 1, 1, 1), (1, 1, 1, 1, 1), (3, 2, 2, 2, 1), (1,) * 7)
 

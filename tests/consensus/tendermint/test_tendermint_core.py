@@ -30,8 +30,8 @@ from ipchain.consensus.tendermint.timeouts import Timeouts
 from ipchain.consensus.tendermint.values import MESSAGE_DELAY_US, PRECISION_US, is_timely
 from ipchain.consensus.tendermint.votes import ROUNDS_KEPT
 from ipchain.errors import InvariantViolation
+from ipchain.foundation.trace import Contradicted, OfficeHalted, VoteCast
 from ipchain.ledger.block import Batch
-from ipchain.trace import Contradicted, OfficeHalted, VoteCast
 
 LATE = 30_000 * MS
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run_without_metrics
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import TURN_OVER, BlockCommitted, Rejected, RoundEntered
 from ipchain.scenario.loader import parse
-from ipchain.trace import TURN_OVER, BlockCommitted, Rejected, RoundEntered
+from ipchain.simulator.runner import run_without_metrics
 
 pytestmark = pytest.mark.slow
 

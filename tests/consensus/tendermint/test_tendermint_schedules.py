@@ -10,7 +10,7 @@ from timed_cluster import SafetyBroken
 
 from ipchain.consensus.tendermint import refusals
 from ipchain.consensus.tendermint.messages import Polka, Precommit, Prevote, Proposal, Status
-from ipchain.trace import Contradicted
+from ipchain.foundation.trace import Contradicted
 
 
 @pytest.mark.slow

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from ipchain.checkers.verdict import CheckValues
+from ipchain.analysis.checkers.verdict import CheckValues
 from ipchain.report.check_values import LABELS, LabelledValue, label_values
 from ipchain.report.comparison.data import ExampleObservation
 from ipchain.report.comparison.summary import CheckInCell, CheckTold

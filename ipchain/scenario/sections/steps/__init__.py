@@ -2,7 +2,7 @@
 
 Each verb, such as `register` or `assign`, is declared by one `word.VerbDeclaration` in the module for its subject, so
 read `word` first. Times and names are checked in `ipchain.scenario.checking`, and requests are submitted by
-`ipchain.scenario_driver`.
+`ipchain.scenario.driver`.
 """
 
 from ipchain.scenario.sections.steps.challenges import Challenge, Decide, Examine, Use

@@ -9,7 +9,8 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.structs import replaceable
 from ipchain.problems import has_errors
 from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02
@@ -24,7 +25,6 @@ from ipchain.scenario.sections.steps.word import (
     VerbDeclaration,
     encode_day,
 )
-from ipchain.structs import replaceable
 
 
 @replaceable

@@ -9,7 +9,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Awaits, Homes
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION, RENEWAL_FEE

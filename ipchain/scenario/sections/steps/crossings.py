@@ -4,7 +4,8 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId, RightId
+from ipchain.foundation.names import OfficeId, RightId
+from ipchain.foundation.structs import replaceable
 from ipchain.scenario.reading.binding import (
     Fields,
     Key,
@@ -14,7 +15,6 @@ from ipchain.scenario.reading.binding import (
 )
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, VerbDeclaration
-from ipchain.structs import replaceable
 
 
 @replaceable

@@ -14,8 +14,9 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.structs import replaceable
 from ipchain.identity.confidential import MAX_TEXT_BYTES, count_buckets, make_placeholder_text
-from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import Term
@@ -33,7 +34,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, VerbDeclaration, encode_day
 from ipchain.scenario.yaml.writing import format_inline_list
-from ipchain.structs import replaceable
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,8 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights import actions, items
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import Term
@@ -22,7 +23,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.word import AT_OFFICE, CONTRACT, RIGHT, VerbDeclaration
 from ipchain.scenario.yaml.money import Money
-from ipchain.structs import replaceable
 
 
 @replaceable

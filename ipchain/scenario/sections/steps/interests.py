@@ -10,7 +10,8 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_05
 from ipchain.scenario.reading.binding import Key, Scalar, make_dataclass_key
@@ -27,7 +28,6 @@ from ipchain.scenario.sections.steps.word import (
     VerbDeclaration,
     encode_day,
 )
-from ipchain.structs import replaceable
 
 
 @replaceable

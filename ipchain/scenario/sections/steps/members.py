@@ -8,6 +8,9 @@ from typing import Final, cast
 
 from msgspec import Struct
 
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.structs import replaceable
+from ipchain.foundation.vocabulary import to_name
 from ipchain.governance.constitution import Constitution, DecisionKind
 from ipchain.governance.link_changes import LinkChange
 from ipchain.governance.motions import (
@@ -27,7 +30,6 @@ from ipchain.governance.motions import (
 )
 from ipchain.governance.tally import Choice as BallotChoice
 from ipchain.identity.purposes import KeyRole
-from ipchain.names import Micros, OfficeId
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_05
 from ipchain.scenario.reading.binding import (
     Fields,
@@ -56,8 +58,6 @@ from ipchain.scenario.sections.governance import (
 from ipchain.scenario.sections.link_motions import LINK_DRAFT_KEYS, draft_link_motion
 from ipchain.scenario.sections.settings import read_proposed_settings, read_schema
 from ipchain.scenario.sections.steps.word import AT_OFFICE, VerbDeclaration
-from ipchain.structs import replaceable
-from ipchain.vocabulary import to_name
 
 
 @replaceable

@@ -7,7 +7,8 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
     Fields,
@@ -20,7 +21,6 @@ from ipchain.scenario.reading.binding import (
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.deposits import ALTERED, CONTENTS_OF
 from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, VerbDeclaration
-from ipchain.structs import replaceable
 
 
 @replaceable

@@ -11,7 +11,8 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.structs import replaceable
 from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02, EDITION_2027_03
 from ipchain.rights.legal_profile import Kind, Term
@@ -43,7 +44,6 @@ from ipchain.scenario.sections.steps.word import (
     VerbDeclaration,
     encode_day,
 )
-from ipchain.structs import replaceable
 
 
 @replaceable

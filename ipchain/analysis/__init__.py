@@ -1,0 +1,1 @@
+"""Verdicts, metrics and message diagrams from the trace of a run."""

@@ -1,0 +1,156 @@
+"""`outcome`: checks that a scenario step ends with the expected outcome and reason, optionally within a time."""
+
+from typing import Final
+
+from ipchain.analysis.checkers.expectations.not_committed import NotCommittedChecker
+from ipchain.analysis.checkers.guarantees import build_window
+from ipchain.analysis.checkers.timeline import Timeline
+from ipchain.analysis.checkers.verdict import (
+    Checker,
+    CheckResult,
+    Finding,
+    TimedEvent,
+    Verdict,
+    build_untested_result,
+    build_verdict,
+    observation_sentence,
+)
+from ipchain.analysis.metrics.upgrade_waits import UpgradeWaits, measure_jumped_wait
+from ipchain.foundation.names import Micros
+from ipchain.foundation.run_clock import CONTINUOUS, RunClock
+from ipchain.foundation.trace import Event, Requested, StepDecided
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.expectations import Expectation, Outcome, expects_no_commit
+
+_FORMER_REASONS_OF_REPETITIONS: Final = frozenset(
+    {
+        "not-owner",
+        "goods-outside-right",
+        "territory-outside-right",
+        "no-part-here",
+        "already-entered",
+        "exclusive-conflict",
+    }
+)
+"""The reasons for which releases up to 0.5 refused a repeated contract. Their scenarios may expect these."""
+
+
+def _is_expected(decision: StepDecided, check: Outcome) -> bool:
+    if (decision.outcome, check.outcome) == ("repeated", "refused"):
+        return check.because in {"", decision.reason, *_FORMER_REASONS_OF_REPETITIONS}
+    return decision.outcome == check.outcome and check.because in {"", decision.reason}
+
+
+def build_outcome_checker(expectation: Expectation, scenario: Scenario) -> Checker:
+    """Build the checker of an expectation on the outcome of a step."""
+    if expects_no_commit(expectation):
+        return NotCommittedChecker(expectation, scenario)
+    return OutcomeChecker(expectation, scenario.clock, scenario)
+
+
+class OutcomeChecker:
+    """Watches one step. `within` counts from `after`, or else from the moment the step was due.
+
+    The step must be decided inside the window. The expected outcome before `after` says nothing about the time after.
+    """
+
+    __slots__ = (
+        "_check", "_clock", "_decided", "_expectation", "_is_in_window", "_scenario", "_timeline", "_upgrade_waits",
+        "_window", "id",
+    )  # fmt: skip
+    watches: Final[tuple[type[Event], ...]] = (*Timeline.watches, *UpgradeWaits.watches)
+
+    def __init__(
+        self, expectation: Expectation, clock: RunClock = CONTINUOUS, scenario: Scenario | None = None
+    ) -> None:
+        assert isinstance(expectation.check, Outcome)
+        self.id = expectation.id
+        self._expectation = expectation
+        self._check = expectation.check
+        self._clock = clock
+        self._scenario = scenario
+        self._upgrade_waits = UpgradeWaits()
+        self._window = build_window(expectation)
+        self._timeline = Timeline()
+        self._decided: TimedEvent | None = None
+        self._is_in_window = True
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Record the step's decision and the timeline."""
+        if type(event) in UpgradeWaits.watches:
+            self._upgrade_waits.observe(now, event)
+            return
+
+        # Skip unrelated steps: with one checker per step, memory would grow with the square of their number.
+        step: str | None = None
+        if type(event) is StepDecided:
+            step = event.step
+        elif type(event) is Requested:
+            step = event.request
+        if step is not None and step not in (self._check.step, self._window.during, self._window.after):
+            return
+
+        if type(event) is StepDecided and event.step == self._check.step and self._decided is None:
+            # Ask before updating the timeline: a step is still in progress at the moment of its decision.
+            has_window = self._window.during is not None or self._window.outside_faults
+            self._is_in_window = not has_window or self._timeline.is_check_active(self._window, now)
+            self._decided = (now, event)
+        self._timeline.observe(now, event)
+
+    def evaluate(self, end: Micros) -> Verdict:
+        """Compare the step's outcome with the expected one."""
+        return build_verdict(self._expectation, self._evaluate(end))
+
+    def _evaluate(self, end: Micros) -> CheckResult:
+        check = self._check
+        timeline = self._timeline
+        if missing_window := timeline.explain_missing_window(self._window):
+            return build_untested_result(missing_window)
+        due_at = timeline.get_start_time(check.step)
+        if due_at is None:
+            return build_untested_result(observation_sentence("never-happened", name=check.step))
+
+        anchor = timeline.find_anchor_time(self._window)
+        start = due_at if anchor is None else anchor
+        within = self._expectation.within_us
+        deadline = None if within is None else start + within
+        if self._decided is None:
+            return self._evaluate_undecided(end, deadline)
+
+        decided_at, decision = self._decided
+        assert isinstance(decision, StepDecided)
+        is_expected_outcome = _is_expected(decision, check)
+        is_early = anchor is not None and decided_at < anchor
+        if is_expected_outcome and is_early:
+            return build_untested_result(observation_sentence("before-window", at=decided_at, since=anchor))
+
+        jumped_us = measure_jumped_wait(self._upgrade_waits.list_jumps(self._scenario), start, decided_at, None)
+        observed = observation_sentence(
+            self._choose_sentence_key(decision),
+            word=decision.outcome,
+            reason=observation_sentence("because", reason=decision.reason) if decision.reason else "",
+            took=self._clock.measure(due_at if is_early else start, decided_at) + jumped_us,
+            allowed="" if within is None else observation_sentence("allowed", within=within),
+        )
+        is_late = deadline is not None and decided_at + jumped_us > deadline
+        if is_expected_outcome and not is_late and self._is_in_window:
+            return CheckResult(Finding.HOLDS, observed, evidence=(self._decided,))
+        failed_at = min(deadline, decided_at) if is_expected_outcome and deadline and is_late else decided_at
+        return CheckResult(Finding.DOES_NOT_HOLD, observed, first_bad_at=failed_at, evidence=(self._decided,))
+
+    def _choose_sentence_key(self, decision: StepDecided) -> str:
+        # The timeline calls such a step confirmed, so a bare "pending" would contradict it.
+        if decision.outcome == "pending" and self._check.outcome == "final":
+            return "observed:outcome.pending"
+        return "observed:outcome" if self._is_in_window else "observed:outcome.elsewhere"
+
+    def _evaluate_undecided(self, end: Micros, deadline: Micros | None) -> CheckResult:
+        if deadline is None and not self._timeline.is_run_completed:
+            reason = self._timeline.end_reason or "interrupted"
+            return build_untested_result(observation_sentence("run.cut-short", why=reason, end=end))
+        if deadline is not None and end < deadline:
+            return build_untested_result(observation_sentence("too-early", end=end))
+
+        failed_at = end if deadline is None else deadline
+        observed = observation_sentence("observed:outcome.undecided", at=failed_at)
+        return CheckResult(Finding.DOES_NOT_HOLD, observed, first_bad_at=failed_at)

@@ -1,0 +1,107 @@
+"""Keeps an expectation on the law from passing where its subject is outside the scope (`ipchain.rights.scope`).
+
+The offices' own reports already allow for the treaties, but an office cannot tell since when it has been absent.
+"""
+
+from collections.abc import Iterable
+
+from msgspec.structs import replace
+
+from ipchain.analysis.checkers.verdict import (
+    Checker,
+    Finding,
+    Verdict,
+    build_untested_result,
+    build_verdict,
+    observation_sentence,
+)
+from ipchain.analysis.metrics.scope import ScopeAtEnd, withdraw_effect
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import EffectShown, Event
+from ipchain.rights.scope import INTERNATIONAL_PHASE, REGISTER_NOT_SHOWN
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.expectations import AtEnd, Expectation
+from ipchain.scenario.sections.law_expectations import LegalEffect, Owed, RanksFrom, Settles
+
+
+def keep_within_scope(checker: Checker, expectation: Expectation, scenario: Scenario) -> Checker:
+    """Wrap the checker of an expectation on the law, if anything in the scenario can be outside the scope."""
+    check = expectation.check
+    is_on_register = isinstance(check, AtEnd) and check.asks_for_own_register
+    is_on_law = is_on_register or isinstance(check, LegalEffect | Owed | RanksFrom | Settles)
+    return ScopedChecker(checker, expectation, scenario) if is_on_law and ScopeAtEnd.can_matter(scenario) else checker
+
+
+class ScopedChecker:
+    """Makes an effect outside the scope unknown, and reports any other check that reaches beyond it as not tested."""
+
+    def __init__(self, checker: Checker, expectation: Expectation, scenario: Scenario) -> None:
+        self.id = checker.id
+        self.watches = tuple(dict.fromkeys((*checker.watches, *ScopeAtEnd.watches)))
+        self._checker = checker
+        self._expectation = expectation
+        self._rights = list(dict.fromkeys(step.right for step in scenario.steps if step.right))
+        self._scope = ScopeAtEnd(scenario)
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Pass the event on, with an effect outside the scope made unknown."""
+        self._scope.observe(now, event)
+        check = self._expectation.check
+        if type(event) is EffectShown and isinstance(check, LegalEffect) and event.act == check.step:
+            for effect in self._limit_effect(event, check):
+                self._checker.observe(now, effect)
+        elif type(event) in self._checker.watches:
+            self._checker.observe(now, event)
+
+    def evaluate(self, end: Micros) -> Verdict:
+        """Give the checker's verdict, unless it rests on an office at which the right is outside the scope."""
+        verdict = self._checker.evaluate(end)
+        reasons = {}
+        known_offices = set()
+        for right_id, office in self._list_checked_registers():
+            if reason := self._find_reason(right_id, office):
+                reasons[office] = reason
+            else:
+                known_offices.add(office)
+
+        fails_within_scope = verdict.finding is Finding.DOES_NOT_HOLD and not known_offices.isdisjoint(verdict.offices)
+        if not reasons or fails_within_scope:
+            return verdict
+        why = tuple(observation_sentence(f"scope.{reason}") for reason in dict.fromkeys(reasons.values()))
+        observed = observation_sentence("scope.outside", offices=tuple(reasons), why=why)
+        return build_verdict(self._expectation, build_untested_result(observed))
+
+    def _limit_effect(self, effect: EffectShown, check: LegalEffect) -> Iterable[EffectShown]:
+        """Yield the reported effect, and an unknown one for each named office whose national phase is still open."""
+        is_hidden = self._find_reason(effect.right, effect.office) == REGISTER_NOT_SHOWN
+        yield withdraw_effect(effect, REGISTER_NOT_SHOWN) if is_hidden else effect
+        for office in (*check.has, *check.has_not, *check.unknown):
+            if effect.verb != "extend" and self._find_reason(effect.right, office) == INTERNATIONAL_PHASE:
+                yield withdraw_effect(replace(effect, office=office, states=()), INTERNATIONAL_PHASE)
+
+    def _find_reason(self, right_id: str, office: OfficeId) -> str:
+        limit = self._scope.find_limit(right_id, office)
+        if limit is None:
+            return ""
+        # No later entry changes a date of priority, but an attempt to validate gets a wrong one.
+        is_rank_known = isinstance(self._expectation.check, RanksFrom) and limit.reason == REGISTER_NOT_SHOWN
+        return "" if is_rank_known else limit.reason
+
+    def _list_checked_registers(self) -> list[tuple[str, OfficeId]]:
+        """List the rights and offices whose own register the expectation reads."""
+        match check := self._expectation.check:
+            case AtEnd() if check.right:
+                holders = self._scope.list_offices_with_part(check.right)
+                # An office without a part of its own looks at every register.
+                offices = check.at_offices if set(check.at_offices) <= set(holders) else holders
+                return [(check.right, office) for office in offices]
+            case Settles():
+                return [(check.right, office) for office in (*dict(check.days), *check.open_at)]
+            case RanksFrom() if check.at_office:
+                return [(check.right, check.at_office)]
+            case Owed():
+                creditor = OfficeId(check.to)
+                rights = [check.right] if check.right else self._rights
+                return [(right, creditor) for right in rights if creditor in self._scope.list_offices_with_part(right)]
+            case _:
+                return []

@@ -1,0 +1,301 @@
+"""Checks that a working quorum makes progress, in the phases of `ipchain.analysis.metrics.quorum`.
+
+- While the protocol tolerates the faults, the quorum must not stand still for the whole bound: its oldest request must
+  be committed, and an office that is behind must gain a block.
+- Within the bound after the last fault, or before the end of a run without one, every running office must hold the
+  blocks committed by then. Each request must be executed at its own office within the bound, which begins anew with
+  every full block of requests that were already waiting. A fork or a halted office fails this too.
+
+The check holds, however short the run, once the quorum has made progress since the faults last changed.
+"""
+
+from collections.abc import Iterable, Sequence
+from math import ceil
+from operator import attrgetter
+from typing import Final
+
+from ipchain.analysis.checkers.ledger.progress import NOT_YET, Debt, ProgressLog
+from ipchain.analysis.checkers.verdict import CheckTally, Handlers, TimedEvent, observation_sentence
+from ipchain.analysis.metrics.quarantine import QuarantineTracker
+from ipchain.analysis.metrics.quorum import ConditionLog, Phase, list_phases, list_tolerated_periods
+from ipchain.analysis.metrics.service import STALL_US
+from ipchain.foundation.names import MINUTE, SECOND, Micros, OfficeId
+from ipchain.foundation.trace import (
+    BlockCommitted,
+    EntryExecuted,
+    Event,
+    OfficeHalted,
+    OfficeStarted,
+    Refounded,
+    Requested,
+    StepDecided,
+    StoreOpened,
+)
+from ipchain.foundation.trace.copies import Copies
+from ipchain.foundation.trace.events import NEW_STORE
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.timers import find_first_timeout, find_timeout_cap
+
+RECOVERY_BOUND_US: Final = MINUTE
+"""How long the offices may take, unless their timeouts are long. Source: docs/concepts/guarantees.md."""
+
+_TIMEOUTS_PER_FAILOVER: Final = 4
+"""Allows for split votes, for backoff, and for the several timeouts of one round."""
+
+
+class LivenessGuarantee:
+    """Checks that every office of a working quorum catches up, and decides its requests, in time.
+
+    `within_us` is the bound since the faults last changed. Without `judges_whole_run`, earlier phases do not count.
+    """
+
+    name: Final = "registers-agree-after-faults"
+    # Copies are ignored: the first report of an entry is in full.
+    watches: Final[tuple[type[Event], ...]] = (*ConditionLog.watches, Copies, EntryExecuted, Requested, StepDecided)
+
+    def __init__(self, scenario: Scenario, within_us: Micros | None = None, *, judges_whole_run: bool = True) -> None:
+        self.tally = CheckTally()
+        self._scenario = scenario
+        self._within_us = within_us
+        self._judges_whole_run = judges_whole_run
+        self._conditions = ConditionLog()
+        self._progress = ProgressLog(scenario)
+        self._quarantine = QuarantineTracker()
+        self._halted: dict[OfficeId, TimedEvent] = {}
+        self._repaired_at: Micros = 0
+        """When a store was last replaced or the ledger refounded: the end of a fault that outlasted its injection."""
+
+        self._failover_us = _TIMEOUTS_PER_FAILOVER * find_first_timeout(scenario) + self._progress.ordinary_us
+        cap_us = find_timeout_cap(scenario)
+        if cap_us > RECOVERY_BOUND_US:  # the backoff of an earlier outage may still run
+            self._failover_us += cap_us
+
+    # ---- events ----------------------------------------------------------------------------------
+
+    @property
+    def handlers(self) -> Handlers:
+        """The handlers of the most frequent events.
+
+        They are not stored: that reference cycle would keep the checker's tables in memory while a long run's report is
+        written.
+        """
+        progress = self._progress
+        return {
+            EntryExecuted: progress.observe_entry,
+            Requested: progress.observe_request,
+            BlockCommitted: self._on_block,
+        }
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Record the conditions and the progress; `close` judges them."""
+        if type(event) is EntryExecuted:
+            self._progress.observe_entry(now, event)
+        elif type(event) is BlockCommitted:
+            self._on_block(now, event)
+        elif type(event) is Requested:
+            self._progress.observe_request(now, event)
+        elif type(event) is StepDecided:
+            self._progress.observe_step(now, event)
+        elif type(event) is not Copies:
+            self._conditions.observe(now, event)
+            self._on_office_event(now, event)
+
+    def _on_block(self, now: Micros, event: BlockCommitted) -> None:
+        self._conditions.observe(now, event)
+        self._progress.observe_block(now, event)
+
+    def _on_office_event(self, now: Micros, event: Event) -> None:
+        if type(event) is Refounded or (type(event) is StoreOpened and event.row == NEW_STORE):
+            self._repaired_at = now
+        if getattr(event, "office", None) in self._progress.byzantine:
+            return
+
+        if isinstance(event, OfficeStarted | StoreOpened):
+            self._quarantine.observe(event)
+        if type(event) is OfficeStarted:
+            self._progress.heights.observe(now, event)
+        elif type(event) is OfficeHalted:
+            self._halted.setdefault(event.office, (now, event))
+
+    # ---- the verdict -----------------------------------------------------------------------------
+
+    def close(self, end: Micros) -> None:
+        """Look for a violation in every phase, and for progress since the faults last changed."""
+        phases = list_phases(self._scenario, self._conditions, end)
+        final_phase = self._find_final_phase(phases)
+        if not final_phase.conditions.faults:
+            self._check_recovery(final_phase)
+        elif self._within_us and final_phase.conditions.is_tolerated:
+            self._report_overdue(phases[-1], self._progress.list_recovery_debts(phases[-1]), self._within_us)
+
+        judged_since = 0 if self._judges_whole_run else final_phase.since
+        periods = list_tolerated_periods([phase for phase in phases if phase.since >= judged_since])
+        self._check_tolerated_periods(periods)
+        decided_count = self._count_decided_requests(final_phase, _find_last_lasting_fault(phases))
+        self._judge_progress(final_phase, decided_count, [period for period in periods if period.until == end])
+
+    def _find_final_phase(self, phases: Sequence[Phase]) -> Phase:
+        """Find the time since the faults last changed. Without any fault, nothing excuses the lack of a quorum."""
+        _, end, conditions = phases[-1]
+        earlier_phases = (phase for phase in phases if phase.conditions.faults != conditions.faults)
+        changed_at = max((phase.until for phase in earlier_phases), default=0)
+        if not conditions.faults:
+            conditions = conditions._replace(
+                quorum=conditions.running,
+                serves_ledger=True,
+                is_tolerated=True,
+                impaired=frozenset(),
+                missing_count=0,
+                unendorsable_verbs=frozenset(),
+            )
+        return Phase(max(changed_at, self._repaired_at), end, conditions)
+
+    def _compute_bound(self, phase: Phase) -> Micros:
+        """Allow for one failover, and another for each missing validator, whose turn to lead may come first."""
+        return max(RECOVERY_BOUND_US, self._failover_us) * (1 + phase.conditions.missing_count)
+
+    def _check_recovery(self, phase: Phase) -> None:
+        """Check the bound after the last fault, or the last bound of a run without faults."""
+        bound_us = self._within_us or self._compute_bound(phase)
+        if phase.since + bound_us > phase.until:
+            return
+        if not phase.since:
+            phase = phase._replace(since=phase.until - bound_us)
+
+        deadline = phase.since + bound_us
+        if fork := self._progress.fork:
+            offices = tuple(block.office for block in fork)
+            self._report(deadline, "agree.apart", offices, (), holders=offices, height=fork[0].height)
+        for office, (at, event) in sorted(self._halted.items()):
+            self._report(deadline, "agree.halted", (office,), ((at, event),), office=office, halted_at=at)
+        self._report_overdue(phase, self._progress.list_recovery_debts(phase), bound_us)
+
+    def _check_tolerated_periods(self, periods: Iterable[Phase]) -> None:
+        """Check that no quorum stood still while the protocol promised progress."""
+        min_us = max(RECOVERY_BOUND_US, self._within_us or 0)
+        long_periods = (period for period in periods if period.until - period.since >= min_us)
+        for period, debts in self._progress.iter_standstills(long_periods, min_us):
+            self._report_overdue(period, debts, max(min_us, self._compute_bound(period)))
+
+    def _judge_progress(self, phase: Phase, decided_count: int, last_periods: Iterable[Phase]) -> None:
+        """Let the check hold if the quorum has caught up and nothing stands still; otherwise say what is missing.
+
+        `last_periods` are the tolerated periods that last to the end. They may begin before or after the phase.
+        """
+        tally = self.tally
+        conditions = phase.conditions
+        bound_us = self._within_us or self._compute_bound(phase)
+        debts = self._progress.list_recovery_debts(phase)
+        open_debts = [debt for debt in debts if debt.until == NOT_YET]
+        caught_up_count = sum(debt.request is None and debt.until != NOT_YET for debt in debts)
+        waiting_since = min((debt.since for debt in open_debts), default=phase.since)
+
+        # Once a failover has been seen to work, the next one may take its time.
+        stall_us = max(STALL_US, self._failover_us if decided_count else self._progress.ordinary_us)
+        is_stalled = self._progress.measure_standstill(debts, phase.until) >= stall_us
+        is_behind = any(debt.since == phase.since or debt.since + bound_us <= phase.until for debt in open_debts)
+        is_damaged = bool(self._progress.fork or self._halted)
+        has_progress = decided_count > 0 or (caught_up_count > 0 and not open_debts and not conditions.faults)
+        is_working = has_progress and conditions.serves_ledger and not (is_behind or is_stalled or is_damaged)
+
+        if is_working or tally.first_violation:
+            tally.evaluation_count = max(1, decided_count + caught_up_count)
+            tally.success_description = observation_sentence("agree.progress", checks=tally.evaluation_count)
+        elif not conditions.serves_ledger:
+            tally.untested_reason = observation_sentence("agree.no-quorum", faults=conditions.faults)
+        elif not open_debts and not is_damaged:
+            tally.untested_reason = self._explain_lack_of_requests(phase)
+        elif not conditions.is_tolerated or (conditions.faults and waiting_since + bound_us <= phase.until):
+            tally.untested_reason = observation_sentence("agree.fault-in-force", faults=conditions.faults)
+        else:
+            tally.untested_reason = _explain_short_run(waiting_since, phase.until, bound_us)
+
+        if open_debts and not tally.evaluation_count and self._has_stalled(last_periods, stall_us):
+            tally.evaluation_count = len(open_debts)  # this keeps the run from passing, even without `expect`
+            tally.coverage_gap = tally.untested_reason
+
+    def _has_stalled(self, periods: Iterable[Phase], stall_us: Micros) -> bool:
+        """Return whether the quorum of one of the periods has stood still for this long at its end."""
+        progress = self._progress
+        standstills_us = (
+            progress.measure_standstill(progress.list_recovery_debts(period), period.until) for period in periods
+        )
+        return any(standstill_us >= stall_us for standstill_us in standstills_us)
+
+    def _count_decided_requests(self, phase: Phase, fault_began_at: Micros) -> int:
+        """Count the requests that the phase decided, except those in flight when a lasting fault began."""
+        progress = self._progress
+        settled_at = phase.since
+        if phase.conditions.faults:
+            settled_at = max(settled_at, fault_began_at + progress.ordinary_us)
+        decided_count = 0
+        for request in progress.select_servable(phase, progress.list_requests()):
+            is_work_of_phase = request.submitted_at >= phase.since or request.committed_at > settled_at
+            decided_count += is_work_of_phase and progress.find_decision_time(request) != NOT_YET
+        return decided_count
+
+    def _explain_lack_of_requests(self, phase: Phase) -> str:
+        conditions = phase.conditions
+        if not conditions.faults:
+            return observation_sentence("agree.idle")
+        for request in self._progress.list_requests():
+            lacks_endorser = request.event.verb in conditions.unendorsable_verbs and request.committed_at == NOT_YET
+            if lacks_endorser and request.event.office in conditions.healthy:
+                return observation_sentence("agree.no-endorser", request=request.event.request)
+        return observation_sentence("agree.no-request", since=phase.since)
+
+    # ---- violations ------------------------------------------------------------------------------
+
+    def _report_overdue(self, phase: Phase, debts: Iterable[Debt], bound_us: Micros) -> None:
+        """Report the first debt that lasted longer than the bound inside the phase."""
+        overdue_debts = (debt for debt in debts if debt.since + bound_us <= min(debt.until - 1, phase.until))
+        debt = min(overdue_debts, key=attrgetter("since"), default=None)
+        if debt is None:
+            return
+
+        deadline = debt.since + bound_us
+        facts: dict[str, object] = {"office": debt.office, "since": debt.since, "bound": bound_us}
+        if debt.request is None:
+            facts["held"] = self._progress.heights.find_office_height(debt.office, deadline)
+            facts["height"] = self._progress.heights.find_max_height(debt.since)
+            self._report(deadline, "agree.behind", (debt.office,), (), **facts)
+            return
+
+        request = debt.request
+        facts |= {"request": request.event.request, "due": request.submitted_at}
+        if phase.conditions.faults:
+            key = "agree.despite-quorum"
+            facts["faults"] = phase.conditions.faults
+        elif self._quarantine.offices:
+            key = "agree.without-vote"
+            facts["silent"] = self._quarantine.offices
+        else:
+            key = "agree.stalled" if request.submitted_at == debt.since else "agree.undecided"
+        self._report(deadline, key, (debt.office,), ((request.submitted_at, request.event),), **facts)
+
+    def _report(
+        self, deadline: Micros, key: str, offices: Sequence[OfficeId], evidence: Sequence[TimedEvent], **facts: object
+    ) -> None:
+        """Record a violation, in place of a later one."""
+        if self.tally.first_violation and deadline < self.tally.first_violation.at:
+            self.tally.first_violation = None
+        self.tally.record_violation(deadline, key, offices, evidence, **facts)
+
+
+def _explain_short_run(waiting_since: Micros, end: Micros, bound_us: Micros) -> str:
+    """Say how long the run must last to decide whether the quorum makes progress."""
+    needed_us = waiting_since + bound_us
+    return observation_sentence(
+        "agree.run-longer",
+        observed=observation_sentence("agree.too-short", since=waiting_since, end=end, bound=bound_us),
+        needed=needed_us,
+        bound=bound_us,
+        waited=end - waiting_since,
+        duration=f"{ceil(needed_us / SECOND)} s",
+    )
+
+
+def _find_last_lasting_fault(phases: Sequence[Phase]) -> Micros:
+    """Find when the last of the faults began that are active at the end."""
+    lasting_faults = set(phases[-1].conditions.faults)
+    return max((phase.until for phase in phases if not lasting_faults.issubset(phase.conditions.faults)), default=0)

@@ -1,0 +1,224 @@
+"""Notes the recordals and ends of contracts, from this ledger's entries and from what linked ledgers publish."""
+
+from collections.abc import Sequence
+from copy import deepcopy
+from typing import Final
+
+from ipchain.analysis.checkers.second_reading.contract_records import (
+    Contract,
+    ContractHistory,
+    Dealing,
+    Sale,
+    TrackedRecordal,
+    list_terms,
+)
+from ipchain.analysis.checkers.second_reading.holders import is_name_change, is_owner_correction, list_divisions
+from ipchain.analysis.checkers.second_reading.record import EntryContext, RecordBook, RightState
+from ipchain.rights import actions as acts
+from ipchain.rights.contract_terms import Recordal, digest_terms
+from ipchain.rights.record_items import DealingItem, RecordItem
+
+_NO_HISTORY: Final = ContractHistory()
+
+
+def get_history(record: RightState) -> ContractHistory:
+    """Return the right's contracts, only to be read."""
+    return record.contracts or _NO_HISTORY
+
+
+def _ensure_history(record: RightState) -> ContractHistory:
+    record.contracts = record.contracts or ContractHistory()
+    return record.contracts
+
+
+def list_contracts(case: EntryContext) -> Sequence[Contract]:
+    """List the contracts in the entry's right and all its relatives, oldest first."""
+    return case.book.contracts.get(case.record.name.partition("/")[0], ())
+
+
+def list_descendants(record: RightState, book: RecordBook) -> list[RightState]:
+    """List a right and all that were split off it."""
+    records = [record]
+    for division in list_divisions(record, book):
+        records += list_descendants(division, book)
+    return records
+
+
+def note_entry(case: EntryContext, *, is_named: bool) -> None:
+    """Note an entry before it is applied, so that a division inherits it. `is_named`: a step names its right."""
+    act = case.act
+    record = case.record
+    request = case.reading.request
+    if contract := case.reading.contract:
+        contract.requests.add((case.office, case.event.reference))
+
+    if case.is_accepted:
+        # The rights of a load stay compact, unless a later request can match.
+        is_identifiable = case.identity != acts.NO_IDENTITY or case.stated_signing_day or _get_contract_name(case)
+        is_followed = is_named or is_identifiable or record.contracts or record.is_tracked_in_detail
+        if request and is_followed and (is_identifiable or isinstance(request, acts.License | acts.Pledge)):
+            _note_recordal(request, case)
+        if isinstance(act, acts.Assign) and is_followed:
+            _ensure_history(record).sales.append(Sale(case.event.entry, act.assignor, act.assignee, {case.office}))
+        elif isinstance(act, acts.EndLicence | acts.Discharge):
+            _note_end(act, case)
+        elif record.contracts:
+            _note_change_of_register(record.contracts, case)
+    elif isinstance(request, acts.License) and case.identity.first_reference:
+        case.book.refused_licences.add((case.office, case.event.reference))
+
+    if isinstance(request, acts.Assign) and record.contracts:
+        record.contracts.sale_counts.setdefault((case.office, case.event.reference), len(record.contracts.sales))
+
+
+def _get_contract_name(case: EntryContext) -> str:
+    """Return the name that the request states, or that an earlier request for the same assignment has stated."""
+    return case.reading.change.name if case.reading.change else case.identity.contract
+
+
+def _note_recordal(act: Dealing, case: EntryContext) -> None:
+    event = case.event
+    identity = case.identity
+    history = _ensure_history(case.record)
+    contract = case.reading.contract
+    if contract is None:
+        digest = identity.extract_of or digest_terms(act)
+        contract = Contract(event.entry, _get_contract_name(case), (), digest, getattr(act, "signed_on", 0) or case.day)
+        contract.owners = case.record.owners
+        contract.sale_count = len(history.sales)
+        changes = case.book.owner_changes.get(case.original_record.name, ())
+        contract.change_count = sum(bool(change.entries) for change in changes)
+        case.book.contracts.setdefault(case.original_record.name, []).append(contract)
+
+    is_extract = bool(identity.extract_of)
+    if not is_extract:
+        contract.terms = list_terms(act)
+    contract.stated_day = contract.stated_day or case.stated_signing_day
+    contract.requests.add(case.first_request)
+    first_office, _ = case.first_request
+    contract.recordals.append(
+        TrackedRecordal(case.office, event.reference, event.entry, case.day, first_office, is_extract)
+    )
+    history.keys.add(contract.key)
+    history.recordals.add(event.entry)
+
+
+def _note_end(act: acts.EndLicence | acts.Discharge, case: EntryContext) -> None:
+    grant_type, grantee = (acts.License, act.licensee) if isinstance(act, acts.EndLicence) else (acts.Pledge, act.by)
+    family = list_descendants(case.book.records.get(act.right, case.record), case.book)
+    for contract in list_contracts(case):
+        if not contract.terms or not case.reading.can_end(contract.key):
+            continue
+        contract_type, _, contract_grantee, classes, *_ = contract.terms
+        if (contract_type, contract_grantee) != (grant_type, grantee):
+            continue
+        recordals = [recordal for recordal in contract.recordals if recordal.office == case.office]
+        entries = {recordal.entry for recordal in recordals if recordal.day <= case.day}
+        assert isinstance(classes, frozenset), classes
+        released_classes = classes.intersection(act.part_of) if classes else act.part_of
+        for member in family:
+            if member.contracts and (not act.part_of or member.nice_classes.intersection(released_classes)):
+                member.contracts.ended_recordals |= entries & member.contracts.recordals
+
+
+def _note_change_of_register(history: ContractHistory, case: EntryContext) -> None:
+    """Note which assignments a register no longer has to record, and what makes earlier owners and ends uncertain."""
+    act = case.act
+    if isinstance(act, acts.Record) and not is_name_change(act):
+        entries = case.reading.recorded_sales
+        for sale in history.sales:
+            if entries is None or sale.entry in entries:
+                sale.recorded_at.add(case.office)
+    elif isinstance(act, acts.Extend):
+        for sale in history.sales:
+            sale.recorded_at.update(act.to)
+        for contract in list_contracts(case):
+            contract.may_have_lost_right = True
+    elif is_owner_correction(act, case.book):
+        for contract in list_contracts(case):
+            if contract.key in history.keys:
+                contract.owners = ()
+
+
+def divide_history(case: EntryContext, division: RightState, *, is_territorial: bool) -> None:
+    """Let a new division inherit the contracts. After a sale of classes, other offices record it on the parent."""
+    history = case.record.contracts
+    division.contracts = deepcopy(history)
+    if history and history.sales and history.sales[-1].entry == case.event.entry:
+        history.sales[-1].is_split_off = True
+        if is_territorial:
+            history.sales.pop()
+
+
+def is_recordal_outstanding(case: EntryContext) -> bool | None:
+    """Return whether the office has yet to record a change of owner after this recordal. None if that is unknown."""
+    if case.reading.recorded_sales is None:
+        return False
+    if any(case.office not in sale.recorded_at for sale in get_history(case.record).sales):
+        return True
+    return None if case.record.has_upheld_title_claim else False
+
+
+# ---- linked ledgers -----------------------------------------------------------------------------
+
+
+def note_published_item(item: RecordItem, record: RightState, case: EntryContext) -> None:
+    """Note a recordal, an assignment or an end that another ledger has entered."""
+    content = item.content
+    match item.item_type:
+        case "recordals":
+            _note_published_recordal(content, record, case)
+        case "dealing":
+            _note_published_sale(content, record, case.book)
+        case "licences" if content.licence.until and content.licence.until.toordinal() <= case.book.ledger_day:
+            _ensure_history(record).ended_recordals.add(content.licence.entry.hex())
+        case "interests" if content.ended_on:
+            _ensure_history(record).ended_recordals.add((content.office, content.reference))
+        case "former_parts":
+            for contract in list_contracts(case):
+                contract.may_have_lost_right = True
+        case _:
+            pass
+
+
+def _note_published_recordal(item: Recordal, record: RightState, case: EntryContext) -> None:
+    entry = item.entry.hex()
+    day = item.concluded_on.toordinal()
+    request = (item.first_office, item.first_reference)
+    contracts = case.book.contracts.setdefault(record.name.partition("/")[0], [])
+    contract = next((contract for contract in contracts if contract.name == item.contract), None)
+    contract = contract or next((contract for contract in reversed(contracts) if _is_recordal_of(item, contract)), None)
+    if contract is None:
+        contract = Contract(entry, "", (), item.terms, day)
+        contracts.append(contract)
+    contract.name = item.contract
+
+    if all(recordal.entry != entry for recordal in contract.recordals):
+        recordal = TrackedRecordal(item.office, item.reference, entry, day, item.first_office, item.is_extract)
+        contract.recordals.append(recordal)
+    contract.stated_day = contract.stated_day or item.signed_on
+    contract.requests.add(request)
+    history = _ensure_history(record)
+    history.keys.add(contract.key)
+    history.recordals.add(entry)
+
+
+def _is_recordal_of(item: Recordal, contract: Contract) -> bool:
+    """Return whether a published recordal is of an unnamed contract of this ledger, for which it has a derived name."""
+    if contract.name or contract.digest != item.terms:
+        return False
+    if (item.first_office, item.first_reference) in contract.requests:
+        return True
+    needs_date = contract.terms[:1] in {(acts.Assign,), (acts.Pay,)}
+    if needs_date:
+        return 0 < item.signed_on == contract.stated_day
+    return item.concluded_on.toordinal() == contract.concluded_day
+
+
+def _note_published_sale(item: DealingItem, record: RightState, book: RecordBook) -> None:
+    act = item.action
+    if item.refusal or not isinstance(act, acts.Assign):
+        return
+    sales = _ensure_history(book.get_or_create_record(item.divided_right) if item.divided_right else record).sales
+    if all(sale.entry != item.entry.hex() for sale in sales):
+        sales.append(Sale(item.entry.hex(), act.assignor, act.assignee, {item.register}))

@@ -1,0 +1,169 @@
+"""What the checkers keep about contracts and their recordals. `contracts` has the rules. Days are date ordinals."""
+
+from fractions import Fraction
+from typing import NamedTuple
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from ipchain.analysis.checkers.second_reading.shares import Owners
+from ipchain.foundation.names import OfficeId
+from ipchain.rights.actions import Assign, License, Pay, Pledge
+
+Dealing = Assign | License | Pledge | Pay
+RequestId = tuple[OfficeId, str]
+"""An office, and a request's reference there."""
+
+
+class TrackedRecordal(NamedTuple):
+    """An accepted request about a contract. An extract is a licence that was forwarded for one office's territory."""
+
+    office: OfficeId
+    reference: str
+    entry: str
+    day: int
+    first_office: OfficeId
+    is_extract: bool
+
+
+class Contract(Struct):
+    """A contract or a payment in a right and its divisions. `key` is the entry of its first known recordal.
+
+    If only extracts or other ledgers have recorded it, `terms` is empty and only their stated `digest` is known.
+    """
+
+    key: str
+    name: str
+    terms: tuple[object, ...]
+    digest: bytes
+    concluded_day: int
+    stated_day: int = 0
+    owners: Owners = ()
+    """The owners at its first recordal, when the right had had `sale_count` assignments."""
+    sale_count: int = 0
+    recordals: list[TrackedRecordal] = []
+    requests: set[RequestId] = set()
+    """The original requests whose copies belong to it."""
+    may_have_lost_right: bool = False
+    """True if the right was filed at a further office since, perhaps because it had ended there."""
+    change_count: int = 0
+    """If each register has its own title: how many changes of owner were entered before its first recordal."""
+
+    @property
+    def asked_offices(self) -> set[OfficeId]:
+        """The offices to which its recorded requests were first submitted."""
+        return {recordal.first_office for recordal in self.recordals}
+
+    @property
+    def whole_recordals(self) -> list[TrackedRecordal]:
+        """The recordals that are not extracts."""
+        return [recordal for recordal in self.recordals if not recordal.is_extract]
+
+
+class Sale(Struct):
+    """An accepted assignment, and the offices that need not record it. With `is_split_off`, it made another right."""
+
+    entry: str
+    assignor: str
+    assignee: str
+    recorded_at: set[OfficeId]
+    is_split_off: bool = False
+
+
+class ChangeRequest(NamedTuple):
+    """One office's request for a change of owner. `reason` is empty unless it was refused."""
+
+    assignee: str
+    classes: tuple[int, ...]
+    covered_offices: frozenset[OfficeId]
+    barred_offices: frozenset[OfficeId]
+    """Those that had a freezing order, a seizure or an insolvency at the time."""
+    reason: str
+
+
+class OwnerChange(Struct, eq=False):
+    """An assignment or an award of the title, where each register has its own title and enters it by itself.
+
+    `act` states its scope in full. That of an award has no assignor. `entries` is empty while all offices refuse it.
+    """
+
+    key: str
+    act: Assign
+    name: str = ""
+    is_award: bool = False
+    requests: dict[OfficeId, ChangeRequest] = {}
+    first_references: set[str] = set()
+    entries: list[str] = []
+    number: int = 0
+    """How many changes were entered before it."""
+    covering_acts: dict[OfficeId, Assign] = {}
+    """For each office that it covers, the first entered request that does. Each may name only some offices."""
+    recorded_at: set[OfficeId] = set()
+    closed_at: set[OfficeId] = set()
+    """The registers in which a later decision, order or filing has left it no claim."""
+    divisions: list[str] = []
+    is_coverage_known: bool = True
+    """False if it was unknown at some office whether the right was still live."""
+    is_uncertain: bool = False
+    """True if it is unknown which registers have it, or whether its assignee was corrected."""
+
+    def find_act_for(self, office: OfficeId) -> Assign:
+        """Find the assignment that this office would record."""
+        return replace(self.covering_acts.get(office, self.act), assignee=self.act.assignee)
+
+
+class ContractHistory(Struct):
+    """The contracts of one right, which its divisions inherit."""
+
+    keys: set[str] = set()
+    recordals: set[str] = set()
+    ended_recordals: set[str | RequestId] = set()
+    """The licences and pledges that an entry has ended, each by its entry or by its request."""
+    sales: list[Sale] = []
+    sale_counts: dict[RequestId, int] = {}
+    """The length of `sales` after each request for an assignment."""
+
+
+class ContractReading(Struct, frozen=True):
+    """How an entry relates to the contracts before it. `request` is its action as it was submitted."""
+
+    request: Dealing | None = None
+    contract: Contract | None = None
+    """The contract that it records again."""
+    reasons: tuple[tuple[str, bool | None], ...] = ()
+    """Reasons for refusal, as in `refusals`."""
+    recorded_sales: frozenset[str] | None = None
+    """The assignments to which a recordal is limited."""
+    ending_contracts: frozenset[str] | None = None
+    """The contracts to which an end of licence or a discharge is limited."""
+    former_owners: Owners = ()
+    """The owners at the time of the contract, if this register still shows them."""
+    change: OwnerChange | None = None
+    """The assignment that it requests, if each register has its own title."""
+    barring_owners: Owners = ()
+    """The owners after other offices' assignments, if the cross-check finds that these bar the grantor."""
+
+    def can_end(self, contract_key: str) -> bool:
+        """Return whether this end of licence or discharge reaches a contract."""
+        return self.ending_contracts is None or contract_key in self.ending_contracts
+
+
+def list_terms(act: Dealing) -> tuple[object, ...]:
+    """List what the parties agreed, apart from the date, in a form that is equal for equal contracts."""
+    if isinstance(act, Pay):
+        return Pay, act.duty, act.by, act.to, act.amount, act.currency
+    classes = frozenset(act.part_of)
+    if isinstance(act, Pledge):
+        return Pledge, act.by, act.to, classes
+    territory = frozenset(act.territory)
+    if isinstance(act, Assign):
+        share = Fraction(act.share_numerator, act.share_denominator) if act.share_denominator > 0 else None
+        return Assign, act.assignor, act.assignee, classes, territory, share, act.inherited
+
+    periods = [(act.term_years, act.term_months, act.term_days)]
+    price = None
+    if act.royalty:
+        periods += (act.royalty.every, act.royalty.beyond)
+        price = (act.royalty.amount, act.royalty.currency, act.royalty.shared)
+    lengths = tuple((12 * years + months, days) for years, months, days in periods)
+    return License, act.licensor, act.licensee, classes, territory, act.exclusive, act.sublicence, lengths, price

@@ -1,0 +1,117 @@
+"""Checks that an entry was judged on the division that it concerns.
+
+The event says which right the register chose. The other rules then judge the entry on that right.
+"""
+
+from collections.abc import Iterator
+from typing import Final
+
+from ipchain.analysis.checkers.second_reading.dealing_refusals import is_discharged_by
+from ipchain.analysis.checkers.second_reading.holders import list_divisions
+from ipchain.analysis.checkers.second_reading.legal_days import NEVER
+from ipchain.analysis.checkers.second_reading.owner_changes import is_within
+from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, RecordBook, RightState
+from ipchain.rights import actions as acts
+from ipchain.rights.clauses import DIVISIONS
+
+_REASONS_OF_SCOPE: Final = frozenset(("no-part-here", "goods-outside-right", "territory-outside-right", "not-owner"))
+_ACTS_ON_SCOPE: Final = (
+    acts.Assign, acts.License, acts.Pledge, acts.Surrender, acts.Oppose, acts.Challenge, acts.Refuse, acts.Use,
+    acts.Freeze, acts.Seize, acts.Grant, acts.Advertise, acts.Restore,
+)  # fmt: skip
+"""The acts for which classes and offices alone decide the division."""
+
+
+def list_family(act: acts.Action, case: EntryContext) -> list[RightState]:
+    """List the right that the act names, then all that were split off it. Empty if the law ignores divisions."""
+    named_record = case.book.records.get(act.right)
+    if named_record is None or not case.book.has_clause(DIVISIONS):
+        return []
+    return list(_walk(named_record, case.book))
+
+
+def _walk(record: RightState, book: RecordBook) -> Iterator[RightState]:
+    yield record
+    for division in list_divisions(record, book):
+        yield from _walk(division, book)
+
+
+def is_misdirected(act: acts.Action, case: EntryContext) -> bool:
+    """Return whether the entry left a right that it fits, or was refused although one other division fits it."""
+    if not case.book.has_one_title:
+        return _is_misdirected_in_own_register(act, case)
+    is_redirected = case.event.right != act.right
+    if is_redirected and not (case.book.has_clause(DIVISIONS) and case.event.right.startswith(f"{act.right}/")):
+        return True
+    family = list_family(act, case)
+    if any(member.contents_untracked_reason for member in family):
+        return False
+    claims_several = case.event.reason == "several-divisions"
+    if len(family) < 2:
+        return claims_several
+
+    if isinstance(act, acts.Discharge) and not act.part_of and case.event.reason == "no-such-interest":
+        interests = (interest for member in family if case.office in member.parts for interest in member.interests)
+        return any(is_discharged_by(act, interest, case) for interest in interests)
+    # A deposited proof of use is read as a use, but stays on the right that it names.
+    if not isinstance(act, _ACTS_ON_SCOPE) or case.event.verb in acts.DEPOSIT_VERBS:
+        return False
+
+    fitting = [member for member in family if _has_scope(act, member, case)]
+    if fitting and fitting[0] is family[0]:
+        return is_redirected
+    if len(fitting) != 1:
+        return False
+    if not claims_several and (fitting[0] is case.record or case.event.reason not in _REASONS_OF_SCOPE):
+        return False
+    grantor = _get_grantor(act)
+    return not grantor or grantor in fitting[0].owner_names
+
+
+def _is_misdirected_in_own_register(act: acts.Action, case: EntryContext) -> bool:
+    """Return whether an office with its own title passed over the one right in which it has the act's classes."""
+    family = list(_walk(case.original_record, case.book))
+    if act.right.partition("/")[0] != case.original_record.name:
+        return True
+    if not isinstance(act, _ACTS_ON_SCOPE) or case.event.verb in acts.DEPOSIT_VERBS or case.office == WIPO:
+        return False
+    if any(member.contents_untracked_reason for member in family):
+        return False
+
+    classes = set(getattr(act, "part_of", ()))
+    fitting = [
+        member
+        for member in family
+        if is_within(member.name, act.right)
+        and case.office in member.titles
+        and (classes <= member.nice_classes - member.find_sold_classes(case.office))
+    ]
+    if fitting and fitting[0].name == act.right:
+        return case.event.right != act.right
+    if len(fitting) != 1 or fitting[0] is case.record:
+        return False
+    grantor = _get_grantor(act)
+    return case.event.reason in _REASONS_OF_SCOPE and (
+        not grantor or grantor in fitting[0].get_owner_names_at(case.office)
+    )
+
+
+def _get_grantor(act: acts.Action) -> str:
+    if isinstance(act, acts.Pledge | acts.Surrender):
+        return act.by
+    return getattr(act, "assignor", "") or getattr(act, "licensor", "")
+
+
+def _has_scope(act: acts.Action, record: RightState, case: EntryContext) -> bool:
+    """Return whether the right has, and has not assigned, the act's classes at each of the act's offices."""
+    classes = set(getattr(act, "part_of", ()))
+    first_office, _ = case.first_request
+    is_copy_of_sale = isinstance(act, acts.Assign) and first_office != case.event.signer
+    default_office = first_office if is_copy_of_sale else case.office
+    for office in getattr(act, "territory", ()) or (default_office,):
+        part = record.parts.get(office)
+        if part is None and office not in record.pending_designations:
+            return False
+        if part and any(part.lost_classes.get(nice_class) == (NEVER, NEVER) for nice_class in classes):
+            return False
+    return classes <= record.nice_classes or not record.nice_classes

@@ -1,0 +1,449 @@
+"""Updates the legal dates of a right for each accepted entry, independently of the registers.
+
+The dates are those of `dates`: opposition period, terms, the international registration, and the lapse for an unpaid
+fee. A *part* is a right as it stands in one register, and a *basis* is the basic application or registration of an
+international registration. Days are date ordinals.
+"""
+
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.analysis.checkers.entries import find_fingerprint
+from ipchain.analysis.checkers.second_reading.dates import InternationalRegistration, PartDates
+from ipchain.analysis.checkers.second_reading.duties import Fee, as_renewal
+from ipchain.analysis.checkers.second_reading.legal_days import (
+    NEVER,
+    add_term,
+    find_day_after_period,
+    find_day_after_term,
+)
+from ipchain.analysis.checkers.second_reading.office_facts import OfficeFacts
+from ipchain.analysis.checkers.second_reading.record import (
+    ENDED_BY_ENTRY_STATES,
+    PENDING_STATES,
+    STAGE_BY_STATE,
+    TERMINAL_STATES,
+    WIPO,
+    Asked,
+    EntryContext,
+    RecordBook,
+    RightState,
+    TrackedPart,
+)
+from ipchain.foundation.names import OfficeId
+from ipchain.rights import actions as acts
+from ipchain.rights import clauses
+from ipchain.rights.legal_profile import Kind, OppositionMode, Term, TermStart
+
+TREATY_TERMS: Final = {"madrid": Term(years=10), "hague": Term(years=5)}
+"""The term of an international registration (Madrid Protocol Art. 6(1) and 7(1); Hague Geneva Act Art. 17)."""
+
+_MAX_REFUSAL_MONTHS: Final = {"madrid": 18, "hague": 12}
+"""The longest refusal period (Madrid Protocol Art. 5(2); Hague Geneva Act Art. 12)."""
+
+VERBS_ENDING_CLASSES: Final = frozenset({"decide", "refuse", "surrender"})
+
+
+def update_periods(act: acts.Action, case: EntryContext) -> None:
+    """Apply an accepted entry to the right's dates. Call it before the part gets its new state."""
+    record = case.record
+    event = case.event
+    dates = case.dates
+    if dates is not None and event.status_after != case.state_before:
+        dates.last_change_day = max(dates.last_change_day, case.day)
+    if dates is not None and event.verb in VERBS_ENDING_CLASSES and event.status_after not in ENDED_BY_ENTRY_STATES:
+        dates.may_lack_classes = True
+        if record.is_divided and record.contents_untracked_reason:
+            _stop_tracking_dependants(case)
+    if record.kind is Kind.SECRET and event.verb not in {"register", "deposit"}:
+        record.ancillary_secret_entries |= {(event.signer, event.reference)}
+
+    # Extensions, answers and restorations change dates too, but in `designations` and `restoration`.
+    match as_renewal(act):
+        case acts.Register():
+            begin_periods(case.book, record, case.office, Asked(case.day), case.day)
+        case acts.Renew():
+            _apply_renewal(case)
+        case acts.Death(day=day):
+            _begin_term_on_event(dates, TermStart.DEATH, day or case.day)
+        case acts.Publish(office=office, reference=reference) if (
+            office,
+            reference,
+        ) not in record.ancillary_secret_entries:
+            _begin_term_on_event(dates, TermStart.PUBLICATION, case.day)
+        case acts.Advertise() if dates is not None:
+            _advertise(dates, case)
+        case acts.Extend() | acts.Answer() | acts.Assign() | acts.License() | acts.Restore():
+            pass
+        case _ if dates is not None:
+            _apply_state_change(dates, act, case)
+        case _:
+            pass
+
+
+def begin_periods(book: RecordBook, record: RightState, office: OfficeId, designation: Asked, today: int) -> PartDates:
+    """Start the periods of a part that its office opens today."""
+    facts = book.laws[office]
+    part = record.parts[office]
+    law = facts.rules_by_kind[record.kind]
+    dates = part.dates = PartDates(law, last_change_day=today, opening_day=today)
+    dates.filing_day = (
+        record.filing_day if designation.route == "pct" else designation.designation_day
+    )  # PCT Art. 11(3)
+
+    if designation.route in TREATY_TERMS:
+        dates.international_registration = record.international_registration
+        dates.has_international_term = law.renewable
+        if law.opposition_mode is not OppositionMode.NONE and not facts.value(
+            f"{designation.route}.opposition_after_18"
+        ):
+            dates.opposition_cutoff_day = designation.refusal_end_day
+    if designation.route == "madrid" and facts.profile.has(clauses.CORRECTIONS_2027_03):
+        dates.opposition_opening = facts.value("madrid.opposition_opens")
+        dates.opposition_length = facts.value("madrid.opposition_window")
+
+    if law.opposition_mode is OppositionMode.PRE:
+        _publish(dates, part, today)
+    elif not law.is_examined:
+        if "grant" in part.awaited_verbs and record.kind not in {Kind.WORK, Kind.SECRET}:
+            dates.waiting_state = "filed"
+        else:
+            _register(dates, part, today)
+    _compute_first_term(dates, facts, record.kind, today)
+    return dates
+
+
+def _publish(dates: PartDates, part: TrackedPart, today: int) -> None:
+    """Start the opposition period that precedes registration, unless the part still awaits its publication."""
+    if "advertise" in part.awaited_verbs:
+        dates.waiting_state = "examination" if dates.rules.is_examined else "filed"
+        return
+    _open_opposition_period(dates, part, today)
+    dates.waiting_state = ""
+    _await_registration(dates, part)
+
+
+def _await_registration(dates: PartDates, part: TrackedPart) -> None:
+    """Schedule the registration for the end of the opposition period, unless the part needs examination or a grant."""
+    if "grant" in part.awaited_verbs:
+        dates.waiting_state = "published"
+    elif not dates.rules.is_examined:
+        dates.stage = "published"
+        dates.registration_day = dates.opposition_end_day
+
+
+def _register(dates: PartDates, part: TrackedPart, today: int) -> None:
+    """Begin protection, and the opposition period if that follows registration."""
+    dates.stage = "protected"
+    dates.waiting_state = ""
+    dates.registration_day = dates.last_change_day
+    if dates.rules.opposition_mode is OppositionMode.POST:
+        _open_opposition_period(dates, part, today)
+
+
+def _open_opposition_period(dates: PartDates, part: TrackedPart, today: int) -> None:
+    period_end = NEVER
+    length = dates.opposition_length or dates.rules.opposition_period
+    if "advertise" not in part.awaited_verbs and length is not None:
+        dates.opposition_start_day, last_day = _find_opposition_days(today, dates.opposition_opening, length)
+        period_end = find_day_after_period(last_day, Term(), dates.rules.closing_days)
+    dates.opposition_end_day = min(period_end, max(dates.opposition_cutoff_day, today))
+
+
+def _find_opposition_days(published: int, opening: Term | str | None, length: Term) -> tuple[int, int]:
+    """Return the first day to oppose, or 0 if there is no wait, and the last day before closing days move it."""
+    if opening is None:
+        return 0, add_term(published, length)
+    if isinstance(opening, Term):  # EUTMR Art. 196(2)
+        wait_ends = add_term(published, opening)
+        return wait_ends + 1, add_term(wait_ends, length)
+
+    next_month = find_day_after_term(published, Term(), ends="month-end")
+    counts_first_day = opening == "month-end"  # MarkenG § 114(2), unlike MSchV Art. 50(1)
+    return next_month, add_term(next_month, length) - counts_first_day
+
+
+def _compute_first_term(dates: PartDates, facts: OfficeFacts, kind: Kind, today: int) -> None:
+    """Compute the first term under the law that applies to this right, including transitional law.
+
+    A term that runs from registration does not begin while the part waits for an entry of its office.
+    """
+    registered = dates.registration_day if dates.stage and dates.registration_day < NEVER else today
+    dates.office_law = facts.apply_transitional_law(kind, dates.filing_day, registered)
+    law = dates.rules = dates.office_law.rules_by_kind[kind]
+
+    if dates.international_registration is not None and dates.has_international_term:
+        dates.begin_term(dates.international_registration.term_dates.term_start_day, registered)
+    elif law.term_from is TermStart.FILING:
+        dates.begin_term(dates.filing_day, registered)
+    elif law.term_from is TermStart.REGISTRATION and not dates.waiting_state:
+        dates.begin_term(registered if dates.stage == "published" else today, registered)
+
+
+def _advertise(dates: PartDates, case: EntryContext) -> None:
+    """Apply a publication. Where opposition follows registration, publishing the application opens no period."""
+    if dates.rules.opposition_mode is OppositionMode.PRE:
+        _publish(dates, case.part, case.day)
+        _compute_first_term(dates, case.book.laws[case.office], case.record.kind, case.day)
+    elif dates.rules.opposition_mode is OppositionMode.POST and case.state_before not in PENDING_STATES:
+        _open_opposition_period(dates, case.part, case.day)
+
+
+def _begin_term_on_event(dates: PartDates | None, event: TermStart, day: int) -> None:
+    """Start the term on this day, if it runs from this event and has not begun yet."""
+    if dates is not None and dates.rules.term_from is event and dates.term_start_day == NEVER:
+        dates.begin_term(day)
+
+
+def _apply_state_change(dates: PartDates, act: acts.Action, case: EntryContext) -> None:
+    """Apply an entry that may change the state of a part: resume its periods, suspend them, or leave them."""
+    state_after = case.event.status_after
+    subject = case.decision_subject
+    resumes = isinstance(act, acts.Grant) or (isinstance(act, acts.Decide) and not act.upheld)
+    if subject is not None and subject.first.ground == "opposition":
+        keeps_classes = subject.may_be_partial and state_after in STAGE_BY_STATE and state_after != "ceased"
+        resumes = (resumes or keeps_classes) and not subject.is_still_opposed
+    elif subject is not None:
+        resumes = False
+        if state_after != case.state_before:
+            dates.contested_since_day = subject.first.filing_day
+
+    if resumes:
+        _resume(dates, case)
+    elif state_after != case.state_before:
+        _suspend(dates, case)
+
+
+def _resume(dates: PartDates, case: EntryContext) -> None:
+    """Resume the periods of a part that is granted or no longer opposed.
+
+    Registration still waits for an opposition period that is open, and for a grant that the part awaits.
+    """
+    is_window_open = (
+        dates.rules.counts_last_day and case.state_before == "opposed" and case.day < dates.opposition_end_day < NEVER
+    )
+    dates.contested_since_day = NEVER
+    if case.state_before not in PENDING_STATES:
+        dates.stage = "protected"
+    elif is_window_open or "grant" in case.part.awaited_verbs:
+        _await_registration(dates, case.part)
+    else:
+        _register(dates, case.part, case.day)
+        _compute_first_term(dates, case.book.laws[case.office], case.record.kind, case.day)
+
+
+def end_opposition(dates: PartDates, case: EntryContext) -> None:
+    """Clear the opposition of a restored part. An opposition that lapsed with the part is not revived."""
+    dates.contested_since_day = NEVER
+    if case.part.state not in PENDING_STATES:
+        dates.stage = "protected"
+    elif case.part.state == "opposed":
+        _await_registration(dates, case.part)
+
+
+def _suspend(dates: PartDates, case: EntryContext) -> None:
+    """Stop time from moving a part that has been opposed or has ended."""
+    state_after = case.event.status_after
+    dates.stage = ""
+    dates.waiting_state = ""
+    if case.state_before in PENDING_STATES:
+        dates.registration_day = NEVER
+    if state_after in {"opposed", "challenged"}:
+        dates.contested_since_day = dates.last_change_day
+    elif state_after in TERMINAL_STATES - {"expired"}:
+        dates.termination_day = dates.last_change_day
+
+    if state_after == "surrendered":
+        # The holder cannot escape a challenge by surrendering the basis (Madrid Protocol Art. 6(3)).
+        challenge_days = (challenge.filing_day for challenge in case.pending_challenges if challenge.ground != "title")
+        dates.contested_since_day = min((dates.contested_since_day, *challenge_days))
+        if case.office == WIPO and dates.international_registration is not None:
+            dates.international_registration.renunciation_day = dates.last_change_day
+
+
+def _apply_renewal(case: EntryContext) -> None:
+    """Renew the part. The office that keeps an international registration renews that and its part, each if due."""
+    dates = case.dates
+    international = case.record.international_registration
+    if international is not None and international.renewing_office == case.office:
+        if international.term_dates.accepts_renewal(case.day) and case.day < international.find_dependent_end_day(
+            case.day
+        ):
+            international.renew()
+        is_renewable = case.state_before not in PENDING_STATES | ENDED_BY_ENTRY_STATES
+        if dates is not None and is_renewable and not dates.has_international_term and dates.accepts_renewal(case.day):
+            renew_part(dates, case)
+    elif dates is not None:
+        renew_part(dates, case)
+
+
+def renew_part(dates: PartDates, case: EntryContext) -> None:
+    """Add one term, of the length that a new right would get on the day when that term begins."""
+    kind = case.record.kind
+    law = case.book.laws[case.office].apply_transitional_law(kind, filed=dates.expiry_day, registered=dates.expiry_day)
+    dates.renew(law.rules_by_kind[kind].term)
+
+
+# ---- international registrations ----------------------------------------------------------------
+
+
+def find_refusal_period_end(book: RecordBook, office: OfficeId, kind: Kind, route: str, day: int) -> int:
+    """Return the first day on which an office can no longer refuse a designation made on `day`, or `NEVER`."""
+    law = book.laws[office]
+    if (
+        route not in TREATY_TERMS
+        or kind not in law.rules_by_kind
+        or office in book.foreign_profiles
+        or office in book.courts
+    ):
+        return NEVER
+    months = law.value(f"{route}.refusal_months") or _MAX_REFUSAL_MONTHS[route]
+    return find_day_after_period(day, Term(months=months), law.closing_days)
+
+
+def find_independence_day(route: str, case: EntryContext) -> int:
+    """Return the day from which an international registration made today no longer depends on its basis."""
+    if route == "madrid":
+        return find_day_after_term(case.day, Term(years=5))  # Madrid Protocol Art. 6(2)
+    return 0 if case.law.has(clauses.NO_BASIC_DESIGN) else case.day
+
+
+def ensure_international_registration(case: EntryContext, origin: OfficeId, route: str) -> InternationalRegistration:
+    """Return the right's international registration, creating it today if there is none.
+
+    If WIPO does not take part, the office of origin keeps it. Before 2027-04 its term runs from the right's filing.
+    """
+    record = case.record
+    if record.international_registration is not None:
+        return record.international_registration
+
+    laws = case.book.laws
+    basis = record.get_dates(origin)
+    treaty_term = TREATY_TERMS[route]
+    assert basis is not None, record.name
+    keeper = WIPO if WIPO in laws and record.kind in laws[WIPO].rules_by_kind else origin
+    keeper_rules = laws[keeper].rules_by_kind[record.kind]
+    rules = replace(keeper_rules, term=treaty_term, renewable=True, grace=Term(months=6), most=None, ends="anniversary")
+    dates = PartDates(rules)
+
+    if keeper == origin and (origin == WIPO or not case.law.has(clauses.CORRECTIONS_2027_04)):
+        dates.begin_term(record.filing_day)
+        basis_paid_until = basis.expiry_day if basis.rules.term == treaty_term and basis.expiry_day < NEVER else None
+        while _counts_as_renewed(dates, basis_paid_until, case.day):
+            dates.renew(treaty_term)
+    else:
+        dates.begin_term(case.day)
+
+    record.international_registration = InternationalRegistration(
+        dates,
+        keeper,
+        basis,
+        origin == WIPO,
+        find_independence_day(route, case),
+        falls_with_last_class=case.law.has(clauses.CORRECTIONS_2027_03),
+    )
+    return record.international_registration
+
+
+def _counts_as_renewed(dates: PartDates, basis_paid_until: int | None, today: int) -> bool:
+    """Return whether the current term of a new international registration counts as already renewed.
+
+    A term that is over does, unless the basis has expired too. So does one whose successor is at least half covered by
+    the basis's paid term. `basis_paid_until` is None if that term has no end or is of a different length.
+    """
+    if basis_paid_until is None:
+        return dates.expiry_day <= today
+    if dates.expiry_day <= today < basis_paid_until:
+        return True
+    next_expiry = add_term(dates.expiry_day, dates.rules.term)
+    return dates.expiry_day < basis_paid_until and 2 * basis_paid_until >= dates.expiry_day + next_expiry
+
+
+def relink_international_registration(record: RightState) -> None:
+    """Link a divided right's international registration to that right's own parts.
+
+    After a division, each right has a separate international registration (Madrid Protocol Art. 9).
+    """
+    international = record.international_registration
+    if international is None:
+        return
+
+    basis = record.basic_part
+    if basis and basis.dates:
+        international.basis_dates = basis.dates
+    if basis and basis is record.assigned_basic_part and international.falls_with_last_class:
+        international.divided_classes = record.nice_classes
+        international.basis_losses = basis.lost_classes
+    for part in record.parts.values():
+        if part.dates is not None and part.dates.international_registration is not None:
+            part.dates.international_registration = international
+
+
+def _stop_tracking_dependants(case: EntryContext) -> None:
+    """Stop tracking the rights that rest on this part. It may have lost their last class, which is not tracked."""
+    if not case.law.has(clauses.CORRECTIONS_2027_03):
+        return
+    for record in case.book.records.values():
+        if record.assigned_basic_part is case.part:
+            record.stop_tracking("basis")
+
+
+# ---- duties -------------------------------------------------------------------------------------
+
+
+def update_fees(act: acts.Action, case: EntryContext) -> None:
+    """Apply an accepted entry to the right's fees and other duties. Call it after the part has its new state."""
+    book = case.book
+    record = case.record
+    if isinstance(act, acts.Register):
+        duties = act.duties
+        if _owes_deferment_fee(case):
+            duties = (*duties, (case.office, "extension-fee"))
+        for office, name in duties:
+            if office in book.laws:
+                book.get_or_create_fee(record, office, name).tracked_since_day = case.day
+    elif isinstance(act, acts.Pay) and case.dates is not None:
+        fee = book.get_or_create_fee(record, case.office, act.duty)
+        if instalment := fee.find_payable_instalment(case.part.fee_timeline, case.day):
+            fee.tracked_since_day = min(fee.tracked_since_day, instalment.due_day)
+            fee.last_paid_due_day = instalment.due_day
+    update_lapse_day(book, record, case.office)
+
+
+def _owes_deferment_fee(case: EntryContext) -> bool:
+    """Return whether this is a design filed with deferred publication, at an office that charges an extension fee."""
+    fingerprint = find_fingerprint(case.event.body) if case.record.kind is Kind.DESIGN else None
+    is_deferred = fingerprint is not None and fingerprint.terms.release is not None
+    return is_deferred and bool(case.get_fact("duties.extension-fee.due"))
+
+
+def update_lapse_day(book: RecordBook, record: RightState, office: OfficeId) -> None:
+    """Compute when a live part lapses if nothing more is paid, and from which day its office's law dates the lapse."""
+    dates = record.get_dates(office)
+    if dates is None:
+        return
+    part = record.parts[office]
+    if part.state in TERMINAL_STATES:
+        return
+
+    unpaid = []
+    for fee in list_fees(book, record, office):
+        instalment = fee.find_next_instalment(part.fee_timeline)
+        if instalment is not None:
+            unpaid.append((instalment, fee))
+    if not unpaid:
+        dates.missed_instalment = None
+        dates.lapse_day = dates.lapse_effective_day = NEVER
+        return
+
+    first_missed, fee = min(unpaid, key=lambda pair: (pair[0].too_late_day, pair[0].due_day))
+    last_protected_day = first_missed.get_named_day(fee.get_fact("counts_from"))
+    dates.missed_instalment = first_missed
+    dates.lapse_day = first_missed.too_late_day
+    dates.lapse_effective_day = last_protected_day and last_protected_day + 1
+
+
+def list_fees(book: RecordBook, record: RightState, office: OfficeId) -> list[Fee]:
+    """List the right's duties in one register that an entry has named."""
+    return [book.get_or_create_fee(record, office, name) for fee_office, name in record.fees if fee_office == office]

@@ -1,0 +1,185 @@
+"""Predicts whether a claim of priority holds, and for which classes (Paris Convention Art. 4).
+
+`due_dates` checks whether the later filing is in time, and `restoration` whether a late one is excused.
+"""
+
+from typing import Final
+
+from ipchain.analysis.checkers.second_reading.legal_days import find_day_after_priority_period
+from ipchain.analysis.checkers.second_reading.licences import classes_overlap
+from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
+from ipchain.analysis.checkers.second_reading.record import (
+    PENDING_STATES,
+    WIPO,
+    Asked,
+    EntryContext,
+    PriorityClaim,
+    Reasons,
+    RightState,
+    normalise_words,
+)
+from ipchain.rights import actions as acts
+from ipchain.rights import clauses
+from ipchain.rights.legal_profile import Kind
+
+INVENTIONS: Final = (Kind.PATENT, Kind.UTILITY_MODEL)
+
+_NEVER_PROTECTED: Final = frozenset(("refused", "rejected", "withdrawn", "discontinued"))
+
+
+def check_priority_claim(act: acts.Register, first_filing: RightState, case: EntryContext) -> Reasons:
+    """Yield the reasons why a claim fails: with True if it must, None if it may, and False if not.
+
+    Source: Art. 4A, 4C(2) and 4E.
+    """
+    kind = Kind(act.kind)
+    kinds = (first_filing.kind, kind)
+    is_compatible = (
+        first_filing.kind is kind or set(kinds) == set(INVENTIONS) or kinds == (Kind.UTILITY_MODEL, Kind.DESIGN)
+    )
+    yield "priority-not-offered", not is_compatible or kind in {Kind.GEOGRAPHICAL_INDICATION, Kind.WORK, Kind.SECRET}
+    yield "priority-other-applicant", act.owner not in first_filing.get_owner_names_at(case.office)
+    # Edwards v Cook: the applicant must hold the whole right of priority on the day of the later filing.
+    silent_owners = first_filing.get_owner_names_at(case.office) - {act.owner, *act.consent}
+    needs_all_owners = (
+        case.law.has(clauses.CORRECTIONS_2027_03)
+        and get_fact_value(case.law.fact("registers.KIND.priority.co_owners", kind)) == "all"
+    )
+    yield "priority-of-co-owners", needs_all_owners and bool(silent_owners)
+    is_other_mark = kind is Kind.TRADE_MARK and has_different_words(act.words, first_filing)
+    yield (
+        "priority-other-subject",
+        is_other_mark or not classes_overlap(act.nice_classes, tuple(first_filing.nice_classes)),
+    )
+
+    yield "priority-not-first", _has_claimed_priority(first_filing)
+    claimed_classes = _restrict_to_scope(frozenset(act.nice_classes), first_filing)
+    previously_filed = find_previously_filed_classes(first_filing, claimed_classes, case)
+    yield "priority-not-first", None if previously_filed is None else previously_filed >= (claimed_classes or {0})
+
+
+def has_different_words(words: str, earlier_right: RightState) -> bool:
+    """Return whether a filing and an earlier right both have words, and these differ."""
+    return bool(words and earlier_right.words) and normalise_words(words) != normalise_words(earlier_right.words)
+
+
+def build_claim(act: acts.Register, first_filing: RightState, case: EntryContext) -> PriorityClaim:
+    """Build a filing's claim of priority. Whether it failed is taken from the entry's event."""
+    classes = _restrict_to_scope(frozenset(act.nice_classes), first_filing)
+    objections = {applies for _, applies in check_priority_claim(act, first_filing, case)}
+    if True in objections:
+        is_sound = False
+    elif None in objections:
+        is_sound = None
+    else:
+        is_sound = True
+        classes -= find_previously_filed_classes(first_filing, classes, case) or set()
+    return PriorityClaim(
+        first_filing.filing_day,
+        classes,
+        case.event.reason,
+        is_valid_if_timely=is_sound,
+        first_filing_name=first_filing.name,
+    )
+
+
+def apply_claim(case: EntryContext) -> None:
+    """Mark the first filing as having given priority, if the right's claim holds."""
+    claim = case.record.priority_claim
+    if claim is None or claim.failure_reason:
+        return
+    if first_filing := case.book.find_with_contents(claim.first_filing_name):
+        first_filing.has_given_priority = True
+        if (
+            claim.is_valid_if_timely is None and case.record.nice_classes
+        ):  # it is unknown which classes have the priority
+            case.record.stop_tracking("like-mark", periods=False)
+
+
+def add_designation_priority(act: acts.Extend, designation: Asked, case: EntryContext) -> Asked:
+    """Return the designation with its priority date, if it has one.
+
+    A PCT national phase always does. Any other designation must claim it, in time and from a first filing.
+    """
+    record = case.record
+    priority_day = record.priority_day
+    if designation.route == "pct":
+        return designation._replace(priority_day=priority_day)
+    if not designation.route or not act.claims_priority:
+        return designation
+    if case.day >= find_day_after_priority_period(priority_day, record.kind.value, case.closing_days):
+        return designation
+
+    claim = record.priority_claim
+    if claim is not None and not claim.failure_reason:
+        return designation if claim.is_transformation else designation._replace(priority_day=priority_day)
+    if record.office_of_origin == WIPO or _has_claimed_priority(record):
+        return designation
+
+    previously_filed = find_previously_filed_classes(record, record.nice_classes, case)
+    if previously_filed is None:
+        record.stop_tracking("like-mark", periods=False)
+        return designation
+    if previously_filed >= (record.nice_classes or {0}):
+        return designation
+    return designation._replace(priority_day=priority_day, classes_without_priority=previously_filed)
+
+
+def _has_claimed_priority(record: RightState) -> bool:
+    """Return whether the filing named an earlier one for the same subject, and so is not a first filing."""
+    return record.priority_claim is not None and record.priority_claim.failure_reason in {
+        "",
+        "priority-too-late",
+        "priority-not-first",
+        "priority-of-co-owners",
+    }
+
+
+def _restrict_to_scope(classes: frozenset[int], record: RightState) -> frozenset[int]:
+    """Return those of these classes that the right covers. A right without classes covers all."""
+    return classes & (record.nice_classes or classes)
+
+
+def find_previously_filed_classes(
+    filing: RightState, classes: frozenset[int], case: EntryContext
+) -> frozenset[int] | None:
+    """Return those of these classes for which an owner had applied before this filing (Art. 4C(2)). None if unknown.
+
+    Class 0 stands for a right without classes.
+    """
+    if not case.law.has(clauses.FIRST_APPLICATION):
+        return frozenset()
+
+    previously_filed: set[int] = set()
+    for namesake in case.book.find_rights_with_same_words(filing):
+        if namesake is None:
+            return None
+        is_same_kind = namesake.kind is filing.kind or {namesake.kind, filing.kind} == set(INVENTIONS)
+        common_owners = namesake.get_owner_names_at(case.office) & filing.get_owner_names_at(case.office)
+        is_owners_older_filing = is_same_kind and namesake.filing_day < filing.filing_day and common_owners
+        if not is_owners_older_filing:
+            continue
+
+        is_superseded = _is_superseded(namesake, filing)
+        if is_superseded is None:
+            return None
+        if not is_superseded:
+            previously_filed |= _restrict_to_scope(classes, namesake) if classes else {0}
+    return frozenset(previously_filed)
+
+
+def _is_superseded(older_filing: RightState, filing: RightState) -> bool | None:
+    """Return whether `filing` counts as the first despite an older one (Art. 4C(4)). None if that is unknown.
+
+    It does if the older application was at the same office, had already ended, and left no rights outstanding.
+    """
+    office = filing.office_of_origin
+    if older_filing.parts.keys() != {office} or older_filing.pending_designations or older_filing.has_given_priority:
+        return False
+    part = older_filing.parts[office]
+    dates = older_filing.get_dates(office)
+    if dates is None:
+        return None
+    if part.state in _NEVER_PROTECTED:
+        return dates.termination_day <= filing.filing_day
+    return part.state in PENDING_STATES and dates.lapse_day <= min(filing.filing_day, part.fee_timeline.grant_day)

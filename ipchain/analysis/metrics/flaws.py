@@ -1,0 +1,107 @@
+"""Finds the entries whose effect cannot be taken at face value: forged, revoked, or derived from such an entry.
+
+An office cannot see all of this on its ledger. Only the scenario knows what was signed with a stolen key.
+"""
+
+from collections.abc import Iterable, Mapping
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.analysis.metrics.further_requests import is_resubmitted_copy
+from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
+from ipchain.foundation.names import Micros
+from ipchain.foundation.trace import DecisionEnacted, EffectShown, EntryExecuted, Event, KeyChanged
+from ipchain.rights.clauses import FORGED_SALE
+from ipchain.rights.legal_effect import FLAWS, choose_decisive_flaw
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.steps import Assign, License, Pledge, Recognise, Simple, Step
+
+
+class FlawedEntries:
+    """Collects the flawed entries of one ledger. `law` is the edition of the law in force."""
+
+    __slots__ = ("_decisions_settle_title", "_entries", "_flaw_by_entry", "_has_one_title", "_steps")
+    watches: Final[tuple[type[Event], ...]] = (EntryExecuted, KeyChanged, DecisionEnacted)
+
+    def __init__(self, steps: Iterable[Step], law: str = "", *, has_one_title: bool = True) -> None:
+        self._has_one_title = has_one_title
+        self._decisions_settle_title = FORGED_SALE.is_in_version(law)
+        self._steps = {step.id: step for step in steps}
+        self._entries: dict[str, EntryExecuted] = {}
+        self._flaw_by_entry: dict[str, str] = {}
+
+    @classmethod
+    def for_scenario(cls, scenario: Scenario) -> "FlawedEntries":
+        """Create the collector for a scenario with one ledger."""
+        return cls(scenario.steps, scenario.law, has_one_title=scenario.has_one_title)
+
+    def observe(self, _now: Micros, event: Event) -> None:
+        """Note the entry of a step, or that an entry was contested or revoked."""
+        if type(event) is EntryExecuted and event.reference in self._steps and event.outcome != "repeated":
+            is_refused_copy = event.outcome == "refused" and is_resubmitted_copy(event, self._steps[event.reference])
+            if not is_refused_copy:
+                self._entries.setdefault(event.entry, event)
+        elif type(event) is KeyChanged:
+            self._flaw_by_entry = dict.fromkeys(event.contested, "key-stolen") | self._flaw_by_entry
+        elif type(event) is DecisionEnacted and event.kind == "revoke-entry" and not event.obstacle:
+            self._flaw_by_entry[event.concerns] = "entry-revoked"
+
+    def find_flaws_by_step(self, known: Mapping[str, str] | None = None) -> dict[str, str]:
+        """Return the code (`legal_effect.FLAWS`) of each flawed step. `known` are flaws this ledger cannot see."""
+        flaws = dict(known or {})
+        doubtful_titles: set[tuple[str, str]] = set()  # pairs of right and party
+        owners_by_title: dict[tuple[str, str], object] = {}
+        for entry in self._entries.values():
+            step = self._steps[entry.reference]
+            recorded_flaw = self._flaw_by_entry.get(entry.entry) or flaws.get(step.id)
+            flaw = "signed-by-thief" if step.by_thief else recorded_flaw
+
+            # A sound decision that changes the owners settles their title.
+            title = (entry.right, "" if self._has_one_title else entry.register)
+            decides_ownership = entry.verb == "decide" and entry.owners != owners_by_title.get(title)
+            if self._decisions_settle_title and decides_ownership and not flaw:
+                doubtful_titles -= {(entry.right, party) for party, _, _ in entry.owners}
+            owners_by_title[title] = entry.owners
+
+            grantor, grantee = find_grantor_and_grantee(step)
+            if not flaw and (step.right, grantor) not in doubtful_titles:
+                continue
+            flaws[step.id] = flaw or "title-contested"
+            if entry.outcome in EFFECTIVE_OUTCOMES and grantee:
+                # If the assignment is void, the assignor is still the owner.
+                parties = (grantor, grantee) if isinstance(step.act, Assign) else (grantee,)
+                doubtful_titles.update((step.right, party) for party in parties)
+        return flaws
+
+
+def apply_flaw(effect: EffectShown, flaw: str) -> EffectShown:
+    """Override an office's report with a flaw of the entry that the office cannot see. `flaw` may be empty."""
+    decisive_flaw = choose_decisive_flaw(flaw, effect.reason)
+    if not decisive_flaw:
+        return effect
+    return replace(effect, has_effect=FLAWS[decisive_flaw], since="", reason=decisive_flaw, validity="")
+
+
+def merge_flaws(steps: Iterable[Step], flaws_of_ledgers: Iterable[Mapping[str, str]]) -> dict[str, str]:
+    """Collect the flaws of all ledgers. A recognition inherits the flaw of the step that it recognises."""
+    flaws = {step: flaw for ledger_flaws in flaws_of_ledgers for step, flaw in ledger_flaws.items()}
+    sources = {step.id: step.act.source for step in steps if isinstance(step.act, Recognise)}
+    inherited_flaws = {step: flaws[source] for step, source in sources.items() if source in flaws}
+    return flaws | inherited_flaws
+
+
+def find_grantor_and_grantee(step: Step) -> tuple[str, str]:
+    """Return the grantor and the grantee of an assignment, a licence or a pledge; both empty for any other step.
+
+    The correction of an owner has only a grantee.
+    """
+    match step.act:
+        case Assign(assignor=grantor, assignee=grantee) | License(licensor=grantor, licensee=grantee):
+            return grantor, grantee
+        case Pledge(owner=grantor, creditor=grantee):
+            return grantor, grantee
+        case Simple(owner=str(owner)):
+            return "", owner
+        case _:
+            return "", ""

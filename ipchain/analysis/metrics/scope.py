@@ -1,0 +1,187 @@
+"""Finds from a run's trace when offices were absent from the ledger, and applies the scope of the law to its events.
+
+What is outside the scope is decided in `ipchain.rights.scope`.
+"""
+
+from collections import deque
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from functools import cached_property
+from typing import Final, Literal
+
+from msgspec.structs import replace
+
+from ipchain.analysis.metrics.legal_calendar import LegalCalendar
+from ipchain.analysis.metrics.replayed_registers import REPLAY_EVENT_TYPES, RegisterReplay, prepare_replay
+from ipchain.foundation.names import Micros, OfficeId, RightId
+from ipchain.foundation.trace import (
+    CalendarJumped,
+    DecisionEnacted,
+    EffectShown,
+    Event,
+    Refounded,
+    RunEnded,
+    StepDecided,
+)
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.register import Registers
+from ipchain.rights.scope import Absence, ScopeLimit, find_scope_limit
+from ipchain.scenario.checking.step_dates import find_latest_start_date
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import build_neighbours
+from ipchain.scenario.sections.steps import Register
+
+_CAUSE_BY_DECISION: Final[Mapping[str, Literal["left", "suspended"]]] = {
+    "expel-office": "left",
+    "suspend-office": "suspended",
+}
+
+
+class Absences:
+    """Collects the times in which the offices of one ledger could not write to it."""
+
+    watches: Final[tuple[type[Event], ...]] = (CalendarJumped, DecisionEnacted, Refounded, StepDecided, RunEnded)
+
+    def __init__(self, scenario: Scenario) -> None:
+        self._steps = {step.id: step for step in scenario.steps}
+        self._offices = [office.code for office in scenario.offices]
+        self._calendar = LegalCalendar(((0, scenario.calendar),))
+        self._decided: set[str] = set()
+        """The motions and refoundings seen so far. Every office reports each, some only when they catch up."""
+        observers = scenario.governance.constitution.observers
+        self._current = {office: Absence(office, "never-joined", scenario.calendar) for office in observers}
+        self._past: list[Absence] = []
+        self._missed_verbs: dict[tuple[str, str], set[str]] = {}
+        """By office and right, the acts that were refused for an absence, and have not been entered since."""
+        self.today = scenario.calendar
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Process one event."""
+        if type(event) is CalendarJumped:
+            self._calendar = LegalCalendar(((now, date.fromisoformat(event.to)),))
+        self.today = self._calendar.date_at(now)
+
+        if type(event) is DecisionEnacted and not event.obstacle and event.motion not in self._decided:
+            self._decided.add(event.motion)
+            self._enact(event.kind, OfficeId(event.concerns))
+        elif type(event) is Refounded and event.step not in self._decided:
+            self._decided.add(event.step)
+            for office in self._offices:
+                self._enact("admit-office" if office in event.members else "expel-office", office)
+        elif type(event) is StepDecided and event.step in self._steps:
+            self._note_step(event)
+
+    def list_absences(self) -> tuple[Absence, ...]:
+        """List the absences, first those that still last."""
+        past = (replace(absence, missed_rights=self._collect_missed_rights(absence.office)) for absence in self._past)
+        return (*self._current.values(), *past)
+
+    def _enact(self, decision: str, office: OfficeId) -> None:
+        absence = self._current.get(office)
+        if cause := _CAUSE_BY_DECISION.get(decision):
+            if absence is None:
+                self._current[office] = Absence(office, cause, self.today)
+            elif absence.cause == "suspended":
+                self._current[office] = replace(absence, cause=cause)
+        elif absence and decision == ("readmit-office" if absence.cause == "suspended" else "admit-office"):
+            self._past.append(replace(self._current.pop(office), returned_on=self.today))
+
+    def _note_step(self, decision: StepDecided) -> None:
+        step = self._steps[decision.step]
+        if decision.reason == "office-suspended":
+            self._missed_verbs.setdefault((step.office, step.right), set()).add(step.verb)
+        elif decision.outcome == "final":
+            self._missed_verbs.get((step.office, step.right), set()).discard(step.verb)
+
+    def _collect_missed_rights(self, office: OfficeId) -> frozenset[str]:
+        return frozenset(right for (signer, right), verbs in self._missed_verbs.items() if verbs and signer == office)
+
+
+def merge_absences(ledgers: Sequence[tuple[Scenario, Sequence[Absence]]]) -> list[Absence]:
+    """Merge the absences from several ledgers. An office on more than one must have been absent from all."""
+    present_offices: set[OfficeId] = set()
+    for scenario, absences in ledgers:
+        absent_offices = {absence.office for absence in absences}
+        present_offices |= {office.code for office in scenario.offices} - absent_offices
+    return [absence for _, absences in ledgers for absence in absences if absence.office not in present_offices]
+
+
+class ScopeAtEnd:
+    """Tells a checker what is outside the scope at the end of a run. It replays the ledger when first asked."""
+
+    watches: Final[tuple[type[Event], ...]] = tuple(dict.fromkeys((*Absences.watches, *REPLAY_EVENT_TYPES)))
+
+    def __init__(self, scenario: Scenario) -> None:
+        self._scenario = scenario
+        self._profiles = {office.code: office.legal for office in scenario.offices}
+        self._absences = Absences(scenario)
+        self._records: list[tuple[Micros, Event]] = []
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Process one event of any kind."""
+        self._absences.observe(now, event)
+        if type(event) in REPLAY_EVENT_TYPES:
+            self._records.append((now, event))
+
+    def find_limit(self, right_id: str, office: OfficeId) -> ScopeLimit | None:
+        """Find why the right is outside the scope at this office. Return None if it is within it, or does not exist."""
+        absences = self._absences.list_absences()
+        right = self._registers.right(RightId(right_id))
+        if right is None:
+            return None
+        return find_scope_limit(right, office, self._profiles.get(office), self._day, absences)
+
+    def list_offices_with_part(self, right_id: str) -> tuple[OfficeId, ...]:
+        """List the offices whose registers have the right."""
+        right = self._registers.right(RightId(right_id))
+        return () if right is None else tuple(part.office for part in right.list_parts_on(self._day))
+
+    @staticmethod
+    def can_matter(scenario: Scenario) -> bool:
+        """Return whether the scenario has an invention, an observer, or a step that can change the members."""
+        steps = scenario.whole.steps
+        kinds = {Kind(step.act.kind) for step in steps if isinstance(step.act, Register)}
+        has_invention = not kinds.isdisjoint({Kind.PATENT, Kind.UTILITY_MODEL})
+        can_change_members = any(step.verb in {"propose", "withdraw", "refound"} for step in steps)
+        return has_invention or can_change_members or bool(scenario.governance.constitution.observers)
+
+    @property
+    def _day(self) -> date:
+        return max(self._absences.today, self._registers.today)
+
+    @cached_property
+    def _registers(self) -> Registers:
+        return replay_ledger(self._scenario, self._records)
+
+
+def replay_ledger(scenario: Scenario, records: Iterable[tuple[Micros, Event]], *, with_load: bool = False) -> Registers:
+    """Replay one ledger to its end. Unless `with_load`, only the rights that the scenario names are complete."""
+    replay = start_replay(scenario, records, with_load=with_load)
+    deque(replay, maxlen=0)  # iterating executes the entries
+    return replay.registers
+
+
+def start_replay(scenario: Scenario, records: Iterable[tuple[Micros, Event]], *, with_load: bool) -> RegisterReplay:
+    """Prepare the replay of `replay_ledger`, for a caller that looks at the registers between the entries."""
+    profiles = {office.code: office.legal for office in scenario.offices}
+    start = find_latest_start_date(scenario)
+    replay = prepare_replay(records, profiles, start, scenario.courts, build_neighbours(scenario))
+    imported_rights = (right for holdings in scenario.whole.holdings for right in holdings.named)
+    if scenario.load and not with_load:
+        replay.keep_only({*(step.right for step in scenario.whole.steps if step.right), *imported_rights})
+    return replay
+
+
+def withdraw_effect(effect: EffectShown, reason: str) -> EffectShown:
+    """Make an effect unknown, because it is outside the scope for this reason."""
+    return replace(
+        effect,
+        effect="",
+        has_effect="unknown",
+        since="",
+        reason=reason,
+        facts=(),
+        grounds=(),
+        validity="",
+        missing_facts=(),
+    )

@@ -1,0 +1,1 @@
+"""What every part uses: names, encoding, random streams, the trace and plugins."""

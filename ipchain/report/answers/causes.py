@@ -1,0 +1,289 @@
+"""The but-for test: says what an answer would have been without a step or fault, or with another setting.
+
+This module chooses the changes and words the results. `ipchain.report.answers.replays` reruns the scenario with each
+change.
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import Any, Final, cast
+
+from msgspec.structs import replace
+
+from ipchain.report.answers.deciding_events import describe_deciding_event
+from ipchain.report.answers.first_screen import choose_main_grounds
+from ipchain.report.answers.later_assignees import BINDING_BY_KEY, list_assignee_clauses
+from ipchain.report.answers.model import Cause, QuestionReply
+from ipchain.report.answers.notice_rule import explain_irrelevant_notice
+from ipchain.report.answers.replays import ButForTester, ReplayResult, can_replay, compute_replay_deadline
+from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.short_causes import list_differences
+from ipchain.report.answers.short_grounds import case_clause
+from ipchain.report.answers.statements import state_counterfactual
+from ipchain.report.answers.suspects import list_candidate_changes
+from ipchain.scenario.changes import CounterfactualChange, InvalidChange
+from ipchain.scenario.completing.change_names import describe_change
+from ipchain.scenario.completing.questions import list_questions
+from ipchain.scenario.driver.random_faults import expand_random_faults
+from ipchain.scenario.sections.questions import Question
+from ipchain.sentences.catalogue import Language
+from ipchain.sentences.clauses import as_sentence, join_clauses, make_literal_clause, question_clause
+from ipchain.sentences.localized import in_every_language
+from ipchain.sentences.sentence import Section, Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
+
+Causes = tuple[tuple[Cause, ...], ...]
+"""The causes for each question of a run, in the order of the questions."""
+
+_say: Final = Section("but-for")
+_VALUE_WITH_REASON: Final = re.compile(r"(?!at |for )[^:;()]+: [^;()]+")
+
+
+def find_all_causes(run: RunFacts, *, searches: bool = False) -> Causes:
+    """Test the changes that each question lists. With `searches`, also search for causes of the first answer."""
+    deadline_ns = compute_replay_deadline(run)
+    all_causes = []
+    for index, question in enumerate(list_questions(run.scenario)):
+        causes = _find_causes(run, question, None, deadline_ns, searches=searches and index == 0)
+        all_causes.append(add_empty_changes(run, question, causes))
+    return tuple(all_causes)
+
+
+def add_empty_changes(run: RunFacts, question: Question, causes: tuple[Cause, ...]) -> tuple[Cause, ...]:
+    """Add a result for each listed change that was not tested, because the scenario is already like that."""
+    tested_changes = {cause.change for cause in causes}
+    empty_changes = [change for change in question.but_for if change not in tested_changes]
+    if not empty_changes or not can_replay(run):
+        return causes
+
+    value = reply_to(run, question).value
+    return causes + tuple(
+        Cause(change=change, finding="same", value=value, said=as_sentence(_say("no-change", change=change)))
+        for change in empty_changes
+    )
+
+
+def find_listed_causes(run: RunFacts, question: Question, reply: QuestionReply) -> tuple[Cause, ...]:
+    """Test the changes that the question lists.
+
+    The result is empty if the run cannot be replayed: it was live, ended early, or is part of a larger run.
+    """
+    return _find_causes(run, question, reply, compute_replay_deadline(run), searches=False)
+
+
+def search_causes(run: RunFacts, question: Question, reply: QuestionReply) -> tuple[Cause, ...]:
+    """Test the listed changes, then search for other informative ones. It may be that none of them is decisive."""
+    return _find_causes(run, question, reply, compute_replay_deadline(run), searches=True)
+
+
+def _find_causes(
+    run: RunFacts, question: Question, reply: QuestionReply | None, deadline_ns: int | None, *, searches: bool
+) -> tuple[Cause, ...]:
+    if not (question.but_for or searches) or not can_replay(run):
+        return ()
+    reply = reply or reply_to(run, question)
+    replays = ButForTester(run, question, reply, reply_to, deadline_ns)
+
+    trials: list[ReplayResult[QuestionReply]] = []
+    invalid_changes: list[Cause] = []
+    for change_text in dict.fromkeys(question.but_for):
+        try:
+            change = replays.parse_change(change_text)
+            if not change.is_empty:
+                trials.append(replays.test_change(change))
+        except InvalidChange:  # `answers.central` is not validated when the scenario is loaded
+            sentence = as_sentence(_say("unplayable", change=change_text))
+            invalid_changes.append(Cause(change=change_text, finding="unknown", value=None, said=sentence))
+
+    if searches:
+        candidates = list_candidate_changes(run, question, replays.scenario)
+        listed_changes = [trial.change for trial in trials]
+        trials += _try_candidates(replays, candidates, listed_changes, reply)
+
+    joint_trial = replays.find_joint_cause(trials)
+    if joint_trial and all(joint_trial.change.removed_ids != trial.change.removed_ids for trial in trials):
+        trials.append(joint_trial)
+    return (*(_build_cause(run, trial, question, reply) for trial in trials), *invalid_changes)
+
+
+def _try_candidates(
+    replays: ButForTester[QuestionReply],
+    candidates: Iterable[str],
+    listed_changes: list[CounterfactualChange],
+    reply: QuestionReply,
+) -> Iterator[ReplayResult[QuestionReply]]:
+    """Replay with each candidate change that is not listed already, and yield the informative trials."""
+    for change_text in candidates:
+        with suppress(InvalidChange):
+            change = replays.parse_change(change_text)
+            if change.is_empty or any(_is_same_change(change, listed) for listed in listed_changes):
+                continue
+
+            trial = replays.test_change(change)
+            if trial.finding in {"out-of-time", "no-code"}:
+                yield trial
+                return
+            if trial.finding in {"decides", "chance", "same"} and not _changes_only_burdens(trial, reply):
+                yield trial
+
+
+def _is_same_change(first: CounterfactualChange, second: CounterfactualChange) -> bool:
+    return first.removed_ids == second.removed_ids and first.changed_fields == second.changed_fields
+
+
+def _changes_only_burdens(trial: ReplayResult[QuestionReply], reply: QuestionReply) -> bool:
+    """Return whether the answers differ in encumbrances alone. A licence is no cause of who owns a right."""
+    if not trial.answer or trial.finding == "same":
+        return False
+    return bool(_strip_burdens(trial.answer.value) == _strip_burdens(reply.value))
+
+
+def _strip_burdens(value: Any) -> Any:
+    """Remove, at any depth, the encumbrances that the answer to an `owner` question includes."""
+    if not isinstance(value, dict):
+        return value
+    return {key: _strip_burdens(inner_value) for key, inner_value in value.items() if key != "burdens"}
+
+
+def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Question, reply: QuestionReply) -> Cause:
+    change, finding, new_reply = trial
+    has_metric_changed = new_reply and isinstance(new_reply.value, float) and new_reply.value != reply.value
+    key = f"{finding}-figure" if has_metric_changed else finding
+    unmistakable_ids = _find_unmistakable_steps(run, question, change)
+    change_name = describe_change(change, expand_random_faults(run.scenario), run.names, unmistakable_ids)
+
+    event = None
+    results = _list_results(key, reply, new_reply)
+    details = describe_changed_details(change_name, reply, new_reply) if new_reply and key == "same" else None
+    if new_reply and finding == "decides":
+        clause = _describe_difference(change_name, reply, new_reply)
+        main_grounds = (reply.grounds[position] for position in choose_main_grounds(question, reply))
+        event = describe_deciding_event(run, change, (reply.question, reply.answer, *main_grounds))
+    elif key == "same":
+        reason = explain_irrelevant_notice(run, question, change)
+        clause = details or _describe_same_answer(change_name, reply, reason)
+        if details is None:
+            results = [join_clauses((case_clause("same-answer"), reason))]
+        elif details.key == "other-assignees":
+            results = [cast("Sentence", details.arguments["clauses"])]
+    else:
+        clause = _say(key, change=change_name, answer=parenthesise_reason(new_reply.answer) if new_reply else "")
+    return Cause(
+        change=change.text,
+        finding=finding if finding in ("decides", "same", "chance") else "unknown",
+        value=new_reply.value if new_reply else None,
+        said=as_sentence(clause),
+        event=as_sentence(event) if event else None,
+        changes_details=details is not None,
+        label=_shorten_change_name(run, change_name).localize(),
+        results=tuple(result.localize() for result in results),
+    )
+
+
+def _shorten_change_name(run: RunFacts, change_name: Sentence) -> Sentence:
+    """Leave out which step a change concerns, if it can concern no other."""
+    if change_name.key == "without-receipt" and sum(bool(step.received_on) for step in run.scenario.written_steps) == 1:
+        return case_clause("rerun-without-receipt")
+    return change_name
+
+
+def _list_results(key: str, reply: QuestionReply, new_reply: QuestionReply | None) -> list[Sentence]:
+    """State the finding of a rerun in brief. `key` is that of its sentence."""
+    if key in {"days-move", "out-of-time", "no-code", "same-figure"}:
+        return [case_clause(f"rerun-{key}")]
+    differences = list_differences(reply, new_reply) if new_reply else []
+    if differences and f"rerun-{key}" in case_clause:
+        return [*differences, case_clause(f"rerun-{key}")]
+    return differences
+
+
+def _find_unmistakable_steps(run: RunFacts, question: Question, change: CounterfactualChange) -> set[str]:
+    """Find the steps that a reader will not take for the changed one, even if they have the same name.
+
+    The step in question is confused with no other, and a step that succeeded with none that was refused.
+    """
+    if tuple(change.named_ids) == (question.step or question.of,):
+        return run.steps.keys() - set(change.named_ids)
+    refused_ids = {step_id for step_id in run.steps if run.get_step_outcome(step_id) == "refused"}
+    return refused_ids if refused_ids.isdisjoint(change.named_ids) else set()
+
+
+def _describe_same_answer(change_name: Sentence, reply: QuestionReply, reason: Sentence | None) -> Sentence:
+    """Say which answer a change leaves as it is, because the line may follow others with a different answer."""
+    if reply.value in ("yes", "no"):
+        clause = _say("same-verdict", change=change_name, answer=question_clause(reply.value))
+    else:
+        clause = _say("same-as-run", change=change_name)
+    return _say("same-because", clause=clause, reason=reason) if reason else clause
+
+
+def describe_changed_details(change_name: Sentence, reply: QuestionReply, new_reply: QuestionReply) -> Sentence | None:
+    """Say what differs between two answers of equal value: a date, a dealing's validity, or whom it binds.
+
+    Return None if none of these does.
+    """
+    if reply.validity != new_reply.validity:
+        return _describe_difference(change_name, reply, new_reply)
+
+    old_dates = _list_printed_dates(reply.answer)
+    new_dates = _list_printed_dates(new_reply.answer)
+    if old_dates != new_dates:
+        clause = _describe_difference(change_name, reply, new_reply)
+        has_one_date = len(old_dates) == len(new_dates) == 1
+        return _say("other-date", clause=clause, day=old_dates[0]) if has_one_date else clause
+
+    old_bindings = {binding for clause in list_assignee_clauses(reply.grounds) for binding in _list_bindings(clause)}
+    changes = [
+        _say(f"would-be-{BINDING_BY_KEY[clause.key]}", **clause.arguments)
+        for clause in list_assignee_clauses(new_reply.grounds)
+        if not old_bindings.issuperset(_list_bindings(clause))
+    ]
+    return _say("other-assignees", change=change_name, clauses=join_clauses(changes)) if changes else None
+
+
+def _list_printed_dates(answer: Sentence) -> list[Sentence]:
+    """List the dates in an answer. Its clauses may carry others, which their templates do not print."""
+    return [clause for clause in iter_clauses(answer) if clause.key == "date" and clause in answer]
+
+
+def _list_bindings(clause: Sentence) -> list[tuple[object, ...]]:
+    """List what a clause on an assignee says, by office and without its reason."""
+    offices = cast("tuple[str, ...]", clause.arguments["offices"])
+    return [(office, clause.arguments["party"], BINDING_BY_KEY[clause.key]) for office in offices]
+
+
+def _describe_difference(change_name: Sentence, reply: QuestionReply, new_reply: QuestionReply) -> Sentence:
+    """Say what the answer would be. Of an answer by country, leave out the countries where nothing changes."""
+    old_clauses = _list_clauses_by_country(reply)
+    new_clauses = _list_clauses_by_country(new_reply)
+    changed_clauses = [clause for clause in new_clauses if clause not in old_clauses]
+    has_same_countries = old_clauses and new_clauses and set(reply.value) == set(new_reply.value)
+    if not has_same_countries or len(changed_clauses) in {0, len(new_clauses)}:
+        return describe_counterfactual(change_name, new_reply)
+    difference = describe_counterfactual(change_name, replace(new_reply, answer=join_clauses(changed_clauses)))
+    return _say("elsewhere-same", clause=difference)
+
+
+def _list_clauses_by_country(reply: QuestionReply) -> tuple[Sentence, ...]:
+    """List the clauses of an answer on where an act has effect. Empty for any other answer."""
+    clauses = reply.answer.arguments.get("clauses")
+    is_by_country = isinstance(clauses, tuple) and all(clause.key.startswith("where-") for clause in clauses)
+    return clauses if isinstance(clauses, tuple) and is_by_country else ()
+
+
+def describe_counterfactual(change_name: Sentence, new_reply: QuestionReply) -> Sentence:
+    """Say what the answer would be with a change: `had JPO stayed connected, KAZE would be in force until ...`."""
+    if statement := state_counterfactual(new_reply):
+        return _say("would", change=change_name, answer=statement)
+    return _say("would-be", change=change_name, answer=parenthesise_reason(new_reply.answer))
+
+
+def parenthesise_reason(answer: Sentence) -> Sentence:
+    """Rewrite `no: the right has ended` as `no (the right has ended)`, so that the answer can follow a colon."""
+
+    def write(language: Language) -> str:
+        value, *reason = re.split(": |\N{FULLWIDTH COLON}", answer.text(language), maxsplit=1)
+        return _say("because", value=value, reason=reason[0]).text(language) if reason else value
+
+    return make_literal_clause(in_every_language(write)) if _VALUE_WITH_REASON.fullmatch(answer) else answer

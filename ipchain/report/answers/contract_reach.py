@@ -1,0 +1,47 @@
+"""The notes on a contract that reaches further than its author may expect."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from ipchain.foundation.names import OfficeId
+from ipchain.rights.clauses import LICENCE_TERM
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.right import Right
+from ipchain.scenario.sections.steps import Assign, License, Step
+from ipchain.sentences.clauses import answer_clause
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+
+def describe_contract_reach(run: RunFacts) -> Iterator[Sentence]:
+    """Note a sale at WIPO that includes the basic mark, and a term that a closed edition counts from the entry."""
+    for ledger in run.ledgers.values() or (run,):
+        for changes in ledger.legal_state.changes.values():
+            for change in changes:
+                step = run.steps.get(change.entry.reference)
+                if step is None or change.before is None:
+                    continue
+                right = run.names.right(change.after.id)
+                origin = _find_sold_basic_office(step, change.before, change.day)
+                if origin and run.scenario.has_one_title:
+                    yield answer_clause("basic-mark-sold", right=right, office=run.names.office(origin))
+                elif _has_earlier_start(step, change.day) and not LICENCE_TERM.is_in_version(run.scenario.law):
+                    yield answer_clause("term-from-entry", right=right)
+
+
+def _find_sold_basic_office(step: Step, right: Right, day: date) -> OfficeId | None:
+    """Find the office of origin, if this is a sale at WIPO that passes the basic mark without naming it."""
+    if not isinstance(step.act, Assign) or step.act.territory or step.office != INTERNATIONAL_BUREAU:
+        return None
+    if right.international is None or right.international.route != "madrid" or step.office in right.unrecorded_at:
+        return None
+    part = right.find_part(right.international.basic_mark_office, day)
+    return part.office if part and part.is_live else None
+
+
+def _has_earlier_start(step: Step, entered_on: date) -> bool:
+    """Return whether this is a licence with a term or royalty that was signed before its entry."""
+    act = step.act
+    if not isinstance(act, License) or act.signed is None:
+        return False
+    return act.signed < entered_on and bool(act.term or act.royalty)

@@ -1,0 +1,226 @@
+"""Finds the time limits that steps had to meet, and words the remarks on time limits and expired terms."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from functools import partial
+from typing import Final
+
+from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import EffectShown
+from ipchain.ledger.transaction import decode_transaction
+from ipchain.report.answers.grounds import find_grounds_by_office, is_time_limit
+from ipchain.report.answers.legal_names import ground_clause
+from ipchain.report.answers.states import list_territorial_parts
+from ipchain.rights import clauses, periods
+from ipchain.rights.grounds import Grounds
+from ipchain.rights.law import build_office_law
+from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, Confidence, DatedBy, Term
+from ipchain.rights.lifecycle import Phase, State
+from ipchain.rights.parts import RegisterPart
+from ipchain.rights.status import find_status
+from ipchain.scenario.reading.figures import format_legal_term
+from ipchain.scenario.sections.steps import Challenge, License, Step
+from ipchain.sentences.amounts import translate_units
+from ipchain.sentences.clauses import answer_clause, format_date, join_with_and, legal_clause
+from ipchain.sentences.localized import in_every_language
+from ipchain.sentences.sentence import Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_STATES_AFTER_TERM: Final = frozenset({State.IN_GRACE, State.EXPIRED})
+_SUCCESSFUL_OUTCOMES: Final = frozenset({*EFFECTIVE_OUTCOMES, "accepted", "partly"})
+
+
+def list_time_limits(run: RunFacts, step: Step) -> list[Grounds]:
+    """List the time limits that the step had to meet, as each office computed them."""
+    reason_code = run.step_results[step.id].reason
+    all_grounds = find_grounds_by_office(run, step).values()
+    return [grounds for grounds in all_grounds if grounds.last_day and is_time_limit(grounds, reason_code)]
+
+
+def describe_open_absolute_grounds(run: RunFacts) -> Iterator[Sentence]:
+    """Point out each invalidity request that was refused as late, where absolute grounds have no time limit."""
+    for step in run.steps.values():
+        act = step.act
+        right = run.legal_state.rights.get(step.right)
+        if not isinstance(act, Challenge) or not right or run.step_results[step.id].reason != "challenge-too-late":
+            continue
+
+        fact_path = f"registers.KIND.challenges.{act.ground}.absolute_within"
+        limit = run.all_profiles[act.at_office].legal.fact(fact_path, right.kind)
+        if limit is not None and not isinstance(limit.value, Term):
+            yield answer_clause("absolute-open", office=run.names.office(act.at_office), act=run.names.act(step))
+
+
+def count_days_late(run: RunFacts) -> Iterator[tuple[str, int]]:
+    """Yield each step that had a time limit, with the days by which it missed the latest; 0 or less is in time."""
+    for step in run.steps.values():
+        if last_days := [limit.last_day for limit in list_time_limits(run, step) if limit.last_day]:
+            decided_on = run.step_results[step.id].decided_on or run.end_date
+            yield step.id, (decided_on - max(last_days)).days
+
+
+def describe_unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
+    """Point out the steps that were in time only thanks to a weekend for which the legal profile has no source."""
+    for step in run.steps.values():
+        result = run.step_results[step.id]
+        if result.outcome not in _SUCCESSFUL_OUTCOMES:
+            continue
+
+        for limit in list_time_limits(run, step):
+            weekend = dict(limit.facts).get("calendar.weekend")
+            if weekend is None or weekend.confidence is not Confidence.UNVERIFIED:
+                continue
+            decided_on = result.decided_on or run.end_date
+            if (
+                limit.office
+                and limit.nominal_last_day
+                and limit.last_day
+                and limit.nominal_last_day < decided_on <= limit.last_day
+            ):
+                office = run.names.office_with_caveat(limit.office, unverified=True)
+                last_day = format_date(limit.last_day)
+                yield answer_clause("moved-by-weekend", act=run.names.act(step), office=office, day=last_day)
+
+
+def describe_earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Sentence]:
+    """Point out the acts whose stated date of receipt precedes their submission. An empty `right` means all rights."""
+    steps = run.list_steps_on(right) if right else run.steps.values()
+    for step in steps:
+        request = run.requests.get(step.id)
+        if not step.received_on or not request:
+            continue
+
+        submitted_on = run.calendar.date_at(request.due_us)
+        if step.received_on < submitted_on:
+            facts = {"office": run.names.office(request.office), "act": run.names.act(step)}
+            yield answer_clause(
+                "received-earlier", stated=format_date(step.received_on), day=format_date(submitted_on), **facts
+            )
+
+
+def explain_dating_rule(run: RunFacts, step: Step, grounds: Sequence[Sentence] = ()) -> Iterator[Sentence]:
+    """Name the ledger's rule `dated_by`, if the step met or missed its time limit only because of that rule.
+
+    The days of a missed limit are left out if the other `grounds` give them.
+    """
+    request = run.requests.get(step.id)
+    entered_on = run.find_day_of_entry(step.id)
+    if request is None or entered_on is None or not run.legal_state.is_known:
+        return
+    dated_by = run.all_profiles[request.office].legal.dated_by
+    has_rule = run.all_profiles[request.office].legal.has(clauses.RECEIPT)
+
+    for entry, receipt in run.get_step_receipts(step.right, step.id):
+        limit = receipt.grounds
+        if entry.verb != step.verb or limit is None:
+            continue
+        if not is_time_limit(limit, entry.reason) or not limit.is_over(entered_on):
+            continue
+
+        counted_on = receipt.effective_on or date.fromordinal(decode_transaction(entry.body).legal_date)
+        received_on = step.received_on or date.fromordinal(decode_transaction(entry.body).legal_date)
+        facts = {"office": run.names.office(request.office), "act": run.names.act(step), "day": format_date(entered_on)}
+        if not limit.is_over(counted_on):
+            if dated_by.model == "receipt":
+                yield ground_clause("dated-by-receipt", received=format_date(counted_on), **facts)
+        elif has_rule and not limit.is_over(received_on):
+            clause = ground_clause("dated-by-entry", received=format_date(received_on), **facts)
+            yield name_dating_rule(dated_by, ground_clause("counts-from-entry") if _give_both_days(grounds) else clause)
+
+
+def _give_both_days(grounds: Sequence[Sentence]) -> bool:
+    clause_keys = {clause.key for ground in grounds for clause in iter_clauses(ground)}
+    return not clause_keys.isdisjoint({"law-priority", "submitted-in-time"})
+
+
+def name_dating_rule(dated_by: DatedBy, clause: Sentence) -> Sentence:
+    """Add to a clause on an act that counts from its entry which rule of the ledger makes it so."""
+    if dated_by.model == "order":
+        return ground_clause("decided-by-order", clause=clause)
+    limit = format_legal_term(dated_by.at_most or DEFAULT_RECEIPT_LIMIT)
+    return ground_clause("decided-by-limit", clause=clause, limit=in_every_language(partial(translate_units, limit)))
+
+
+def describe_applications_awaiting_grant(run: RunFacts) -> Iterator[Sentence]:
+    """Point out the applications that are licensed for a royalty, and stay pending until a step decides them."""
+    for right_id in _list_rights_with_royalty(run):
+        for office in _list_offices_awaiting_grant(run, right_id):
+            yield answer_clause("awaits-grant", right=run.names.right(right_id), office=run.names.office(office))
+
+
+def describe_dealing_in_application(run: RunFacts, rows: Sequence[EffectShown]) -> Iterator[Sentence]:
+    """Say where an effective dealing concerns an application that awaits its grant, unless a remark says so."""
+    remarked_rights = _list_rights_with_royalty(run)
+    offices_by_right: dict[str, list[OfficeId]] = {}
+    for row in rows:
+        if row.has_effect != "yes" or row.right in remarked_rights:
+            continue
+        if row.office in _list_offices_awaiting_grant(run, row.right):
+            offices_by_right.setdefault(row.right, []).append(row.office)
+
+    for right_id, offices in offices_by_right.items():
+        yield answer_clause("still-application", right=run.names.right(right_id), offices=run.names.offices(offices))
+
+
+def list_offices_without_decision(run: RunFacts, right_id: str) -> list[OfficeId]:
+    """List the offices at which the right stays an application because the scenario has no step that decides it."""
+    steps = (step for step in run.uncut_run.list_steps_on(right_id) if step.verb in {"grant", "refuse"})
+    deciding_offices = {step.office for step in steps}
+    return [office for office in _list_offices_awaiting_grant(run, right_id) if office not in deciding_offices]
+
+
+def _list_rights_with_royalty(run: RunFacts) -> list[str]:
+    rights = (step.right for step in run.steps.values() if isinstance(step.act, License) and step.act.royalty)
+    return list(dict.fromkeys(rights))
+
+
+def _list_offices_awaiting_grant(run: RunFacts, right_id: str) -> list[OfficeId]:
+    """List the offices at which the right stays an application until a step decides it."""
+    return [
+        part.office
+        for part in list_territorial_parts(run, right_id)
+        if part.phase is Phase.PENDING
+        and part.opposable_until is None
+        and not run.find_scope_limit(right_id, part.office)
+        and run.all_profiles[part.office].legal.knows(run.legal_state.rights[right_id].kind)
+    ]
+
+
+def describe_expired_terms(run: RunFacts) -> Iterator[Sentence]:
+    """Describe the terms that ended without a renewal, with the last day of their grace period."""
+    for right_id, right in run.legal_state.rights.items():
+        if right_id.partition("/")[0] not in run.names.filings:
+            continue
+
+        offices_by_expiry: dict[tuple[str, date, date], list[Sentence]] = {}
+        for part in list_territorial_parts(run, right_id):
+            if run.find_scope_limit(right_id, part.office):
+                continue
+            status = find_status(right, part)
+            if not status.last_day_of_term or not status.last_day_of_grace or part.state not in _STATES_AFTER_TERM:
+                continue
+            if status.last_day_of_term >= status.since:  # the part reached this state before its term ended
+                continue
+            key = "term-in-grace" if part.is_live else "term-not-renewed"
+            expiry = (key, status.last_day_of_term, status.last_day_of_grace)
+            offices_by_expiry.setdefault(expiry, []).append(_name_office(run, right_id, part))
+
+        for (key, last_day_of_term, last_day_of_grace), offices in offices_by_expiry.items():
+            yield legal_clause(
+                key,
+                right=run.names.right(right_id),
+                offices=join_with_and(offices),
+                day=format_date(last_day_of_term),
+                last=format_date(last_day_of_grace),
+            )
+
+
+def _name_office(run: RunFacts, right_id: str, part: RegisterPart) -> Sentence:
+    """Name the office of this part, with a mark if its dates rest on an unverified legal fact."""
+    kind = run.legal_state.rights[right_id].kind
+    law = build_office_law(run.all_profiles[part.office].legal)
+    has_grace = part.state in _STATES_AFTER_TERM and not part.has_international_term and kind in law.kinds
+    grounds = periods.find_renewal_period(kind, part, law) if has_grace else periods.cite_paid_term(kind, part, law)
+    is_unverified = any(fact.confidence is Confidence.UNVERIFIED for fact in grounds.stated_facts)
+    return run.names.office_with_caveat(part.office, unverified=is_unverified)

@@ -1,0 +1,52 @@
+"""Chooses the provisions that a ground cites for the legal effect of an act at one office."""
+
+from typing import Final
+
+from ipchain.foundation.trace import EffectShown
+from ipchain.report.answers.grounds import find_traced_facts
+from ipchain.rights.legal_effect import IB_LICENCE_EFFECT, RecordalRoute
+from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind
+from ipchain.sentences.citation import cite_facts
+from ipchain.sentences.clauses import join_clauses
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_ARTICLES_ON_CHANGE_OF_HOLDER: Final = {
+    Kind.TRADE_MARK: "Madrid Protocol Art. 9",
+    Kind.DESIGN: "Hague Geneva Act Art. 16(2)",
+}
+
+
+def cite_effect(run: RunFacts, row: EffectShown) -> Sentence | None:
+    """Cite the deciding facts, and any other on which the effect rests if it is only inferred. None without grounds."""
+    paths = [path for path, *_ in row.grounds]
+    grounds = list(zip(paths, find_traced_facts(run, row), strict=True))
+    if not grounds:
+        return None
+
+    # That WIPO's recordal of a licence counts says nothing yet on its effect: the office's own rule follows.
+    first_path, first_fact = grounds[0]
+    deciding_count = 2 if row.reason.endswith("-as-non-exclusive") else 1
+    if (first_path, first_fact.value) == (IB_LICENCE_EFFECT, "yes") and len(grounds) > 1:
+        if row.validity == "without-recordal":
+            del grounds[0]
+        else:
+            deciding_count = 2
+
+    facts: list[Fact[object]] = [fact for _, fact in grounds[:deciding_count]]
+    # A rank always cites the rule on notice, but that matters only under a rule on third parties.
+    can_notice_matter = any(fact.value == Effect.THIRD_PARTY.value for fact in facts)
+    for path, fact in grounds[deciding_count:]:
+        if fact.confidence is Confidence.INFERRED and (can_notice_matter or not path.endswith(".knowledge_counts")):
+            facts.append(fact)
+    return join_clauses(cite_facts(facts))
+
+
+def find_treaty_article(run: RunFacts, row: EffectShown) -> str:
+    """Find the article under which WIPO's recordal of an assignment counts for a designation. Empty if it does not."""
+    if row.verb != "assign" or row.route != RecordalRoute.INTERNATIONAL.value or row.has_effect != "yes":
+        return ""
+    right = run.legal_state.rights.get(row.right)
+    if right is None or right.is_national_at(row.office):
+        return ""
+    return _ARTICLES_ON_CHANGE_OF_HOLDER.get(right.kind, "")

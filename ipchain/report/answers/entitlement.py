@@ -1,0 +1,87 @@
+"""The notes on a holder whose entitlement to an international registration is not known.
+
+Only a party with a link to a member of the treaty may hold one (`rights.routes.check_entitlement`). Without a home
+the register has no ground to refuse, so it accepts the act, and the answer says what that leaves open.
+Nor does it refuse a Madrid applicant from another member, who may have an establishment at the office of origin.
+"""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import Final
+
+from ipchain.foundation.names import OfficeId, PartyId
+from ipchain.rights.actions import IMPORT
+from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.right import Right
+from ipchain.rights.treaty_states import BENELUX_STATES
+from ipchain.scenario.data.law_editions import load_profiles_under
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES
+from ipchain.sentences.clauses import answer_clause, join_with_and
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_ROUTES_WITH_ENTITLEMENT: Final = frozenset({"madrid", "hague"})
+
+
+def describe_unknown_entitlement(run: RunFacts) -> Iterator[Sentence]:
+    """Name the parties without a home that came to hold a Madrid or Hague designation during the run."""
+    holders: set[PartyId] = set()
+    for ledger in run.ledgers.values() or (run,):
+        for changes in ledger.legal_state.changes.values():
+            for change in changes:
+                if change.entry.verb != IMPORT:
+                    holders |= _find_holders(change.after, change.day) - _find_holders(change.before, change.day)
+
+    holders -= {party.id for party in run.scenario.parties if party.home is not None}
+    if holders:
+        parties = join_with_and(map(run.names.party, sorted(holders)))
+        yield answer_clause("entitlement-unknown", parties=parties, count=len(holders))
+
+
+def describe_unconnected_origins(run: RunFacts) -> Iterator[Sentence]:
+    """Name the Madrid applicants whose home is not at their office of origin (Madrid Protocol Art. 2(1), (2))."""
+    homes = {party.id: party.home for party in run.scenario.parties}
+    for applicant, origin in dict.fromkeys(_list_madrid_applicants(run)):
+        home = homes.get(applicant)
+        if home is not None and not _may_be_connected(home, origin):
+            yield answer_clause("origin-unconnected", party=run.names.party(applicant), office=run.names.office(origin))
+
+
+def _list_madrid_applicants(run: RunFacts) -> Iterator[tuple[PartyId, OfficeId]]:
+    """Yield each owner at the time of a Madrid application, with its office of origin. Later holders need none."""
+    for ledger in run.ledgers.values() or (run,):
+        for changes in ledger.legal_state.changes.values():
+            for change in changes:
+                if change.entry.verb != "extend" or change.before is None or change.before.international:
+                    continue
+                international = change.after.international
+                if international is not None and international.route == "madrid":
+                    origin = international.basic_mark_office
+                    yield from ((token.owner, origin) for token in change.after.get_title_at(origin).tokens)
+
+
+def _may_be_connected(home: OfficeId, origin: OfficeId) -> bool:
+    """Return whether the territories of two offices overlap, or one of them has no real territory."""
+    if not {home, origin}.isdisjoint((INTERNATIONAL_BUREAU, *ALL_INVENTED_CODES)):
+        return True
+    return home == origin or not _find_states(home).isdisjoint(_find_states(origin))
+
+
+def _find_states(office: OfficeId) -> frozenset[str]:
+    """Find the states for which an office registers marks. Older editions do not list those of the EU."""
+    if office == "EM":
+        return load_profiles_under(NEWEST_EDITION, [office])[office].member_states
+    return BENELUX_STATES if office == "BX" else frozenset({office})
+
+
+def _find_holders(right: Right | None, day: date) -> set[PartyId]:
+    """Return the owners of a right that has a Madrid or Hague designation; of any other right, nobody."""
+    if right is None:
+        return set()
+    routes = {part.route for part in right.list_live_parts(day)} | {
+        designation.route for designation in right.pending_designations
+    }
+    if routes.isdisjoint(_ROUTES_WITH_ENTITLEMENT):
+        return set()
+    return {token.owner for token in right.get_title_at(INTERNATIONAL_BUREAU).tokens}

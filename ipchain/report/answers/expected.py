@@ -1,0 +1,116 @@
+"""Says whether a run met its scenario's expectations. A failure of the register is never just "as expected"."""
+
+from collections.abc import Iterable, Iterator
+
+from ipchain.analysis.checkers.verdict import Finding, Verdict
+from ipchain.foundation.vocabulary import to_name
+from ipchain.report.answers.failures import find_violated_guarantees
+from ipchain.report.answers.model import RegisterState
+from ipchain.scenario.reading.translation import translate_setting
+from ipchain.scenario.sections.expectations import decides_verdict, expects_no_commit
+from ipchain.scenario.terms import find_check_term
+from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause, question_clause
+from ipchain.sentences.sentence import Section, Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+
+def summarise_expectations(run: RunFacts, register: RegisterState) -> Sentence:
+    """Give the overall verdict in a few words, followed by the counts of checks behind it."""
+    result = run.result
+    scenario = run.scenario
+    switched_off = scenario.switched_off
+    is_any_resumed = scenario.resumes_expectations and bool(scenario.expect)
+    if switched_off and not is_any_resumed:
+        switches = _name_switches(switched_off)
+        counts = join_clauses(_describe_counts(run, []))
+        return answer_clause("expected-rest", switches=switches, count=len(switched_off), counts=counts)
+
+    expectations = [verdict for verdict in result.verdicts if not verdict.built_in]
+    counts = join_clauses(_describe_counts(run, expectations))
+    if not result.verdicts:
+        return answer_clause("expected-nothing")
+    outcome = _classify_outcome(run, register, has_expectations=bool(expectations))
+    return answer_clause(f"expected-{outcome}", counts=counts)
+
+
+def _describe_counts(run: RunFacts, expectations: list[Verdict]) -> Iterator[Sentence]:
+    """Count the expectations that hold, or the built-in guarantees if there are none, and name the exceptions."""
+    result = run.result
+    if expectations:
+        key = "count-expectations"
+        counted = expectations
+    else:
+        key = "count-guarantees"
+        counted = [
+            verdict for verdict in result.verdicts if verdict.checks or verdict.finding is not Finding.NOT_TESTED
+        ]
+    yield answer_clause(key, count=sum(verdict.finding is Finding.HOLDS for verdict in counted), total=len(counted))
+
+    unmet = [verdict for verdict in expectations if verdict.finding is not Finding.HOLDS]
+    if unmet and not any(decides_verdict(verdict.severity, strict=result.strict) for verdict in unmet):
+        yield answer_clause("count-optional", count=len(unmet))
+
+    if expectations and run.scenario.suspended_ids:
+        yield question_clause("checks-suspended", checks=_name_checks(run.scenario.suspended_ids))
+
+    guarantees = {
+        find_check_term(verdict.id, run.scenario, built_in=True): verdict
+        for verdict in result.verdicts
+        if verdict.built_in
+    }
+    violated_names = [name for name, verdict in guarantees.items() if verdict.finding is Finding.DOES_NOT_HOLD]
+    if violated_names:
+        yield answer_clause("count-built-in", checks=_name_checks(violated_names), count=len(violated_names))
+
+    untested_names = [
+        name for name, verdict in guarantees.items() if verdict.checks and verdict.finding is Finding.NOT_TESTED
+    ]
+    if untested_names and not unmet and result.ended == "completed":
+        yield answer_clause("count-untested", checks=_name_checks(untested_names))
+
+    yield from _describe_older_law(run)
+
+
+def list_expectation_remarks(run: RunFacts) -> Iterator[Sentence]:
+    """Say which expectations are suspended, and which hold only under an earlier edition of the law."""
+    scenario = run.scenario
+    switched_off = scenario.switched_off
+    if switched_off and not (scenario.resumes_expectations and scenario.expect):
+        yield Section("run-view")("all-suspended", switches=_name_switches(switched_off), count=len(switched_off))
+    elif scenario.suspended_ids:
+        yield question_clause("checks-suspended", checks=_name_checks(scenario.suspended_ids))
+    yield from _describe_older_law(run)
+
+
+def _describe_older_law(run: RunFacts) -> Iterator[Sentence]:
+    check_ids = run.result.passing_under_older_law
+    if check_ids:
+        edition = run.result.older_law_edition
+        yield answer_clause("count-held-before", checks=_name_checks(check_ids), count=len(check_ids), law=edition)
+
+
+def _name_switches(switches: Iterable[str]) -> Sentence:
+    return join_with_and(make_literal_clause(translate_setting(switch, to_name)) for switch in switches)
+
+
+def _was_stall_expected(run: RunFacts) -> bool:
+    expected_ids = {expectation.id for expectation in run.scenario.expect if expects_no_commit(expectation)}
+    return any(verdict.id in expected_ids and verdict.finding is Finding.HOLDS for verdict in run.result.verdicts)
+
+
+def _name_checks(check_ids: Iterable[str]) -> Sentence:
+    return join_with_and(map(make_literal_clause, check_ids))
+
+
+def _classify_outcome(run: RunFacts, register: RegisterState, *, has_expectations: bool) -> str:
+    """Choose the ending of the sentence key `expected-...`."""
+    if run.result.finding is Finding.DOES_NOT_HOLD:
+        return "not"
+    if register == "stalled" and _was_stall_expected(run):
+        return "failure"
+    if register != "whole":
+        was_failure_expected = any(verdict.kind == "violates" for _, verdict in find_violated_guarantees(run))
+        return "failure" if was_failure_expected else "unasked"
+    if run.result.finding is Finding.NOT_TESTED or run.result.ended != "completed":
+        return "untested"
+    return "yes" if has_expectations else "unwritten"

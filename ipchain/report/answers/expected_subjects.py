@@ -1,0 +1,142 @@
+"""States what a run shows about the subjects of its expectations. Reports lead with that if the file has no `ask`.
+
+Such a file's question is only guessed, and a reader would take its Yes or No for the answer to the title.
+"""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.report.answers.first_screen import choose_main_grounds
+from ipchain.report.answers.model import Asked, QuestionReply
+from ipchain.report.answers.replies import localize_reply, reply_to
+from ipchain.report.answers.statements import split_by_place, state_without_question
+from ipchain.scenario.completing.questions import derive_question, has_written_question, list_questions
+from ipchain.scenario.sections.expectations import AtEnd, Expectation, Outcome
+from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS, Question
+from ipchain.sentences.clauses import as_sentence, format_date, question_clause
+from ipchain.sentences.localized import LocalizedText, with_translations
+from ipchain.sentences.sentence import Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_MAX_SUBJECTS: Final = 4
+_DATED_KINDS: Final = LEGAL_QUESTION_KINDS - {"outcome"}
+"""Answers that hold as of a day. The first statement among them names it."""
+
+
+def reply_on_expected_subjects(run: RunFacts, guess: Asked, failure_text: str) -> dict[Question, QuestionReply]:
+    """Reply on each subject, without repeating a ground. Empty if the scenario asks its own questions.
+
+    `guess` answers the guessed question. That is a subject too if it has causes, or if no expectation has one.
+    """
+    if has_written_question(run.scenario):
+        return {}
+    guessed_question = list_questions(run.scenario)[0]
+    questions = _choose_questions(run, has_failed=bool(failure_text))
+    if guessed_question not in questions and (guess.but_for or not questions):
+        questions.append(guessed_question)
+
+    stated_steps = {question.step for question in questions if question.step}
+    replies = {}
+    earlier_text = failure_text
+    for question in questions:
+        reply = reply_to(run, question)
+        new_grounds = (ground for ground in reply.grounds if ground not in earlier_text)
+        reply = replace(reply, grounds=tuple(ground for ground in new_grounds if not _is_refusal(ground, stated_steps)))
+        replies[question] = reply
+        main_grounds = (reply.grounds[position] for position in choose_main_grounds(question, reply))
+        earlier_text = " ".join((earlier_text, *main_grounds))
+    return replies
+
+
+def build_statements(run: RunFacts, replies: Mapping[Question, QuestionReply], guess: Asked) -> tuple[Asked, ...]:
+    """Word these replies as statements. Of two that read alike, only the first stays."""
+    guessed_question = list_questions(run.scenario)[0]
+    occasions = _describe_occasions(run, list(replies))
+    statements: dict[LocalizedText, Asked] = {}
+    for question, reply in replies.items():
+        answered = localize_reply(question, reply, guess.but_for if question == guessed_question else ())
+        statement = _drop_question(answered, reply, occasions.get(question))
+        statements.setdefault(statement.answer, statement)
+    return tuple(statements.values())
+
+
+def _is_refusal(ground: Sentence, step_ids: set[str]) -> bool:
+    """Return whether a ground only says that one of these steps was refused."""
+    if ground.key != "step-refused-at":
+        return False
+    return any(name.key == "plain" and name.arguments.get("step") in step_ids for name in iter_clauses(ground))
+
+
+def _choose_questions(run: RunFacts, *, has_failed: bool) -> list[Question]:
+    """Derive a question from each expectation. Of too many, drop first those that only expect a step to succeed."""
+    if run.scenario.part_of is not None or any(expectation.answers for expectation in run.scenario.expect):
+        return []
+
+    is_routine_by_question: dict[Question, bool] = {}
+    for expectation in run.scenario.expect:
+        question = _derive_question(run, expectation)
+        if question is None or (has_failed and question.kind == "always"):  # the failure has been stated
+            continue
+        check = expectation.check
+        is_routine_by_question.setdefault(question, isinstance(check, Outcome) and check.outcome == "final")
+
+    chosen = sorted(is_routine_by_question, key=is_routine_by_question.__getitem__)[:_MAX_SUBJECTS]
+    return [question for question in is_routine_by_question if question in chosen]
+
+
+def _derive_question(run: RunFacts, expectation: Expectation) -> Question | None:
+    question = derive_question(expectation, run.scenario)
+    if question is None or (question.step and run.steps[question.step].verb == "jump"):
+        return None
+    if question.kind == "owed" and not question.right and len(run.legal_state.rights) == 1:
+        return replace(question, right=next(iter(run.legal_state.rights)))
+    check = expectation.check
+    if not isinstance(check, AtEnd) or not check.asks_for_own_register:
+        return question
+    names_one_of_several = len(check.at_offices) == 1 and len(run.scenario.offices) > 1
+    return replace(question, at_office=check.at_offices[0]) if names_one_of_several else question
+
+
+def _describe_occasions(run: RunFacts, questions: Sequence[Question]) -> dict[Question, Sentence]:
+    """Date the first statement of law, and tell apart the acts that have the same name, such as two renewals."""
+    occasions = {}
+    if first_dated := next((question for question in questions if question.kind in _DATED_KINDS), None):
+        occasions[first_dated] = question_clause("occasion-as-of", day=format_date(run.end_date))
+
+    questions_by_act: dict[LocalizedText, list[Question]] = defaultdict(list)
+    for question in questions:
+        if question.step:
+            questions_by_act[run.names.act(run.steps[question.step]).localize()].append(question)
+
+    for attempts in questions_by_act.values():
+        if len(attempts) == 1:
+            continue
+        days = [run.step_results[question.step].decided_on for question in attempts]
+        for question, day in zip(attempts, days, strict=True):
+            if day is not None and days.count(day) == 1:
+                occasions[question] = question_clause("occasion-on", day=format_date(day))
+            elif question is not attempts[0]:
+                occasions[question] = question_clause("occasion-again")
+    return occasions
+
+
+def _drop_question(answered: Asked, reply: QuestionReply, occasion: Sentence | None) -> Asked:
+    """Reword an answer so that it stands alone. One that cannot be understood without its question keeps it."""
+    statement = state_without_question(reply)
+    if statement is None:
+        return answered
+
+    def add_occasion(clause: Sentence) -> Sentence:
+        return question_clause("on-occasion", occasion=occasion, clause=clause) if occasion else clause
+
+    parts = split_by_place(statement)
+    parts = (*map(add_occasion, parts[:1]), *parts[1:])
+    return replace(
+        answered,
+        question=with_translations(""),
+        answer=as_sentence(add_occasion(statement)),
+        parts=tuple(map(as_sentence, parts)),
+    )

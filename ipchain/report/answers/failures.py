@@ -1,0 +1,228 @@
+"""Describes how a register failed: its ledger split, it violated another guarantee, it stalled, or it was overloaded.
+
+A failure is reported before every other topic, whatever the scenario expected.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from ipchain.analysis.checkers.verdict import Finding, Verdict
+from ipchain.analysis.metrics.forks import ForkBranch, LedgerFork
+from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
+from ipchain.analysis.metrics.service import STALL_US
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import EntryExecuted, RegisterShown
+from ipchain.office.endorsements import REFOUND
+from ipchain.report.answers.circumstances import describe_active_fault
+from ipchain.report.answers.model import TopicStatement
+from ipchain.report.answers.owners import describe_owners
+from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
+from ipchain.scenario.sections.expectations import Always
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS, GUARANTEE_DESCRIPTIONS
+from ipchain.scenario.terms import find_check_term
+from ipchain.sentences.amounts import format_measured_rate
+from ipchain.sentences.clauses import (
+    answer_clause,
+    as_clause,
+    join_clauses,
+    join_with_and,
+    legal_clause,
+    round_duration,
+    round_moment,
+)
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.overload import find_overload
+from ipchain.simulator.facts.records import Request
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.facts.stalls import has_stalled, has_stopped, list_undecided_requests
+
+
+def find_violated_guarantees(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
+    """Yield each guarantee that was violated, with the verdict of the check that detected it."""
+    guarantee_by_check = {
+        expectation.id: expectation.check.guarantee
+        for expectation in run.scenario.expect
+        if isinstance(expectation.check, Always)
+    }
+    plugin_checks = {plugin.name for plugin in run.scenario.plugins if plugin.kind == "check"}
+    for verdict in run.result.verdicts:
+        guarantee = verdict.id if verdict.built_in else guarantee_by_check.get(verdict.id, "")
+        # A check of the kind "violates" expects the violation, so it holds when the guarantee does not.
+        finding_if_violated = Finding.HOLDS if verdict.kind == "violates" else Finding.DOES_NOT_HOLD
+        if (
+            verdict.finding is finding_if_violated
+            and guarantee in GUARANTEE_DESCRIPTIONS
+            and guarantee not in plugin_checks
+            and guarantee != FAULTS_TAKE_EFFECT
+        ):
+            yield guarantee, verdict
+
+
+def describe_split(run: RunFacts, split: LedgerFork) -> TopicStatement:
+    """Say when the ledger split, which offices hold each branch, and which entries they lack."""
+    # Rounded, 405.627 ms would read as exactly 410 ms, and contradict the time that the violated invariant gives.
+    is_in_first_second = split.at_us < SECOND and not run.clock.is_dated
+    split_at = split.at_us if is_in_first_second else round_moment(split.at_us, run.clock)
+    source = f"BlockCommitted of {' and '.join(split.offices)} at height {split.height}; LedgerShown"
+    if len(split.branches) < 2:
+        offices = run.names.offices(split.offices)
+        summary = answer_clause("split-ended", at=split_at, offices=offices, height=split.height)
+        return TopicStatement("split", summary, answer_clause("split-one-left"), source, at_us=split.at_us)
+
+    largest = split.branches[0]
+    smallest = split.branches[-1]
+    if len(split.branches) == 2:
+        facts = {
+            "few": run.names.offices(smallest.offices),
+            "count": len(smallest.offices),
+            "many": run.names.offices(largest.offices),
+        }
+        summary = answer_clause("split", at=split_at, **facts)
+    else:
+        groups = tuple(run.names.offices(side.offices) for side in split.branches)
+        summary = answer_clause("split-several", at=split_at, count=len(groups), groups=groups)
+
+    differences = [
+        _describe_missing_entries(run, side, other_side)
+        for side, other_side in ((smallest, largest), (largest, smallest))
+        if other_side.entries - side.entries
+    ]
+    detail = join_clauses(differences) if differences else answer_clause("split-order")
+    return TopicStatement("split", summary, detail, source, at_us=split.at_us)
+
+
+def _describe_missing_entries(run: RunFacts, side: ForkBranch, other_side: ForkBranch) -> Sentence:
+    """Name the entries that only the other side has if all are acts on rights; otherwise count them."""
+    facts = {"office": run.names.office(side.representative), "other": run.names.office(other_side.representative)}
+    missing_digests = other_side.entries - side.entries
+    entries = {
+        entry.entry: entry
+        for _, entry in run.list_events(EntryExecuted)
+        if entry.office == other_side.representative and entry.entry in missing_digests and entry.verb != REFOUND
+    }
+
+    steps = [run.steps.get(entry.reference) for entry in entries.values() if entry.outcome in EFFECTIVE_OUTCOMES]
+    acts = [run.names.act(step) for step in steps if step and step.right]
+    if acts and len(acts) == len(entries):
+        return answer_clause("split-lacks-acts", acts=join_with_and(acts), **facts)
+    return answer_clause("split-lacks", count=len(missing_digests), **facts)
+
+
+def describe_legal_effect_of_split(run: RunFacts, split: LedgerFork) -> Sentence:
+    """Name a right whose owner differs between the branches, or else count the entries that some branch lacks."""
+    side_by_office = {office: side for side in split.branches for office in side.offices}
+    first_record_by_right: dict[str, RegisterShown] = {}
+    for _, record in run.list_events(RegisterShown):
+        if record.office not in side_by_office or not record.owners:
+            continue
+        first_record = first_record_by_right.setdefault(record.right, record)
+        is_other_side = side_by_office[first_record.office] is not side_by_office[record.office]
+        if is_other_side and first_record.owners != record.owners:
+            owners = join_with_and((_describe_owners(run, first_record), _describe_owners(run, record)))
+            return legal_clause("law-two-owners", right=run.names.right(record.right), owners=owners)
+
+    branches = [side.entries for side in split.branches]
+    disputed_entries = frozenset.union(*branches) - frozenset.intersection(*branches)
+    signers = {run.entries[entry][1].signer for entry in disputed_entries if entry in run.entries}
+    if not signers:
+        return legal_clause("law-split-order")
+    offices = run.names.offices(office for office in run.profiles if office in signers)
+    return legal_clause("law-split", count=len(disputed_entries), offices=offices)
+
+
+def _describe_owners(run: RunFacts, record: RegisterShown) -> Sentence:
+    # The run replays only one branch of the fork, so the other's changes of name are not known.
+    return answer_clause(
+        "right-at", right=describe_owners(run, record.owners, None), office=run.names.office(record.office)
+    )
+
+
+def describe_violation(run: RunFacts) -> TopicStatement | None:
+    """Describe the first guarantee that was violated, or return None.
+
+    Late agreement after faults comes last, and is left out while requests are undecided: a stall explains it better.
+    """
+    violations = list(find_violated_guarantees(run))
+    if not violations:
+        return None
+    guarantee, verdict = min(violations, key=_rank_violation)
+
+    if guarantee != AGREE_AFTER_FAULTS:
+        summary = answer_clause("broke", guarantee=as_clause(GUARANTEE_DESCRIPTIONS[guarantee]))
+    elif list_undecided_requests(run):
+        return None
+    else:
+        summary = answer_clause("broke-agreement")
+    source = f"the evidence of the check {find_check_term(verdict.id, run.scenario, built_in=verdict.built_in)}"
+    return TopicStatement("break", summary, as_clause(verdict.observed), source, at_us=verdict.first_bad_at)
+
+
+def _rank_violation(violation: tuple[str, Verdict]) -> tuple[bool, int]:
+    guarantee, verdict = violation
+    return guarantee == AGREE_AFTER_FAULTS, verdict.first_bad_at or 0
+
+
+def describe_waiting_requests(run: RunFacts, waiting: Sequence[Request]) -> Sentence:
+    """Say how many requests are undecided, at which offices, and how long the first has waited.
+
+    If `waiting` has only some of the undecided requests, give both counts.
+    """
+    offices = run.names.offices(request.office for request in waiting)
+    waited_us = round_duration(run.measure_wait(waiting[0]))
+    total = run.request_counts.pending
+    if total == len(waiting):
+        return answer_clause("left-waiting", count=total, offices=offices, waited=waited_us)
+
+    shortest_us = min(map(run.measure_wait, waiting))
+    key = "left-waiting-long" if shortest_us >= STALL_US else "left-waiting-some"
+    return answer_clause(key, total=total, count=len(waiting), offices=offices, least=STALL_US, waited=waited_us)
+
+
+def describe_overload(run: RunFacts) -> TopicStatement | None:
+    """Give the offered load, the throughput and the growth of the queue. None if the register was not overloaded."""
+    overload = find_overload(run, run.request_timings) if run.scenario.load else None
+    if overload is None:
+        return None
+
+    summary = answer_clause(
+        "overload",
+        offered=format_measured_rate(overload.to_rate_per_second(overload.offered)),
+        finished=format_measured_rate(overload.to_rate_per_second(overload.finished)),
+        queued=f"{overload.queued:,}",
+        since=round_duration(overload.since_us),
+        until=round_duration(overload.until_us),
+    )
+    detail = answer_clause("overload-left", left=f"{overload.left:,}")
+    return TopicStatement("overload", summary, detail, "Requested and EntryExecuted", at_us=overload.until_us)
+
+
+def describe_stall(run: RunFacts) -> TopicStatement | None:
+    """Describe a stall, or return None if there was none.
+
+    In a stall, requests stay undecided, and either no office makes progress or the faults ended long before.
+    """
+    waiting = list_undecided_requests(run)
+    if not waiting:
+        return None
+    is_overdue = any(guarantee == AGREE_AFTER_FAULTS for guarantee, _ in find_violated_guarantees(run))
+    if not is_overdue and not has_stalled(run):
+        return None
+
+    last_entry_us = max((at_us for at_us, _ in run.entries.values()), default=None)
+    if last_entry_us is None:
+        detail = answer_clause("stall-nothing")
+    elif has_stopped(run, waiting):
+        detail = answer_clause("stall-since", at=round_moment(last_entry_us, run.clock, up=True))
+    else:
+        detail = answer_clause("stall-others", at=round_moment(last_entry_us, run.clock))
+
+    oldest_request = waiting[0]
+    active_fault = describe_active_fault(run, run.end_us - 1, oldest_request.office) or describe_active_fault(
+        run, run.end_us - 1, None
+    )
+    if active_fault:
+        detail = join_clauses((detail, answer_clause("stall-ended", circumstance=active_fault)))
+
+    summary = answer_clause("stall", waiting=describe_waiting_requests(run, waiting))
+    source = f"Requested {oldest_request.id} without EntryExecuted"
+    step_id = oldest_request.id if oldest_request.is_step else ""
+    return TopicStatement("stall", summary, detail, source, step_id, oldest_request.due_us)

@@ -1,0 +1,240 @@
+"""Explains an answer that depends on the days of a dealing: its contract, the request for recordal, and the entry.
+
+Whether the choice between request and entry matters is found by answering again with the other day. The ground then
+names what made the choice: the office's law, a rule of the ledger, or an assumption.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date
+from itertools import chain
+from typing import Any, Final
+
+from msgspec.structs import replace
+
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.deadlines import name_dating_rule
+from ipchain.report.answers.grounds import cite_sources
+from ipchain.report.answers.legal_names import ground_clause, name_law
+from ipchain.report.answers.model import QuestionReply
+from ipchain.report.answers.recordal_requests import add_processing_time
+from ipchain.rights import clauses
+from ipchain.rights.actions import Assign, License, Pledge, Record
+from ipchain.rights.dealing_law import Rule, find_rank_rule
+from ipchain.rights.grounds import Grounds
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.reasons import CLAUSE_BY_REASON
+from ipchain.rights.recordal_days import RECORDAL_FROM, RecordalFrom, find_missing_day_rule
+from ipchain.rights.recorded_act import RecordedAct
+from ipchain.scenario.sections.questions import Question
+from ipchain.sentences.clauses import answer_clause, format_date, legal_clause
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_MAX_NAMED_ACTS: Final = 3
+
+_REFUSALS_FOR_A_RIVAL: Final = frozenset({"not-owner", "exclusive-conflict"})
+
+
+def add_late_recordals(
+    run: RunFacts, question: Question, reply: QuestionReply, answer: Callable[[RunFacts], QuestionReply]
+) -> QuestionReply:
+    """Add the grounds on days to a reply on an owner or a legal effect. `answer` gave it for the facts `run`."""
+    acts = _list_dealings(run, question)
+    if not acts:
+        return reply
+
+    reply = _insert_grounds(reply, 1, tuple(_explain_order_of_entries(run, question, acts)))
+    reply = _insert_grounds(reply, 1, tuple(_explain_pending_dealings(run, question, acts)))
+
+    late_acts: dict[tuple[OfficeId, RecordalFrom], list[RecordedAct]] = {}
+    for act in acts:
+        if _has_two_days(act):
+            late_acts.setdefault((act.register, act.all_days.counts_from), []).append(act)
+    for group in late_acts.values():
+        other_day: RecordalFrom = "entry" if group[0].all_days.counts_from == "request" else "request"
+        other_reply = answer(run.with_recordal_from(group[0].register, other_day))
+        if _get_result(other_reply) != _get_result(reply):
+            reply = _explain_choice_of_day(run, _select_acts_to_name(run, question, group), reply, other_reply)
+    return reply
+
+
+def _list_dealings(run: RunFacts, question: Question) -> list[RecordedAct]:
+    """List the steps' dealings and recordals in the right in question and its relatives, the pending ones last."""
+    right_id = ""
+    if question.kind == "owner":
+        right_id = question.right
+    elif question.kind == "legal_effect" and run.steps[question.of].verb != "extend":
+        right_id = run.steps[question.of].right
+    if right_id not in run.legal_state.rights:
+        return []
+
+    family = {right.id for right in run.list_with_divisions(right_id.partition("/")[0])}
+    acts: dict[str, RecordedAct] = {}
+    for ledger in run.ledgers.values() or (run,):
+        for act in ledger.ledger_legal_state.list_dealings_in_family(right_id):
+            if CLAUSE_BY_REASON.get(act.refusal) is clauses.CONTRACT_ONCE:
+                continue  # neither a recordal nor a claim, so it counts from no day
+            is_dealing = isinstance(act.action, Assign | License | Pledge | Record) and act.action.right in family
+            if is_dealing and act.reference in run.steps and act.register in ledger.profiles:
+                acts.setdefault(act.reference, act)
+    return list(acts.values())
+
+
+def _has_two_days(act: RecordedAct) -> bool:
+    """Return whether the request has been made, and its entry is of a later day."""
+    if act.pending_on:
+        return act.all_days.received_on <= act.pending_on
+    return act.days is not None
+
+
+def _get_result(reply: QuestionReply) -> object:
+    return reply.value, reply.validity, reply.answer
+
+
+def _insert_grounds(reply: QuestionReply, position: int, grounds: Sequence[Sentence]) -> QuestionReply:
+    return replace(reply, grounds=(*reply.grounds[:position], *grounds, *reply.grounds[position:]))
+
+
+def _select_acts_to_name(run: RunFacts, question: Question, acts: Sequence[RecordedAct]) -> Sequence[RecordedAct]:
+    """Select the acts that the question is about, or else those of its rivals."""
+    if question.kind == "owner":
+        subjects = [act for act in acts if isinstance(act.action, Assign | Record)]
+    else:
+        request_ids = {request.id for request in run.list_contract_requests(question.of)}
+        subjects = [act for act in acts if act.reference in request_ids]
+    return (subjects or acts)[:_MAX_NAMED_ACTS]
+
+
+def _explain_choice_of_day(
+    run: RunFacts, acts: Sequence[RecordedAct], reply: QuestionReply, other_reply: QuestionReply
+) -> QuestionReply:
+    """Say why these recordals count from their day. The other day would have given `other_reply`."""
+    profile = run.all_profiles[acts[0].register].legal
+    kind = run.legal_state.rights[acts[0].action.right].kind
+    rule = find_rank_rule(profile, kind, RECORDAL_FROM, is_licence=isinstance(acts[0].action, License))
+    counts_from = acts[0].all_days.counts_from
+    descriptions = [add_processing_time(run, run.steps[act.reference], _describe_days(run, act)) for act in acts]
+
+    if rule.value == counts_from:
+        sources = cite_sources(Grounds(clauses.RANK, rule.office, kind, ((rule.path, rule.fact),)))
+        cited = [answer_clause("by-sources", clause=clause, sources=sources) for clause in descriptions]
+        return _insert_grounds(reply, 1, cited)
+
+    if acts[0].was_processed and find_missing_day_rule(profile, kind):
+        doubts = [_describe_unknown_day(run, act) for act in acts]
+        return _insert_grounds(_note_missing_rule(run, reply, rule), 1, doubts)
+
+    is_assumed = profile.dated_by.model == "receipt"
+    if counts_from == "entry":
+        descriptions = [name_dating_rule(profile.dated_by, clause) for clause in descriptions]
+    if is_assumed:
+        laws = name_law(run, rule.office)
+        descriptions = [ground_clause("recordal-day-assumed", clause=clause, laws=laws) for clause in descriptions]
+        reply = _note_missing_rule(run, reply, rule)
+    if counts_from == "request":
+        return _insert_grounds(reply, 1, descriptions)
+
+    # A statute that is cited only because of the ledger's rule did not decide.
+    grounds = (ground for ground in reply.grounds if ground.key != "by-sources" or ground in other_reply.grounds)
+    return replace(reply, grounds=(*descriptions, *grounds))
+
+
+def _note_missing_rule(run: RunFacts, reply: QuestionReply, rule: Rule) -> QuestionReply:
+    """List the rule among the open questions of law, unless the run's edition is older than the fact."""
+    if not run.all_profiles[rule.office].legal.has(clauses.CORRECTIONS_2027_04):
+        return reply
+    return replace(reply, missing_facts=tuple(dict.fromkeys((*reply.missing_facts, *rule.missing_facts))))
+
+
+def _describe_days(run: RunFacts, act: RecordedAct) -> Sentence:
+    """Give the days of the request and of the entry, and say which counts."""
+    return legal_clause(f"recordal-from-{act.all_days.counts_from}", **_collect_day_facts(run, act))
+
+
+def _describe_unknown_day(run: RunFacts, act: RecordedAct) -> Sentence:
+    """Give the days of the request and of the entry, and say that it is not known which counts."""
+    return legal_clause("recordal-from-unknown", laws=name_law(run, act.register), **_collect_day_facts(run, act))
+
+
+def _collect_day_facts(run: RunFacts, act: RecordedAct) -> dict[str, Any]:
+    return {
+        "office": run.names.office(act.register),
+        "act": _name_dealing(run, act),
+        "received": format_date(act.all_days.received_on),
+        "day": format_date(_find_day_of_entry(run, act)),
+    }
+
+
+def _name_dealing(run: RunFacts, act: RecordedAct) -> Sentence:
+    """Name the dealing of an act. That of a `record` step is the assignment that it records last."""
+    step = run.steps[act.reference]
+    if step.verb == "record" and not step.repeats:
+        steps = list(run.list_steps_on(step.right))
+        step = next((sale for sale in reversed(steps[: steps.index(step)]) if sale.verb == "assign"), step)
+    return run.names.written_act(step)
+
+
+def _find_day_of_entry(run: RunFacts, act: RecordedAct) -> date:
+    """Find the day on which the act was entered. Before the edition 2027-04, the ledger's own day could lag behind."""
+    if run.all_profiles[act.register].legal.has(clauses.CORRECTIONS_2027_04) or act.all_days.counts_from == "entry":
+        return act.all_days.ordered_on
+    return run.uncut_run.find_day_of_entry(act.reference) or act.all_days.ordered_on
+
+
+def _explain_pending_dealings(run: RunFacts, question: Question, acts: Sequence[RecordedAct]) -> Iterator[Sentence]:
+    """Say which dealings the answer includes although the ledger does not show them yet."""
+    pending_acts = [act for act in acts if act.pending_on and not isinstance(act.action, Record)]
+    pending_acts = [
+        act for act in pending_acts if run.steps[act.reference].repeats or not run.is_further_request(act.reference)
+    ]
+    if question.kind == "legal_effect":
+        rivals = {dict(row.facts).get("rival") for row in run.legal_effects.get(question.of, ())}
+        requests = (run.list_contract_requests(step_id) for step_id in filter(None, (question.of, *rivals)))
+        request_ids = {request.id for request in chain.from_iterable(requests)}
+        pending_acts = [act for act in pending_acts if act.reference in request_ids]
+    if question.at_office and not run.scenario.has_one_title:
+        pending_acts = [act for act in pending_acts if act.register in {question.at_office, INTERNATIONAL_BUREAU}]
+
+    for act in sorted(pending_acts, key=lambda act: not isinstance(act.action, Assign))[:_MAX_NAMED_ACTS]:
+        days = {"signed": format_date(act.contract_on), "day": format_date(_find_day_of_entry(run, act))}
+        clause = legal_clause("entered-later", act=_name_dealing(run, act), **days)
+        yield add_processing_time(run, run.steps[act.reference], clause)
+
+
+def _explain_order_of_entries(run: RunFacts, question: Question, acts: Sequence[RecordedAct]) -> Iterator[Sentence]:
+    """Name each dealing that was refused because a rival that was requested on a later day reached the ledger first."""
+    request_ids = {request.id for request in run.list_contract_requests(question.of)}
+    for position, act in enumerate(acts):
+        if act.days is None or act.pending_on or act.refusal not in _REFUSALS_FOR_A_RIVAL:
+            continue
+        is_separate = run.scenario.registers == "separate"
+        visible_acts = (earlier for earlier in acts[:position] if not is_separate or earlier.register == act.register)
+        rival = next((rival for rival in visible_acts if _has_overtaken(rival, act)), None)
+        if rival is None:
+            continue
+        is_on_title = question.kind == "owner" and isinstance(act.action, Assign)
+        if is_on_title or not request_ids.isdisjoint((act.reference, rival.reference)):
+            yield ground_clause(
+                "decided-by-order-of-entries",
+                office=run.names.office(act.register),
+                act=_name_dealing(run, act),
+                received=format_date(act.days.received_on),
+                rival=_name_dealing(run, rival),
+                day=format_date(rival.all_days.received_on),
+            )
+
+
+def _has_overtaken(rival: RecordedAct, refused: RecordedAct) -> bool:
+    """Return whether an earlier entry can have caused this refusal, although it was requested later."""
+    cause = Assign if refused.refusal == "not-owner" else License
+    if rival.refusal or not isinstance(rival.action, cause) or rival.action.right != refused.action.right:
+        return False
+    return _get_grantor(rival) == _get_grantor(refused) and rival.all_days.received_on > refused.all_days.received_on
+
+
+def _get_grantor(act: RecordedAct) -> str:
+    match act.action:
+        case Assign(assignor=grantor) | License(licensor=grantor) | Pledge(by=grantor):
+            return grantor
+        case _:
+            return ""

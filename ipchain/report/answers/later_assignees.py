@@ -1,0 +1,427 @@
+"""Says whether a licence or a pledge binds those to whom the right was assigned after it.
+
+The register accepts both dealings, so the run reports a rank only if no owner is bound. Each assignee is judged here
+by the rule for rival dealings (`ipchain.rights.ranking`), and like those only within one ledger. Where the office's
+file does not support a ruling, the answer says nothing or "not known".
+"""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from datetime import date
+from operator import attrgetter
+from typing import Final, Literal, NamedTuple, cast
+
+from msgspec.structs import replace
+
+from ipchain.analysis.metrics.further_requests import is_resubmitted_copy
+from ipchain.foundation.names import OfficeId, PartyId
+from ipchain.foundation.trace import EffectShown
+from ipchain.report.answers import effects
+from ipchain.report.answers.deciding_facts import find_notice_grounds
+from ipchain.report.answers.grounds import cite_sources
+from ipchain.report.answers.legal_names import ground_clause, name_all, name_place, name_with_caveat
+from ipchain.report.answers.missing_law import explain_missing_facts
+from ipchain.report.answers.unverified import effect_is_unverified
+from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
+from ipchain.rights import clauses
+from ipchain.rights.deal_history import Deal, drop_unrecorded_exclusivity
+from ipchain.rights.dealing_law import DealingVerb, MissingFacts, merge_missing_facts
+from ipchain.rights.legal_profile import Effect
+from ipchain.rights.ranking import RankingLaw
+from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
+from ipchain.sentences.clauses import join_clauses, join_with_and, legal_clause, question_clause
+from ipchain.sentences.sentence import Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.facts.run_law import RightChange
+
+Binding = Literal["bound", "free", "unknown"]
+
+BINDING_BY_KEY: Final[dict[str, Binding]] = {
+    "assignee-knew": "bound",
+    "assignee-assumed-notice": "bound",
+    "assignee-unaware": "free",
+    "assignee-free": "free",
+    "assignee-not-bound": "free",
+    "assignee-not-created": "free",
+    "assignee-after-free": "free",
+    "assignee-unknown": "unknown",
+    "assignee-heir": "bound",
+    "assignee-bound": "bound",
+}
+"""The sentences on an assignee, in the order in which an answer gives them."""
+
+_CONTRACT_ORDER: Final = attrgetter("contract_on", "position")
+
+_KEYS_ON_NOTICE: Final = frozenset({"assignee-knew", "assignee-assumed-notice", "assignee-unaware", "assignee-free"})
+
+
+class AssigneeRuling(NamedTuple):
+    """Whether the dealing of `row` binds an assignee under the law of its office. `key` is one of `BINDING_BY_KEY`."""
+
+    key: str
+    assignee: PartyId
+    row: EffectShown
+    missing_facts: MissingFacts = ()
+
+    @property
+    def predates_recordal(self) -> bool:
+        """Whether the assignee is free although the dealing now binds third parties, because it was recorded late."""
+        return self.key in {"assignee-unaware", "assignee-not-bound"} and self.row.has_effect == "yes"
+
+    @property
+    def binds_without_recordal(self) -> bool:
+        """Whether the assignee is bound as an exception: the dealing does not bind third parties in general."""
+        return (
+            self.key in {"assignee-knew", "assignee-assumed-notice", "assignee-heir"} and self.row.has_effect != "yes"
+        )
+
+
+def judge_later_assignees(run: RunFacts, step: Step, rows: Sequence[EffectShown]) -> list[AssigneeRuling]:
+    """Decide whether a licence or pledge binds each later assignee at the offices of `rows`, which are its effects."""
+    # The rules on recordal and notice are for contracts, and say nothing of what a court has ordered.
+    if not isinstance(step.act, License | Pledge) or step.act.ordered:
+        return []
+    assignments = _list_assignments(run, step)
+    if not assignments or _has_ended_in_a_division(run, step):
+        return []
+
+    entries = (
+        entry for _, entry in run.entries.values() if not is_resubmitted_copy(entry, run.steps.get(entry.reference))
+    )
+    positions = {entry.reference: position for position, entry in enumerate(entries)}
+    changes = _index_changes(run, step.right)
+    rulings: list[AssigneeRuling] = []
+    for row in rows:
+        if not _can_be_ranked(run, step, row):
+            continue
+        relevant = [
+            assignment
+            for assignment in assignments
+            if _has_rule_for(run, assignment, row.office) and _overlaps(run, step, assignment, row.office, changes)
+        ]
+        assignment_rows = _list_effects_at(run, relevant, row.office)
+        deals = [_build_deal(run, own, positions) for own in assignment_rows if _may_have_passed_title(run, own)]
+        rulings += _judge_assignees(run, row, deals, positions)
+    return rulings
+
+
+def explain_later_assignees(run: RunFacts, step: Step, rulings: Sequence[AssigneeRuling]) -> Iterator[Sentence]:
+    """Word the rulings as grounds, followed by the missing facts that would decide the unknown ones."""
+    groups: dict[tuple[str, PartyId, bool, bool], list[AssigneeRuling]] = {}
+    for key in BINDING_BY_KEY:
+        for ruling in rulings:
+            if ruling.key == key:
+                wording = (key, ruling.assignee, ruling.predates_recordal, ruling.binds_without_recordal)
+                groups.setdefault(wording, []).append(ruling)
+    for group in groups.values():
+        yield _describe_rulings(run, step, group)
+    yield from explain_missing_facts(run, merge_missing_facts(*(ruling.missing_facts for ruling in rulings)))
+
+
+def add_exceptions(run: RunFacts, answer: Sentence, rulings: Sequence[AssigneeRuling]) -> Sentence:
+    """Add to an answer the assignees whom a dealing does not bind, or may not, although it binds third parties."""
+    offices_by_assignee: dict[tuple[Binding, PartyId], list[OfficeId]] = {}
+    for ruling in rulings:
+        binding = BINDING_BY_KEY[ruling.key]
+        if ruling.row.has_effect == "yes" and binding != "bound":
+            offices_by_assignee.setdefault((binding, ruling.assignee), []).append(ruling.row.office)
+
+    exceptions = [
+        question_clause(f"except-{binding}", party=run.names.party(party), places=name_all(run, name_place, offices))
+        for (binding, party), offices in offices_by_assignee.items()
+    ]
+    return join_clauses((answer, *exceptions)) if exceptions else answer
+
+
+def list_free_assignees(
+    run: RunFacts, rows: Sequence[EffectShown], rulings: Sequence[AssigneeRuling]
+) -> dict[str, list[str]]:
+    """List by office the assignees who take free of a licence or pledge: by these rulings, or by its rank."""
+    assignees: dict[str, list[str]] = {}
+    for ruling in rulings:
+        if BINDING_BY_KEY[ruling.key] == "free":
+            assignees.setdefault(ruling.row.office, []).append(ruling.assignee)
+    for row in rows:
+        rival = run.steps.get(dict(row.facts).get("rival", ""))
+        if row.verb != "assign" and row.reason == "outranked" and rival and isinstance(rival.act, Assign):
+            assignees[row.office] = [rival.act.assignee]
+    return assignees
+
+
+def name_prevailing_acquirers(run: RunFacts, rows: Sequence[EffectShown]) -> Sentence:
+    """Name the grantees of the rival dealings to which these rows yield."""
+    rivals = (run.steps[reference] for row in rows if (reference := dict(row.facts).get("rival", "")) in run.steps)
+    return join_with_and(map(run.names.party, dict.fromkeys(_get_parties(rival)[1] for rival in rivals)))
+
+
+def list_assignee_clauses(grounds: tuple[Sentence, ...]) -> list[Sentence]:
+    """List the clauses in these grounds that say whether an assignee is bound."""
+    return [clause for clause in iter_clauses(grounds) if clause.key in BINDING_BY_KEY]
+
+
+def _can_be_ranked(run: RunFacts, step: Step, row: EffectShown) -> bool:
+    """Return whether the dealing is effective, or lacks no more than a recordal. A refused claim has its own rank."""
+    if not run.all_profiles[row.office].legal.has(clauses.RANK) or row.office not in run.find_ledger(step).profiles:
+        return False
+    if row.act != step.id:
+        return False  # the office has the dealing from another ledger
+    if row.has_effect == "yes":
+        return row.reason != "ranks-first"
+    lacks_only_recordal = row.reason in REASONS_FOR_LACK_OF_RECORDAL and not effects.may_bind_without_recordal(run, row)
+    return lacks_only_recordal and _is_entered(run, row)
+
+
+def _is_entered(run: RunFacts, row: EffectShown) -> bool:
+    """Return whether some office has entered the dealing, or it binds its parties although none has."""
+    if effects.counts_without_entry(run, row) and not run.scenario.has_one_title:
+        return True
+    pending_act = run.pending_dealings.get(row.act)
+    if pending_act is not None and not pending_act.refusal and row.validity == "between-parties":
+        return True
+    return run.get_contract_outcome(row.act) == "final" and not effects.is_refused_at_office(run, row)
+
+
+def _judge_assignees(
+    run: RunFacts, row: EffectShown, assignments: Sequence[Deal], positions: Mapping[str, int]
+) -> list[AssigneeRuling]:
+    """Follow the title from the grantor through the later assignments, and judge each assignee once."""
+    law = RankingLaw(run.all_profiles[row.office].legal, run.legal_state.rights[row.right].kind, run.end_date)
+    repetitions = _list_effects_at(run, _list_repetitions(run, run.steps[row.act]), row.office)
+    is_effective_by_repetition = row.has_effect != "yes" and any(other.has_effect == "yes" for other in repetitions)
+    if is_effective_by_repetition:
+        return []  # the answer on that step says whom it binds
+    same_contract = {row.act, *(other.act for other in repetitions if other.contract_on == row.contract_on)}
+    notice_positions = _find_first_notices(run, run.steps[row.act], same_contract, positions)
+
+    dealing = drop_unrecorded_exclusivity(_build_deal(run, row, positions), law.profile, law.kind)
+    ledger_state = run.find_ledger(run.steps[row.act]).ledger_legal_state
+    dealing = replace(dealing, published_on=ledger_state.find_publication_day(row.right, row.act, row.office))
+    bindings: dict[PartyId, Binding] = {dealing.grantor: "bound"}
+    rulings: dict[PartyId, AssigneeRuling] = {}
+    for assignment in sorted(assignments, key=_CONTRACT_ORDER):
+        assignee = assignment.grantee
+        is_later = _CONTRACT_ORDER(assignment) > _CONTRACT_ORDER(dealing)
+        if not is_later or assignee in {dealing.grantor, dealing.grantee} or assignment.grantor not in bindings:
+            continue
+
+        had_notice = assignee in notice_positions and notice_positions[assignee] <= assignment.position
+        with_notice = replace(assignment, knew_of=dealing.reference if had_notice else "")
+        key = _choose_key(law, row, dealing, with_notice, bindings[assignment.grantor])
+        missing_facts = law.list_missing_facts(dealing, assignment) if key == "assignee-unknown" else ()
+        if assignee not in rulings:
+            rulings[assignee] = AssigneeRuling(key, assignee, row, missing_facts)
+        elif BINDING_BY_KEY[key] != bindings[assignee]:  # acquired twice, with different results
+            rulings[assignee] = AssigneeRuling("assignee-unknown", assignee, row, missing_facts)
+        bindings[assignee] = BINDING_BY_KEY[rulings[assignee].key]
+    return list(rulings.values())
+
+
+def _find_first_notices(
+    run: RunFacts, step: Step, contract_ids: Collection[str], positions: Mapping[str, int]
+) -> dict[PartyId, int]:
+    """Find for each party the position of its first dealing with notice of the contract. It still knows later on."""
+    first_positions: dict[PartyId, int] = {}
+    for right in run.list_with_divisions(step.right):
+        for other in run.list_steps_on(right.id):
+            if isinstance(other.act, Assign | License | Pledge) and other.act.knew_of in contract_ids:
+                _, grantee = _get_parties(other)
+                position = positions.get(other.id, len(run.entries))
+                first_positions[grantee] = min(position, first_positions.get(grantee, position))
+    return first_positions
+
+
+def _choose_key(law: RankingLaw, row: EffectShown, dealing: Deal, assignment: Deal, assignor: Binding) -> str:
+    """Choose the sentence on an assignee. Notice is named only where the rank is known to depend on it."""
+    if row.validity == "not-passed":
+        return "assignee-not-created"
+
+    winner = _find_winner(law, dealing, assignment)
+    if assignor == "free":
+        # No office file says whether a purchaser who would be bound shares the assignor's protection.
+        return "assignee-after-free" if winner is assignment or assignment.is_succession else "assignee-unknown"
+    if winner is None or (winner is dealing and assignor == "unknown"):
+        return "assignee-unknown"
+    if winner is dealing and assignment.is_succession:
+        return "assignee-heir"
+    if law.cite_assumed_notice(dealing, assignment):
+        return "assignee-assumed-notice"
+
+    lacks_rule_on_notice = law.find_effect(dealing) is Effect.THIRD_PARTY and law.list_missing_facts(
+        dealing, assignment
+    )
+    if lacks_rule_on_notice:
+        return "assignee-bound" if winner is dealing else "assignee-not-bound"
+
+    had_notice = assignment.knew_of == dealing.reference
+    opposite = replace(assignment, knew_of="" if had_notice else dealing.reference)
+    unpublished = replace(dealing, published_on=None)
+    winner_otherwise = _find_winner(law, unpublished, opposite)
+    if winner is assignment:
+        return "assignee-free" if had_notice or winner_otherwise is opposite else "assignee-unaware"
+    return "assignee-knew" if had_notice and winner_otherwise is not unpublished else "assignee-bound"
+
+
+def _find_winner(law: RankingLaw, dealing: Deal, assignment: Deal) -> Deal | None:
+    """Rank the two. None if unknown, as when the dealing was recorded after the contract but before title passed."""
+    winner = law.find_winner(dealing, assignment)
+    if winner is dealing or dealing.recorded_on is None or law.find_effect(assignment) is not Effect.CONSTITUTIVE:
+        return winner
+    was_recorded_first = assignment.recorded_on is None or dealing.recorded_on <= assignment.recorded_on
+    return None if was_recorded_first else winner
+
+
+def _list_assignments(run: RunFacts, step: Step) -> list[Step]:
+    """List the assignments on the dealing's ledger, of its right and of the divisions that were split off after it."""
+    family = (right.id for right in run.list_with_divisions(step.right))
+    right_ids = [right_id for right_id in family if right_id == step.right or _was_split_off_after(run, right_id, step)]
+    others = (other for right_id in right_ids for other in run.list_steps_on(right_id) if other.ledger == step.ledger)
+    others = (other for other in others if not run.is_further_request(other.id))
+    # A court's order settles all earlier claims.
+    return [other for other in others if isinstance(other.act, Assign) and not other.act.ordered]
+
+
+def _was_split_off_after(run: RunFacts, division_id: str, step: Step) -> bool:
+    """Return whether a division, or the one that it stems from, left the step's right after the step was executed."""
+    number = division_id.removeprefix(f"{step.right}/").partition("/")[0]
+    changes = run.legal_state.changes.get(f"{step.right}/{number}")
+    references = [entry.reference for entry in run.entries_by_right.get(step.right, ())]
+    if not changes or step.id not in references:
+        return False
+    return changes[0].entry.reference in references[references.index(step.id) :]
+
+
+def _has_ended_in_a_division(run: RunFacts, step: Step) -> bool:
+    """Return whether the dealing may have ended in one part of a divided right. Its effect covers only the others."""
+    family = run.list_with_divisions(step.right)
+    if len(family) < 2:
+        return False
+    if step.verb == "pledge":
+        interests = (interest for right in family for interest in right.items.interests)
+        return any(interest.reference == step.id and interest.ended_on for interest in interests)
+    _, licensee = _get_parties(step)
+    licences = (licence for right in family for licence in right.licences if licence.licensee == licensee)
+    return any(licence.until is not None and licence.until <= run.end_date for licence in licences)
+
+
+def _index_changes(run: RunFacts, right_id: str) -> dict[tuple[str, str], RightChange]:
+    """Index the changes of a right and its divisions, by right and step. Resubmitted copies come later."""
+    return {
+        (right.id, change.entry.reference): change
+        for right in run.list_with_divisions(right_id)
+        for change in reversed(run.legal_state.changes.get(right.id, ()))
+    }
+
+
+def _has_rule_for(run: RunFacts, assignment: Step, office: OfficeId) -> bool:
+    """Return whether the run's edition can judge this assignee. Before 2027-03, it takes an heir for a purchaser."""
+    is_succession = isinstance(assignment.act, Assign) and assignment.act.inherited
+    return not is_succession or run.all_profiles[office].legal.has(clauses.CORRECTIONS_2027_03)
+
+
+def _overlaps(
+    run: RunFacts, step: Step, assignment: Step, office: OfficeId, changes: Mapping[tuple[str, str], RightChange]
+) -> bool:
+    """Return whether an assignment includes any class of the dealing at this office, after earlier partial ones."""
+    assignment = run.find_request_at(assignment.id, office) or assignment
+    change = changes.get((assignment.right, assignment.id))
+    right = change.before if change and change.before else run.legal_state.rights[assignment.right]
+    part = right.find_part(office, change.day if change else run.end_date)
+    if part is None and right.find_designation(office) is None:
+        return False
+
+    classes = set(right.list_remaining_classes(part) if part else right.nice_classes)
+    for act in (step.act, assignment.act):
+        classes.intersection_update(getattr(act, "part_of", ()) or right.nice_classes)
+    return bool(classes) or not right.nice_classes
+
+
+def _list_effects_at(run: RunFacts, steps: Sequence[Step], office: str) -> list[EffectShown]:
+    """List the effects of these steps at an office. An entry that came from another ledger has no step of its own."""
+    rows = (row for step in steps for row in run.legal_effects.get(step.id, ()))
+    return [row for row in rows if row.office == office and row.act in run.steps]
+
+
+def _may_have_passed_title(run: RunFacts, row: EffectShown) -> bool:
+    standing = effects.classify_effect(row)
+    if standing == "in-effect":
+        return True
+    if not _is_entered(run, row) or row.reason == "outranked":
+        return False
+    return standing == "unknown" or row.validity == "between-parties"
+
+
+def _list_repetitions(run: RunFacts, step: Step) -> list[Step]:
+    """List the other such steps between the same parties, who may have one contract recorded at several offices."""
+    others = (other for other in run.list_steps_on(step.right) if other.id != step.id and other.verb == step.verb)
+    return [other for other in others if _get_parties(other) == _get_parties(step)]
+
+
+def _get_parties(step: Step) -> tuple[PartyId, PartyId]:
+    """Return the grantor and the grantee of a dealing."""
+    act = step.act
+    if isinstance(act, Assign):
+        return act.assignor, act.assignee
+    if isinstance(act, License):
+        return act.licensor, act.licensee
+    assert isinstance(act, Pledge), step
+    return act.owner, act.creditor
+
+
+def _build_deal(run: RunFacts, row: EffectShown, positions: Mapping[str, int]) -> Deal:
+    """Express a dealing as the office of its row sees it. `positions` has the ledger order of the steps."""
+    step = run.steps[row.act]
+    act = step.act
+    assert isinstance(act, Assign | License | Pledge), step
+    grantor, grantee = _get_parties(step)
+    # Without a stated date, a contract is no younger than the day from which its entry counts.
+    entry_days = [] if act.signed else [own.entered_on for own in run.legal_effects[step.id] if own.entered_on]
+    request = run.find_request_at(step.id, row.office) or step
+    return Deal(
+        reference=step.id,
+        position=positions.get(request.id, len(run.entries)),
+        verb=cast("DealingVerb", step.verb),
+        grantor=grantor,
+        grantee=grantee,
+        contract_on=date.fromisoformat(min([row.contract_on, *entry_days])),
+        has_stated_date=act.signed is not None,
+        recorded_on=date.fromisoformat(row.entered_on) if _is_recorded(row) else None,
+        knew_of=act.knew_of,
+        is_entered=bool(row.entered_on),
+        is_exclusive=isinstance(act, License) and act.exclusive,
+        is_succession=isinstance(act, Assign) and act.inherited,
+    )
+
+
+def _is_recorded(row: EffectShown) -> bool:
+    """Return whether an entry counts as this office's recordal. One at WIPO does if the effect rests on it."""
+    rests_on_recordal = row.has_effect == "yes" and row.validity != "without-recordal"
+    return bool(row.entered_on) and (row.route in {"own", "shared"} or rests_on_recordal)
+
+
+def _describe_rulings(run: RunFacts, step: Step, rulings: Sequence[AssigneeRuling]) -> Sentence:
+    """Word the equal rulings of some offices. Only the rule on notice is cited, because other grounds cite the rest."""
+    key = rulings[0].key
+    rows = [ruling.row for ruling in rulings]
+    is_assumed = key == "assignee-assumed-notice"
+    notice_grounds = {
+        row.office: find_notice_grounds(run, row.office, step, is_assumed=is_assumed)
+        for row in rows
+        if key in _KEYS_ON_NOTICE
+    }
+    places = []
+    for row in rows:
+        grounds = notice_grounds.get(row.office)
+        is_unverified = effect_is_unverified(row) or (grounds is not None and grounds.is_unverified)
+        place = name_with_caveat(run, name_place, row.office, unverified=is_unverified)
+        places.append(effects.limit_to_licensed_states(run, place, row))
+
+    clause = legal_clause(
+        key,
+        places=join_with_and(places),
+        dealing=effects.name_act_briefly(run, rows[0]),
+        nevertheless=ground_clause("nevertheless") if rulings[0].binds_without_recordal else "",
+        party=run.names.party(rulings[0].assignee),
+        step=step.id,
+        offices=tuple(row.office for row in rows),
+    )
+    clause = effects.add_sources(run, clause, {office: cite_sources(own) for office, own in notice_grounds.items()})
+    return ground_clause("assigned-before-recordal", clause=clause) if rulings[0].predates_recordal else clause

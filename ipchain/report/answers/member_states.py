@@ -1,0 +1,81 @@
+"""Answers a question about a member state from the regional right that reaches it (`rights.regional_territory`)."""
+
+from collections.abc import Callable
+
+from msgspec.structs import replace
+
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.legal_names import describe_place
+from ipchain.report.answers.model import QuestionReply
+from ipchain.report.answers.scope import describe_limit, find_limits
+from ipchain.rights.right import Right
+from ipchain.rights.scope import EUROPEAN_PATENT, ScopeLimit
+from ipchain.rights.treaty_states import EPC_STATES, EPO
+from ipchain.scenario.sections.questions import KINDS_FOR_MEMBER_STATES, Question
+from ipchain.sentences.clauses import join_clauses, question_clause
+from ipchain.simulator.facts.run_facts import RunFacts
+
+QuestionReader = Callable[[RunFacts, Question], QuestionReply]
+
+
+def answer_with_regional_right(run: RunFacts, question: Question, read: QuestionReader) -> QuestionReply:
+    """Answer the question. For a member state without a national right, the regional right decides."""
+    reply = read(run, question)
+    if not question.at_office or question.kind not in KINDS_FOR_MEMBER_STATES:
+        return reply
+    # A licence names its own states, so it need not cover all that the right reaches.
+    if question.kind == "licensees" or (question.of and run.steps[question.of].verb == "license"):
+        return reply
+
+    state = OfficeId(question.at_office)
+    family = _list_family(run, question)
+    regional_office = _find_regional_office(run, family, state)
+    if state in EPC_STATES and _is_at_office(run, family, EPO) and not find_limits(run, question):
+        regional_office = EPO  # the EPC itself settles the question
+    if regional_office is None:
+        return reply
+
+    regional_reply = read(run, replace(question, at_office=regional_office))
+    office_name = run.names.office(regional_office)
+    regional_answer = question_clause("as-regional-right", office=office_name, what=regional_reply.answer)
+    reach = question_clause("reaches-state", office=office_name, state=describe_place(run, state))
+
+    if not _is_at_office(run, family, state):
+        grounds = (reach, *regional_reply.grounds, *reply.grounds)
+        return replace(regional_reply, question=reply.question, answer=regional_answer, grounds=grounds)
+    if question.kind != "status" or state not in reply.value or reply.value[state]["is"] == "yes":
+        return reply
+    if regional_office == EPO and regional_reply.value[EPO]["is"] == "yes":
+        # The national application is pending, but the European patent may already protect the state.
+        unknown_status: dict[str, object] = {"is": "unknown", "day": None, "classes": []}
+        answer = question_clause("unknown-since", why=describe_limit(run, ScopeLimit(EUROPEAN_PATENT)))
+        return replace(reply, value={state: unknown_status}, answer=answer)
+    if regional_office == EPO:
+        return reply
+
+    # The national right is not in force, but the regional one may still protect the state.
+    return replace(
+        reply,
+        value=reply.value | regional_reply.value,
+        answer=join_clauses((reply.answer, regional_answer)),
+        grounds=(*reply.grounds, reach, *regional_reply.grounds),
+        step_ids=tuple(dict.fromkeys((*reply.step_ids, *regional_reply.step_ids))),
+    )
+
+
+def _list_family(run: RunFacts, question: Question) -> list[Right]:
+    """List the right that the question is about, and the divisions that were split off it."""
+    right_id = question.right or run.steps[question.of].right
+    relatives = run.right_families.get(right_id.partition("/")[0], ())
+    return [right for right in relatives if f"{right.id}/".startswith(f"{right_id}/")]
+
+
+def _find_regional_office(run: RunFacts, family: list[Right], state: OfficeId) -> OfficeId | None:
+    """Find a regional office of this state that has one of these rights."""
+    offices = (office for office, profile in run.all_profiles.items() if state in profile.legal.member_states)
+    return next((office for office in offices if _is_at_office(run, family, office)), None)
+
+
+def _is_at_office(run: RunFacts, family: list[Right], office: OfficeId) -> bool:
+    """Return whether one of these rights has a part at the office, or awaits its answer."""
+    return any(right.find_part(office, run.end_date) or right.find_designation(office) for right in family)

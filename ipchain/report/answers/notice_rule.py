@@ -1,0 +1,90 @@
+"""Finds where an unrecorded dealing binds third parties who have notice of it, and says why notice may not matter.
+
+Trade Marks Act 1994 s. 25(3)(a) and EUTMR Art. 27(1) are such rules; Japan's Trademark Act Art. 31(4) has none.
+"""
+
+from typing import Final, cast
+
+from ipchain.foundation.trace import EffectShown
+from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
+from ipchain.rights import clauses
+from ipchain.rights.dealing_law import DealingVerb, is_notice_decisive
+from ipchain.scenario.changes import CounterfactualChange
+from ipchain.scenario.sections.questions import Question
+from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
+from ipchain.sentences.clauses import describe_reason_code
+from ipchain.sentences.sentence import Section, Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_say: Final = Section("but-for")
+
+
+def binds_those_with_notice(run: RunFacts, row: EffectShown) -> bool:
+    """Return whether a dealing lacks only recordal, under a law that protects only acquirers without notice."""
+    if row.validity != "between-parties" or row.reason not in REASONS_FOR_LACK_OF_RECORDAL or row.act not in run.steps:
+        return False
+    act = run.steps[row.act].act
+    profile = run.all_profiles[row.office].legal
+    if not isinstance(act, Assign | License | Pledge) or not profile.has(clauses.RANK):
+        return False
+
+    kind = run.legal_state.rights[row.right].kind
+    return is_notice_decisive(
+        profile,
+        kind,
+        cast("DealingVerb", row.verb),
+        is_exclusive=isinstance(act, License) and act.exclusive,
+        is_succession=isinstance(act, Assign) and act.inherited,
+    )
+
+
+def has_lost_for_lack_of_notice(run: RunFacts, row: EffectShown) -> bool:
+    """Return whether a dealing yields to a later one only because that one's acquirer had no notice of it."""
+    if row.validity != "between-parties" or row.reason != "outranked":
+        return False
+    rival = dict(row.facts).get("rival")
+    return any(
+        notice.is_decisive and not notice.had_notice
+        for notice in run.legal_state.list_notices(row.right, {row.act})
+        if (notice.office, notice.earlier, notice.later) == (row.office, row.act, rival)
+    )
+
+
+def explain_irrelevant_notice(run: RunFacts, question: Question, change: CounterfactualChange) -> Sentence | None:
+    """Say why adding or removing `knew_of` leaves an answer as it is. None for another change, or an unknown reason."""
+    later = run.steps.get(change.named_ids[0]) if change.key == "knew_of" and change.named_ids else None
+    if later is None or not isinstance(later.act, Assign | License | Pledge):
+        return None
+    earlier = run.steps.get(change.value or later.act.knew_of)
+    if earlier is None:
+        return None
+
+    if question.kind in {"outcome", "status", "holder_name", "licensees"}:
+        return _say("notice-not-on-record")
+    if question.kind == "owner" and earlier.verb != "assign":
+        return _say("notice-not-on-title")
+    if run.get_step_outcome(earlier.id) != "refused" or _is_competing_claim(run, earlier):
+        return None
+
+    if _was_concluded_after(run, earlier, later):
+        return _say("notice-of-later", act=run.names.act(earlier), later=run.names.act(later))
+    refusal = describe_reason_code(run.step_results[earlier.id].reason, earlier.verb)
+    return _say("notice-of-refused", act=run.names.act(earlier), reason=refusal)
+
+
+def _is_competing_claim(run: RunFacts, step: Step) -> bool:
+    """Return whether a refused dealing is still ranked in law against the recorded ones."""
+    right_items = run.registered_items.get(step.right)
+    return right_items is not None and any(deal[1] == step.id for deal in right_items.rival_deals)
+
+
+def _was_concluded_after(run: RunFacts, step: Step, other: Step) -> bool:
+    """Return whether the step's contract is the later one. Of two on one day, that is the one decided later."""
+    moments = []
+    for dealing in (step, other):
+        rows = run.legal_effects.get(dealing.id)
+        decided_us = run.step_results[dealing.id].decided_us
+        if not rows or decided_us is None:
+            return False
+        moments.append((rows[0].contract_on, decided_us))
+    return moments[0] > moments[1]

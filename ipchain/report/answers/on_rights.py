@@ -1,0 +1,1383 @@
+"""Answers the legal questions that a scenario can ask about a right after a run.
+
+They are: who owns it and under which name, who holds a licence, whether it is in force, from when it ranks,
+when it is safe from opposition, where an act has effect against third parties, and what a party owes.
+Each `QuestionReply` has the answer as data (`value`) and as text, the grounds for it, and the steps on which it rests.
+
+A right has one `RegisterPart` in each register that holds it. A partial assignment splits off a division, which is a
+right of its own with an id such as `mark/2`.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from functools import reduce
+from itertools import chain
+from typing import Any, NamedTuple
+
+from msgspec.structs import replace
+
+from ipchain.analysis.metrics.step_effects import list_offices_answering_later
+from ipchain.foundation.names import OfficeId, PartyId
+from ipchain.foundation.trace import EffectShown, LifeShown
+from ipchain.report.answers import (
+    corrections,
+    deadlines,
+    deciding_facts,
+    duties,
+    effects,
+    holder_names,
+    items,
+    later_assignees,
+    licensees,
+    moves,
+    rights,
+    scope,
+    states,
+    window,
+)
+from ipchain.report.answers.grounds import add_unverified_rules, cite_sources, describe_grounds, find_grounds_by_office
+from ipchain.report.answers.legal_names import (
+    describe_place,
+    ground_clause,
+    name_act,
+    name_acts,
+    name_law,
+    name_place,
+    name_with_caveat,
+)
+from ipchain.report.answers.missing_law import explain_missing_facts, find_missing_for_royalty
+from ipchain.report.answers.model import QuestionReply
+from ipchain.report.answers.owners import (
+    describe_owners,
+    describe_owners_of_record,
+    format_shares,
+    group_offices_by_owners,
+)
+from ipchain.report.answers.owners_in_law import (
+    cite_rule_on_applicants,
+    explain_foreign_decisions,
+    find_applicant_since,
+    find_owners_in_law,
+    list_assignments,
+)
+from ipchain.report.answers.unknown_owners import explain_unknown_owners
+from ipchain.report.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
+from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
+from ipchain.rights import periods
+from ipchain.rights.acts import get_act_kind
+from ipchain.rights.calendar import day_before
+from ipchain.rights.clauses import DEPENDENCY, PRIORITY
+from ipchain.rights.dealing_law import MissingFacts, merge_missing_facts
+from ipchain.rights.earlier_marks import normalise_mark
+from ipchain.rights.grounds import Grounds
+from ipchain.rights.law import build_office_law
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.licences import clip_sublicences
+from ipchain.rights.lifecycle import Phase, State
+from ipchain.rights.missing_law import (
+    find_missing_for_status,
+    find_missing_for_unknown_office,
+)
+from ipchain.rights.parts import RegisterPart
+from ipchain.rights.priority import find_missing_priority_fact
+from ipchain.rights.right import Right
+from ipchain.rights.status import find_status, outlives_term
+from ipchain.rights.view import Owners
+from ipchain.scenario.sections.questions import Question
+from ipchain.scenario.sections.steps import Assign, License, Recognise, Simple, Step
+from ipchain.sentences.amounts import format_currency_amount
+from ipchain.sentences.clauses import (
+    answer_clause,
+    format_date,
+    join_clauses,
+    join_with_and,
+    question_clause,
+)
+from ipchain.sentences.sentence import Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_REASONS_BEFORE_REFUSAL = frozenset(
+    {"outranked", "rank-unknown", "grantor-not-owner", "grantor-without-title", "grantor-title-unknown"}
+    | {"exclusivity-without-consent", "binds-as-non-exclusive"}
+)
+"""The reasons that decide the effect of a refused dealing, whatever the register's ground for refusing it."""
+
+_REASONS_OF_LOST_TITLE = frozenset({"not-owner", "goods-outside-right"})
+"""The reasons for which a register refuses the second of two assignments of the same right or goods."""
+
+_OfficeAnswer = tuple[Sentence, bool]
+"""The answer for one office, and whether it rests on an unverified legal fact."""
+
+
+# ---- who owns the right ----------------------------------------------------------------------------
+
+
+def answer_owner(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer who owns the right, on the record and in law.
+
+    The value maps the right and each of its divisions to `record`, `in_law` (by office) and `burdens`. If the
+    registers show different owners, `record` is that of the first, and `record_by_office` has them all.
+    """
+    question_text = _format_question(run, question)
+    if question.right not in run.legal_state.rights:
+        return _reply_without_right(run, question, question_text)
+
+    family = run.list_with_divisions(question.right)
+    family_at_office = [right for right in family if right.find_part(OfficeId(question.at_office), run.end_date)]
+    family = family_at_office or family
+
+    titles = {}
+    clauses = []
+    doubts: list[Sentence] = []
+    for right in family:
+        titles[right.id], clause = _describe_title(run, right, question.at_office)
+        clauses.append(_label_division(run, right, family, clause))
+        unknown_offices = [office for office, owners in titles[right.id]["in_law"].items() if owners == "unknown"]
+        doubts += explain_unknown_owners(run, right, unknown_offices)
+
+    missing_facts = merge_missing_facts(*(_list_missing_for_owners(run, name, titles[name]) for name in titles))
+    grounds = (*explain_missing_facts(run, missing_facts), *doubts, *_explain_ownership(run, question, family))
+    step_ids = [step_id for right_id in titles for step_id in _find_steps_that_changed(run, right_id, _get_owners)]
+    answer = join_clauses(clauses)
+    reply = QuestionReply(question_text, titles, answer, grounds, tuple(dict.fromkeys(step_ids)), {}, missing_facts)
+    return _add_refused_extensions(run, question, reply)
+
+
+def _list_missing_for_owners(run: RunFacts, right_id: str, title: Mapping[str, Any]) -> MissingFacts:
+    """List the missing facts that would decide the owners in law where the answer `title` does not know them."""
+    right_items = run.registered_items.get(right_id)
+    rows = right_items.missing_for_owners if right_items else ()
+    return tuple((office, path) for register, office, path in rows if title["in_law"].get(register) == "unknown")
+
+
+def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right]) -> tuple[Sentence, ...]:
+    """List the grounds for who owns the right and its divisions, the deciding one first."""
+    right_ids = dict.fromkeys(right.id for right in family)
+    assignments_by_id = {step.id: step for right in family for step in list_assignments(run, right)}
+    assignments = list(assignments_by_id.values())
+
+    assignment_grounds: list[Sentence] = []
+    for step in reversed(assignments):
+        if effects.has_reportable_effect(run, step.id):
+            all_effects = _filter_effects(run.legal_effects[step.id], question.at_office)
+            office_effects = [effect for effect in all_effects if not _is_explained_by_rival(run, effect)]
+            assignment_grounds += _explain_assignment(run, office_effects)
+
+    grounds: list[Sentence] = []
+    if run.ledgers:
+        grounds += [clause for right_id, clause in window.describe_ledger_disagreements(run) if right_id in right_ids]
+    for right_id in right_ids:
+        grounds += items.describe_challenges(run, right_id, ground="title")
+        grounds += corrections.explain_corrections(run, right_id)
+    on_reach = [clause for right in family for clause in explain_foreign_decisions(run, right, question.at_office)]
+    grounds += on_reach[:1]
+    grounds += assignment_grounds[:1]
+    for right_id in right_ids:
+        notices = deciding_facts.list_notices(run, right_id, assignments)
+        on_title = (notice for notice in notices if {notice.earlier, notice.later} <= assignments_by_id.keys())
+        grounds += deciding_facts.describe_decisive_notices(run, on_title, question.at_office)
+    grounds += deadlines.describe_earlier_receipts(run, question.right)
+    lost_to_rivals = [step for step in assignments if run.step_results[step.id].reason in _REASONS_OF_LOST_TITLE]
+    grounds += (rights.describe_refusal(run, step) for step in lost_to_rivals if _has_no_effect(run, step))
+    grounds += assignment_grounds[1:]
+    for step in assignments:
+        if not run.scenario.has_one_title:
+            grounds += _explain_refused_requests(run, step, question.at_office)
+        elif run.get_step_outcome(step.id) == "refused":
+            grounds += (rights.describe_refusal(run, step), *rights.describe_refusal_grounds(run, step, only_law=True))
+        grounds += deciding_facts.describe_required_consents(run, step)
+    for step in run.list_steps_on(question.right):
+        is_recordal = step.verb == "assign" and run.is_further_request(step.id)
+        if (is_recordal and run.scenario.has_one_title) or (isinstance(step.act, Simple) and step.act.owner):
+            grounds += _explain_refusal(run, step)
+
+    has_decided_assignment = any(run.get_step_or_entry_outcome(step.id) for step in assignments)
+    if not has_decided_assignment and not grounds:
+        grounds.append(question_clause("never-sold"))
+    if has_decided_assignment and question.right not in run.registered_items:
+        edition = run.scenario.law.partition(" ")[0]
+        grounds.append(question_clause("edition-without-owners", edition=edition))
+    licences = [step for step in run.list_steps_on(question.right) if step.verb == "license"]
+    if licences and not any(corrections.is_contested_grant(run, licence) for licence in licences):
+        grounds.append(states.describe_licensees(run, question.right))
+    return tuple(grounds)
+
+
+def _explain_assignment(run: RunFacts, office_effects: Sequence[EffectShown]) -> Iterator[Sentence]:
+    """Explain what an assignment means for the title. An effect that is left to the states explains no applicant."""
+    other_effects: dict[PartyId, list[EffectShown]] = {}
+    for effect in office_effects:
+        sale = effects.find_assignment_at(run, effect).act
+        assert isinstance(sale, Assign), sale
+        if since := find_applicant_since(run, effect):
+            names = {"office": run.names.office(effect.office), "party": run.names.party(sale.assignee)}
+            clause = ground_clause("applicant-from", day=format_date(since), **names)
+            yield answer_clause("by-sources", clause=clause, sources=cite_rule_on_applicants(run, effect))
+        else:
+            other_effects.setdefault(sale.assignee, []).append(effect)
+    for rows in other_effects.values():
+        yield from effects.explain_effect(run, rows, effects.find_assignment_at(run, rows[0]))
+
+
+def _has_no_effect(run: RunFacts, step: Step) -> bool:
+    """Return whether an assignment was refused, and does not count in law either."""
+    return run.get_step_outcome(step.id) == "refused" and not effects.has_reportable_effect(run, step.id)
+
+
+def _is_explained_by_rival(run: RunFacts, effect: EffectShown) -> bool:
+    """Return whether an assignment yields to another, whose own ground already says that it prevails over this one."""
+    rival = run.steps.get(dict(effect.facts).get("rival", ""))
+    if effect.reason != "outranked" or rival is None or rival.verb != "assign":
+        return False
+    return any(
+        (row.office, row.reason, dict(row.facts).get("rival")) == (effect.office, "ranks-first", effect.act)
+        for row in run.legal_effects.get(rival.id, ())
+    )
+
+
+class _Burden(NamedTuple):
+    """A pledge, seizure or insolvency in one register, with the reference of its entry."""
+
+    sort: str
+    holder: str
+    office: OfficeId
+    reference: str
+
+
+def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[str, Any], Sentence]:
+    """Describe the owners and the encumbrances of one right or division, as data and as text."""
+    live_offices = [part.office for part in _list_territorial_parts(right, run.end_date, at_office) if part.is_live]
+    live_offices += (
+        office for office in scope.list_unknown_offices(run, right, at_office) if office not in live_offices
+    )
+    owners_in_law = find_owners_in_law(run, right, live_offices)
+    offices_by_owners = group_offices_by_owners(right, live_offices)
+    owners_of_record = next(iter(offices_by_owners), right.get_title_at(at_office).list_owners())
+    burdens = _list_burdens(run, right, live_offices)
+
+    value: dict[str, Any] = {
+        "record": format_shares(owners_of_record),
+        "in_law": {office: _format_owners(owners) for office, owners in owners_in_law.items()},
+        "burdens": [[burden.sort, burden.holder, burden.office] for burden in burdens],
+    }
+    if not live_offices:
+        has_ended = right.find_part(OfficeId(at_office), run.end_date) is not None or not at_office
+        owner_names = describe_owners(run, owners_of_record, right, at_office)
+        if not at_office:
+            owner_names = describe_owners_of_record(run, right)
+        answers = [question_clause("owner-of-ended" if has_ended else "owner-abroad", owners=owner_names)]
+    elif len(offices_by_owners) == 1:
+        answers = [_compare_record_with_law(run, right, owners_of_record, owners_in_law, at_office)]
+    else:
+        value["record_by_office"] = {
+            office: format_shares(right.get_title_at(office).list_owners()) for office in live_offices
+        }
+        answers = []
+        for owners, offices in offices_by_owners.items():
+            own_owners_in_law = {office: owners_in_law[office] for office in offices}
+            clause = _compare_record_with_law(run, right, owners, own_owners_in_law, at_office)
+            answers.append(question_clause("at-offices", offices=run.names.offices(offices), what=clause))
+    return value, join_clauses((*answers, _describe_burdens(run, right, burdens)))
+
+
+def _format_owners(owners: Owners | str) -> dict[str, str] | str:
+    return owners if isinstance(owners, str) else format_shares(owners)
+
+
+def _compare_record_with_law(
+    run: RunFacts, right: Right, owners_of_record: Owners, owners_in_law: Mapping[OfficeId, Owners | str], office: str
+) -> Sentence:
+    """Name the owners that some registers show, and their owners in law unless those are known to be the same."""
+    owner_names = describe_owners(run, owners_of_record, right, office)
+    unverified_offices = {
+        code
+        for code, owners in owners_in_law.items()
+        if not isinstance(owners, str) and _was_assigned(run, right) and owner_is_unverified(run, code, right.id)
+    }
+    shares_of_record = format_shares(owners_of_record)
+    law_matches_record = all(_format_owners(owners) == shares_of_record for owners in owners_in_law.values())
+    if law_matches_record and not unverified_offices:
+        return question_clause("owner-alike", owners=owner_names)
+    in_law = _describe_owners_in_law(run, right, owners_in_law, unverified_offices)
+    return question_clause("owner-apart", owners=owner_names, in_law=in_law)
+
+
+def _describe_owners_in_law(
+    run: RunFacts, right: Right, owners_in_law: Mapping[OfficeId, Owners | str], unverified_offices: set[OfficeId]
+) -> Sentence:
+    is_forked = set(run.step_flaws.values()) == {"ledgers-differ"} and not run.ledgers
+    answers: dict[OfficeId, _OfficeAnswer] = {}
+    for office, owners in owners_in_law.items():
+        if owners == "contested" and is_forked:
+            clause = question_clause("contested", is_forked=True)  # `statements` names the fork
+        else:
+            clause = question_clause(owners) if isinstance(owners, str) else describe_owners(run, owners, right, office)
+        answers[office] = (clause, office in unverified_offices)
+
+    if len(set(answers.values())) == 1:
+        return _state_first_answer(answers)
+
+    places_by_owners: dict[Sentence, list[Sentence]] = {}
+    for office, (clause, is_unverified) in answers.items():
+        place = name_with_caveat(run, name_place, office, unverified=is_unverified)
+        places_by_owners.setdefault(clause, []).append(place)
+    clauses = tuple(
+        ground_clause("what-at", what=clause, offices=join_with_and(places))
+        for clause, places in places_by_owners.items()
+    )
+    return question_clause("what-at-all", clauses=clauses)
+
+
+def _list_burdens(run: RunFacts, right: Right, offices: Sequence[OfficeId]) -> list[_Burden]:
+    right_items = run.registered_items.get(right.id)
+    interests = right_items.interests if right_items else ()
+    return [
+        _Burden(sort, holder, office, reference)
+        for office, reference, sort, holder, _ in interests
+        if office in offices
+    ]
+
+
+def describe_burdens_at(run: RunFacts, right: Right, office: OfficeId) -> Sentence | None:
+    """Describe what encumbers the right at one office. Return None if nothing does."""
+    return _describe_burdens(run, right, _list_burdens(run, right, [office]))
+
+
+def _describe_burdens(run: RunFacts, right: Right, burdens: Sequence[_Burden]) -> Sentence | None:
+    """Describe the pledges, seizures and insolvencies that encumber a right. Return None if there are none."""
+    if not burdens:
+        return None
+    clauses = []
+    for sort, holder, office, reference in burdens:
+        party = holder_names.name_holder(run, holder, right, office)
+        clause = question_clause(f"burden-{sort}", party=party, office=run.names.office(office))
+        clauses.append(effects.qualify_interest(run, reference, office, clause))
+    return question_clause("subject-to", burdens=join_with_and(clauses))
+
+
+def _was_assigned(run: RunFacts, right: Right) -> bool:
+    """Return whether an assignment of the right was recorded or counts in law, and has not been set aside."""
+    return any(
+        effects.has_reportable_effect(run, step.id) and not effects.is_assignment_undone(run, step)
+        for step in list_assignments(run, right)
+    )
+
+
+def _label_division(run: RunFacts, right: Right, family: Sequence[Right], clause: Sentence) -> Sentence:
+    """Prefix the clause with the classes and offices that distinguish this right from the others of its family."""
+    offices_by_classes: dict[tuple[int, ...], list[OfficeId]] = {}
+    for part in _list_territorial_parts(right, run.end_date):
+        offices_by_classes.setdefault(right.list_remaining_classes(part), []).append(part.office)
+    has_lost_classes = any(classes != right.nice_classes for classes in offices_by_classes)
+    if len(family) > 1 and has_lost_classes and any(offices_by_classes):
+        scopes = tuple(
+            question_clause("classes-at", classes=classes, count=len(classes), offices=run.names.offices(offices))
+            for classes, offices in offices_by_classes.items()
+            if classes
+        )
+        return question_clause("for-scopes", scopes=scopes, what=clause)
+
+    if any(member.nice_classes != right.nice_classes for member in family):
+        clause = question_clause("for-classes", classes=right.nice_classes, count=len(right.nice_classes), what=clause)
+
+    offices_by_right = {
+        member.id: [part.office for part in _list_territorial_parts(member, run.end_date)] for member in family
+    }
+    own_offices = offices_by_right[right.id]
+    names_offices = any(part.key == "at-offices" for part in iter_clauses(clause))
+    if own_offices and not names_offices and any(offices != own_offices for offices in offices_by_right.values()):
+        clause = question_clause("at-offices", offices=run.names.offices(own_offices), what=clause)
+    return clause
+
+
+def _get_owners(right: Right, _day: date) -> object:
+    return right.title.list_owners(), [(office, title.list_owners()) for office, title in right.other_titles]
+
+
+# ---- under which name the holder stands ------------------------------------------------------------
+
+
+def answer_holder_name(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer under which name each owner stands at each office.
+
+    The value maps the right and each of its divisions to its offices, and each office to the names by party.
+    """
+    question_text = _format_question(run, question)
+    if question.right not in run.legal_state.rights:
+        return _reply_without_right(run, question, question_text)
+
+    family = run.list_with_divisions(question.right)
+    value = {}
+    clauses = []
+    grounds: list[Sentence] = []
+    step_ids: list[str] = []
+    for right in family:
+        all_registers = holder_names.find_registers(right, run.end_date, question.at_office)
+        registers = {
+            office: part for office, part in all_registers.items() if not run.find_scope_limit(right.id, office)
+        }
+        if not registers:
+            continue
+        value[right.id] = {office: holder_names.list_names(run, right, part) for office, part in registers.items()}
+        clauses.append(_label_division(run, right, family, holder_names.describe_names(run, right, registers)))
+        grounds += holder_names.explain_names(run, right, registers)
+        step_ids += _find_steps_that_changed(run, right.id, _get_owners_and_names)
+    for step in run.list_steps_on(question.right):
+        if isinstance(step.act, Simple) and step.act.new_name:
+            grounds += _explain_refusal(run, step)
+
+    answer = join_clauses(clauses) if clauses else question_clause("name-nowhere")
+    return QuestionReply(question_text, value, answer, tuple(grounds), tuple(dict.fromkeys(step_ids)))
+
+
+def _get_owners_and_names(right: Right, day: date) -> object:
+    return _get_owners(right, day), right.name_changes
+
+
+# ---- who holds a licence ---------------------------------------------------------------------------
+
+
+def answer_licensees(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer who holds a recorded licence that is in force.
+
+    The value maps the right and each of its divisions to its licensees.
+    """
+    question_text = _format_question(run, question)
+    if question.right not in run.legal_state.rights:
+        return _reply_without_right(run, question, question_text)
+
+    family = run.list_with_divisions(question.right)
+    value = {}
+    clauses = []
+    grounds: list[Sentence] = []
+    step_ids: list[str] = []
+    for right in family:
+        licences = licensees.list_current_licences(run, right.id, question.at_office)
+        value[right.id] = list(dict.fromkeys(licence.licensee for licence in licences))
+        clause = licensees.name_licensees(run, right, licences, question.at_office)
+        clauses.append(_label_division(run, right, family, clause))
+        grounds += licensees.describe_terms(run, right, licences)
+        step_ids += _find_steps_that_changed(run, right.id, _get_licences)
+
+    clauses += states.list_licence_caveats(run, question.right, set(chain(*value.values())))
+    steps = [step for right in family for step in run.list_steps_on(right.id) if not step.repeats]
+    grounds += _explain_licence_steps(run, steps, question.at_office)
+    if not grounds:
+        grounds.append(question_clause("no-licence-recorded"))
+    return QuestionReply(question_text, value, join_clauses(clauses), tuple(grounds), tuple(dict.fromkeys(step_ids)))
+
+
+def _explain_licence_steps(run: RunFacts, steps: Sequence[Step], at_office: str) -> Iterator[Sentence]:
+    """Say which licences or terminations were refused or still wait, and which licences have ended, and why."""
+    for step in steps:
+        if step.verb not in {"license", "end-licence"} or run.step_results[step.id].due_us is None:
+            continue
+        if not run.get_step_or_entry_outcome(step.id):
+            yield question_clause("subject-pending", act=run.names.act(step))
+        yield from _explain_refusal(run, step)
+        if run.is_further_request(step.id):
+            continue
+        office_effects = _filter_effects(run.legal_effects.get(step.id, ()), at_office)
+        ended_effects = [effect for effect in office_effects if effects.classify_effect(effect) == "ended"]
+        yield from effects.explain_effect(run, ended_effects, step)
+
+
+def _get_licences(right: Right, _day: date) -> object:
+    return right.licences
+
+
+# ---- whether the right is in force -----------------------------------------------------------------
+
+
+def answer_status(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer whether the right is in force, and until when.
+
+    The value maps each office to `is` (yes, no, not-yet, if-renewed or unknown), the `day` that goes with it, and
+    the remaining `classes`. After a partial assignment, `divisions` has the same for each division.
+    """
+    question_text = _format_question(run, question)
+    right_id = question.right
+    if right_id not in run.legal_state.rights:
+        return _reply_without_right(run, question, question_text)
+
+    unknown_offices = scope.find_limits(run, question)
+    all_offices = group_parts_by_office(run, right_id, question.at_office)
+    parts_by_office = {office: parts for office, parts in all_offices.items() if office not in unknown_offices}
+    value: dict[OfficeId, dict[str, Any]] = {}
+    answers: dict[OfficeId, _OfficeAnswer] = {}
+    for office, parts in parts_by_office.items():
+        value[office], clause = _describe_status_at_office(run, parts)
+        answers[office] = (clause, state_is_unverified(run, *parts[0]))
+
+    for office in unknown_offices:
+        value[office] = {"is": "unknown", "day": None, "classes": []}
+        answers[office] = (question_clause("unknown"), False)
+    if not answers:
+        office = OfficeId(question.at_office)
+        is_designated = bool(run.legal_state.rights[right_id].find_designation(office))
+        value[office] = {"is": "not-yet" if is_designated else "no", "day": None, "classes": []}
+        answers[office] = (question_clause("unanswered" if is_designated else "not-there"), False)
+
+    def get_status(right: Right, day: date) -> object:
+        parts = _list_territorial_parts(right, day, question.at_office)
+        return [(part.state, part.expires_on, right.list_remaining_classes(part)) for part in parts]
+
+    is_single_office = bool(question.at_office) or len(answers) == 1
+    answer = _state_first_answer(answers) if is_single_office else _join_by_office(run, answers)
+    all_parts = list(chain(*parts_by_office.values()))
+    missing_facts = merge_missing_facts(*(list_missing_for_status(run, right, part) for right, part in all_parts))
+    grounds = (*explain_missing_facts(run, missing_facts), *_drop_empty(_explain_status(run, question, all_parts)))
+    step_ids = _find_steps_that_changed(run, right_id, get_status)
+    reply = QuestionReply(question_text, value, answer, grounds, step_ids, missing_facts=missing_facts)
+    return _add_refused_extensions(run, question, reply)
+
+
+def list_missing_for_status(run: RunFacts, right: Right, part: RegisterPart) -> MissingFacts:
+    """List the missing facts that leave open whether the part is in force."""
+    profile = run.all_profiles[part.office].legal
+    if part.is_live and not profile.knows(right.kind):
+        return find_missing_for_unknown_office(right, profile)
+    return find_missing_for_status(right, profile, run.end_date)
+
+
+def _explain_status(
+    run: RunFacts, question: Question, parts: Iterable[tuple[Right, RegisterPart]]
+) -> Iterator[Sentence | None]:
+    """Yield the grounds for a right's status, with None for each that does not apply."""
+    right_id = question.right
+    steps = [
+        step for step in run.list_steps_on(right_id) if question.at_office in {"", step.office} or step.verb == "extend"
+    ]
+    for step in steps:
+        yield rights.describe_late_refusals(run, step)
+    for step in steps:
+        act_kind = get_act_kind(step.verb)
+        if act_kind.refusal_explains_status:
+            yield from _explain_refusal(run, step, question.at_office)
+            yield from deciding_facts.describe_restoration(run, step)
+        if act_kind.is_surrender:
+            yield from deciding_facts.describe_required_consents(run, step)
+
+    yield from duties.describe_defaults(run, right_id)
+    yield from items.describe_challenges(run, right_id)
+    yield from items.describe_proof_of_use(run, right_id)
+
+    ended_parts_first = sorted(parts, key=lambda right_and_part: right_and_part[1].is_live)
+    undecided_offices = [
+        part.office
+        for right, part in ended_parts_first
+        if part.office in deadlines.list_offices_without_decision(run, right.id)
+    ]
+    if undecided_offices:
+        offices = run.names.offices(dict.fromkeys(undecided_offices))
+        yield answer_clause("awaits-grant", right=run.names.right(right_id), office=offices)
+    for right, part in ended_parts_first:
+        if part.phase is not Phase.PENDING or part.office not in undecided_offices:
+            yield explain_state(run, right, part)
+    for right, part in ended_parts_first:
+        yield _explain_dependency(run, right, part)
+
+
+def _describe_status_at_office(
+    run: RunFacts, parts: Sequence[tuple[Right, RegisterPart]]
+) -> tuple[dict[str, Any], Sentence]:
+    """Describe the status of a right and its divisions at one office. Name the classes only if their status differs."""
+    statuses = [(right, *describe_part_status(run, right, part)) for right, part in parts]
+    (_, value, answer), *divisions = statuses
+    if not divisions:
+        return value, answer
+
+    if any(clause != answer for _, _, clause in divisions):
+        answer = join_clauses(
+            question_clause("for-classes", classes=right.nice_classes, count=len(right.nice_classes), what=clause)
+            for right, _, clause in statuses
+        )
+    division_values = {division.id: division_value for division, division_value, _ in divisions}
+    return value | {"divisions": division_values}, answer
+
+
+def describe_part_status(run: RunFacts, right: Right, part: RegisterPart) -> tuple[dict[str, Any], Sentence]:
+    """Describe the status of one register part, as data and as text."""
+    in_force, day, answer = decide_in_force(run, right, part)
+
+    classes = find_status(right, part).classes
+    if classes and classes != right.nice_classes:
+        answer = question_clause("only-classes", what=answer, classes=classes, count=len(classes))
+    return {"is": in_force, "day": day.isoformat() if day else None, "classes": list(classes)}, answer
+
+
+def decide_in_force(run: RunFacts, right: Right, part: RegisterPart) -> tuple[str, date | None, Sentence]:
+    """Decide whether the part is in force. Return the verdict, the day that goes with it, and both as text."""
+    if list_missing_for_status(run, right, part):
+        return "unknown", None, question_clause("unknown")
+
+    status = find_status(right, part)
+    last_day = status.last_day
+    if status.ended_on is not None:
+        if status.ended_on <= part.filed_on and (decided_on := _find_day_of_invalidation(right, part)):
+            days = {"decided": format_date(decided_on), "day": format_date(status.ended_on)}
+            return "no", status.ended_on, question_clause("invalid", **days)
+        key = "never-in-force" if part.has_ended_as_application else "ended"
+        answer = question_clause(key, state=part.state.value, day=format_date(status.ended_on))
+        return "no", status.ended_on, states.qualify_uncertain_end(answer, is_known=last_day is not None)
+    if part.phase is Phase.PENDING:
+        return "not-yet", None, question_clause("not-yet", state=part.state.value)
+    if part.state is State.IN_GRACE and status.last_day_of_grace and last_day:
+        renew_by = status.last_day_of_grace
+        answer = question_clause("if-renewed", day=format_date(renew_by), ended=format_date(last_day))
+        return "if-renewed", renew_by, answer
+
+    if last_day and outlives_term(part, run.end_date):
+        return "unknown", last_day, question_clause("term-over-challenged", day=format_date(last_day))
+
+    answer = question_clause("in-force", day=format_date(last_day)) if last_day else question_clause("in-force-open")
+    if part.lapse and part.lapse.day <= (last_day or date.max):
+        answer = question_clause("if-duties-done", what=answer)
+    return "yes", last_day, answer
+
+
+def _find_day_of_invalidation(right: Right, part: RegisterPart) -> date | None:
+    """Find the day of the last decision that declared the part invalid, if any."""
+    decision_days = (
+        challenge.decided_on
+        for challenge in right.narrow_to_part(part).items.challenges
+        if challenge.office == part.office and challenge.ground == "invalidity" and challenge.is_upheld
+    )
+    return max(filter(None, decision_days), default=None)
+
+
+class RuleOfState(NamedTuple):
+    """The rule behind a part's state. `is_of_act` is as in `describe_grounds`; `other_grounds` matter too."""
+
+    grounds: Grounds
+    is_of_act: bool
+    other_grounds: tuple[Grounds, ...] = ()
+
+
+def find_rule_of_state(run: RunFacts, right: Right, part: RegisterPart) -> RuleOfState | None:
+    """Find the rule behind the part's current state. Return None if the office has no known law for such rights."""
+    legal_profile = run.all_profiles[part.office].legal
+    law = build_office_law(legal_profile)
+    if right.kind not in law.kinds or not legal_profile.knows(right.kind):
+        return None
+
+    if not part.is_live:
+        return RuleOfState(periods.cite_end_of_part(right, part, law), is_of_act=False)
+    if part.state is State.IN_GRACE:
+        return RuleOfState(periods.find_renewal_period(right.kind, part, law), is_of_act=True)
+    opposition = periods.find_opposition_period(right.kind, part, law)
+    if part.phase is Phase.PENDING:
+        return RuleOfState(opposition, is_of_act=True)
+    return RuleOfState(periods.cite_paid_term(right.kind, part, law), is_of_act=False, other_grounds=(opposition,))
+
+
+def explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:
+    """Cite the rule behind the part's current state, if it is known."""
+    rule = find_rule_of_state(run, right, part)
+    if rule is None:
+        return None
+    clause = describe_grounds(run, rule.grounds, is_of_act=rule.is_of_act)
+    return reduce(add_unverified_rules, rule.other_grounds, clause)
+
+
+def _explain_dependency(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:
+    """Cite the rule on dependency for a live designation whose basic mark has ended or lost classes."""
+    international = right.international
+    if international is None or not part.is_live or not right.is_madrid_at(part.office):
+        return None
+    basic_part = right.find_part(international.basic_mark_office, run.end_date)
+    if right.list_classes_lost_with_basic_mark():
+        clause = question_clause("classes-lost-with-basic-mark")
+    elif basic_part is not None and not basic_part.is_live:
+        clause = question_clause("outlives-basic-mark", day=format_date(day_before(international.independent_from)))
+    else:
+        return None
+    return answer_clause("by-sources", clause=clause, sources=cite_sources(Grounds(DEPENDENCY, kind=right.kind)))
+
+
+# ---- from when the right ranks ---------------------------------------------------------------------
+
+
+def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer from which day the right ranks at one office.
+
+    The value has that `day`, the fate of a priority `claim` (counts, lost, or empty without one), and whether the
+    right ranks before, behind or level with each of its `rivals`.
+    """
+    office = _choose_ranking_office(run, question)
+    question_text = _format_question(run, question, office)
+    if question.right not in run.legal_state.rights:
+        return _reply_without_right(run, question, question_text)
+
+    parts_by_office = group_parts_by_office(run, question.right, office)
+    if not parts_by_office:
+        return _add_refused_extensions(run, question, QuestionReply(question_text, None, question_clause("no-rank")))
+    right, part = parts_by_office[office][0]
+    if not run.all_profiles[office].legal.knows(right.kind):
+        ground = ground_clause("law-unknown", laws=name_law(run, office))
+        missing_facts = find_missing_for_unknown_office(right, run.all_profiles[office].legal)
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (ground,), (), {}, missing_facts)
+
+    if missing_fact := find_missing_priority_fact(right, part):
+        missing_facts = ((missing_fact.office, missing_fact.path),)
+        reasons = tuple(explain_missing_facts(run, missing_facts))
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), reasons, missing_facts=missing_facts)
+
+    if assignment_id := run.legal_state.find_curing_assignment(right.id, office):
+        ground = ground_clause("signed-before-claim", act=name_act(run, assignment_id))
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (ground,))
+
+    # A filing's claim counts at its own office. A designation has priority if it ranks before its own filing date.
+    rank_day = right.find_rank_date(part)
+    basis = right.basis if office == right.origin else None
+    if basis and basis.failure_reason:
+        claim = "lost"
+    elif basis or rank_day < part.filed_on:
+        claim = "counts"
+    else:
+        claim = ""
+
+    if not claim:
+        rank = question_clause("from-day", day=format_date(rank_day))
+    elif basis is None or basis.route == "priority" or basis.failure_reason:
+        rank = question_clause(f"from-day-{claim}", day=format_date(rank_day))
+    else:
+        kept_date = _name_kept_date(run, basis.right, office, rank_day)
+        rank = question_clause("from-day-kept", day=format_date(rank_day), kept=kept_date)
+
+    rivals = {rival_id: _compare_rank(rank_day, rival_day) for rival_id, rival_day in _find_rivals(run, right, office)}
+    clauses = [rank]
+    for rival_id, position in rivals.items():
+        rival = run.legal_state.rights[rival_id]
+        rival_owners = describe_owners(run, rival.get_title_at(office).list_owners(), rival, office)
+        clauses.append(question_clause(f"rank-{position}", owners=rival_owners))
+    if not part.is_live and not run.find_scope_limit(right.id, office):
+        clauses.append(question_clause("has-ended"))
+
+    def get_rank_day(version: Right, day: date) -> date | None:
+        part_on_day = version.find_part(office, day)
+        return version.find_rank_date(part_on_day) if part_on_day else None
+
+    value = {"day": rank_day.isoformat(), "claim": claim, "rivals": rivals}
+    grounds = _drop_empty(_explain_rank(run, right, claim, has_basis=basis is not None))
+    step_ids = _find_steps_that_changed(run, right.id, get_rank_day)
+    return QuestionReply(question_text, value, join_clauses(clauses), grounds, step_ids)
+
+
+def _name_kept_date(run: RunFacts, transformed_id: str, office: OfficeId, rank_day: date) -> Sentence:
+    """Name the date that a transformation keeps (Madrid Protocol Art. 9quinquies)."""
+    designation_days: dict[OfficeId, date] = {}
+    if transformed := run.legal_state.rights.get(transformed_id):
+        parts = transformed.list_parts_on(run.end_date)
+        designation_days |= {part.office: part.filed_on for part in parts if part.route == "madrid"}
+        pending = transformed.pending_designations
+        designation_days |= {request.office: request.asked_on for request in pending if request.route == "madrid"}
+
+    if office in designation_days and rank_day < designation_days[office]:
+        return question_clause("kept-priority")
+    is_first_designation = rank_day == min(designation_days.values(), default=None)
+    return question_clause("kept-registration" if is_first_designation else "kept-designation")
+
+
+def _choose_ranking_office(run: RunFacts, question: Question) -> OfficeId:
+    """Choose the office that the question names, or else the office of filing. Empty if neither is known."""
+    if question.at_office:
+        return OfficeId(question.at_office)
+    if filing := run.names.filings.get(question.right):
+        return OfficeId(filing.at_office)
+    if right := run.legal_state.rights.get(question.right):
+        return right.origin
+    return OfficeId("")
+
+
+def _compare_rank(rank_day: date, rival_day: date) -> str:
+    if rank_day < rival_day:
+        return "before"
+    if rank_day > rival_day:
+        return "behind"
+    return "level"
+
+
+def _explain_rank(run: RunFacts, right: Right, claim: str, *, has_basis: bool) -> Iterator[Sentence | None]:
+    """Yield the grounds for a right's rank. `has_basis` means that its filing here names an earlier right."""
+    steps = run.list_steps_on(right.id) if has_basis else ()
+    restorations = [
+        clause for step in steps for clause in deciding_facts.describe_restoration(run, step, only_priority=True)
+    ]
+    yield from restorations
+    claims = [priority for priority in run.priority_claims if has_basis and priority.right == right.id]
+    yield from (rights.describe_priority_dates(run, priority) for priority in claims)
+    yield from deadlines.describe_earlier_receipts(run, right.id)
+
+    if has_basis:
+        yield rights.explain_lost_priority(run, right)
+    for step in steps:
+        if step.verb in {"register", "restore"} and not restorations:
+            for grounds in find_grounds_by_office(run, step).values():
+                if grounds.clause != PRIORITY or not claims:  # the claim's dates have cited that rule
+                    yield describe_grounds(run, grounds)
+
+    if not claim:
+        yield question_clause("ranks-by-filing")
+    elif claim == "counts" and not has_basis:
+        yield question_clause("ranks-by-origin")
+
+
+def _find_rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tuple[str, date]]:
+    """Yield the id and rank date of each live mark of other owners with the same words and a class in common."""
+    if not right.words:
+        return
+    for candidate in run.rights_by_mark_text[normalise_mark(right.words)]:
+        if candidate.kind != right.kind or set(candidate.nice_classes).isdisjoint(right.nice_classes):
+            continue
+        if set(candidate.get_title_at(office).list_owners()) == set(right.get_title_at(office).list_owners()):
+            continue
+        part = candidate.find_part(office, run.end_date)
+        if part is not None and part.is_live:
+            yield candidate.id, candidate.find_rank_date(part)
+
+
+# ---- when the right is safe from opposition --------------------------------------------------------
+
+
+def answer_settles(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer when the right became safe from opposition.
+
+    The value maps each office to the day since which nobody can oppose, or to open, ended or unknown.
+    """
+    question_text = _format_question(run, question)
+    right = run.legal_state.rights.get(question.right)
+    if right is None:
+        return _reply_without_right(run, question, question_text)
+
+    first_parts = {office: parts[0] for office, parts in group_parts_by_office(run, right.id).items()}
+    lives: list[LifeShown] = []
+    offices_of_unknown_law = []
+    offices_outside_scope = scope.find_limits(run, question)
+    for office, (right_at_office, _) in first_parts.items():
+        if office in offices_outside_scope:
+            continue
+        if run.all_profiles[office].legal.knows(right.kind):
+            lives += [life for life in run.legal_state.list_life_cycles(right_at_office.id) if life.office == office]
+        else:
+            offices_of_unknown_law.append(office)
+    lives.sort(key=lambda life: (life.settled_on or "9999", life.office))  # those still open come last
+
+    value: dict[OfficeId, str] = {}
+    answers: dict[OfficeId, _OfficeAnswer] = {}
+    grounds = [rights.describe_opposition_modes(run, right.id)] if lives else []
+    for life in lives:
+        value[life.office], clause = _describe_opposition_period(life)
+        answers[life.office] = (clause, life.confidence == "unverified")
+        law = build_office_law(run.all_profiles[life.office].legal)
+        if right.kind in law.kinds and life.mode != "none":
+            _, part = first_parts[life.office]
+            grounds.append(describe_grounds(run, periods.find_opposition_period(right.kind, part, law)))
+
+    missing_facts: MissingFacts = ()
+    for office in sorted(offices_of_unknown_law):
+        missing_facts += find_missing_for_unknown_office(right, run.all_profiles[office].legal)
+        value[office] = "unknown"
+        answers[office] = (question_clause("unknown"), False)
+        grounds.append(ground_clause("law-unknown", laws=name_law(run, office)))
+    for office in offices_outside_scope:
+        value[office] = "unknown"
+        answers[office] = (question_clause("unknown"), False)
+
+    answer = _join_by_office(run, answers)
+    step_ids = _find_steps_that_changed(run, right.id, _list_states)
+    return QuestionReply(question_text, value, answer, tuple(grounds), step_ids, missing_facts=missing_facts)
+
+
+def _describe_opposition_period(life: LifeShown) -> tuple[str, Sentence]:
+    """Describe, as data and as text, when the right became safe from opposition in one register."""
+    last_state, last_state_since = life.stays[-1]
+    if not life.settled_on:
+        return "open", question_clause("still-open")
+    if rights.has_ended(last_state) and last_state_since <= life.settled_on:
+        days = max(0, _count_days(life.filed_on, last_state_since))
+        return "ended", question_clause("never-safe", state=last_state, days=days)
+
+    days = _count_days(life.filed_on, life.settled_on)
+    return life.settled_on, question_clause("safe-after" if days else "safe-at-once", days=days)
+
+
+def _count_days(first_day: str, last_day: str) -> int:
+    return (date.fromisoformat(last_day) - date.fromisoformat(first_day)).days
+
+
+def _list_states(right: Right, day: date) -> object:
+    return [(part.office, part.state) for part in right.list_parts_on(day)]
+
+
+# ---- where an act has legal effect -----------------------------------------------------------------
+
+
+def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer where an act binds third parties or, for an extension, gives protection.
+
+    The value maps each office to in-effect, no-effect, ended, contested or unknown. `validity` refines the first two.
+    """
+    step = run.steps[question.of]
+    at_office = question.at_office
+    question_text = _format_effect_question(run, step, at_office)
+
+    recognitions = [
+        later_step
+        for later_step in run.list_steps_referring_to(step.id)
+        if isinstance(later_step.act, Recognise)
+        and later_step.act.entry_of == step.id
+        and not _is_yet_to_come(run, later_step)
+    ]
+    related_steps = (step, *recognitions)
+    effect_by_office = {effect.office: effect for effect in run.legal_effects.get(step.id, ())}
+    office_effects = _filter_effects(effect_by_office.values(), at_office)
+
+    refusals = [clause for related in related_steps for clause in _explain_refusal(run, related)]
+    if not run.scenario.has_one_title:
+        refusals = list(_explain_refused_requests(run, step, at_office))
+    if run.ledgers:
+        # A refused recognition is explained above, unless the licence never left its own ledger.
+        explained = {"final"} if run.get_step_outcome(step.id) == "refused" else {"final", "refused"}
+        unfinished = [later for later in recognitions if run.get_step_outcome(later.id) not in explained]
+        refusals += [moves.describe_cross_ledger_step(run, recognition).main_clause for recognition in unfinished]
+
+    is_pledge_at_wipo = step.verb == "pledge" and step.office == INTERNATIONAL_BUREAU
+    if not office_effects and is_pledge_at_wipo and run.get_step_or_entry_outcome(step.id) == "final":
+        ground = question_clause("pledge-at-wipo")
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (ground,), (step.id,))
+
+    unanswered_offices = [
+        office for office in _list_unanswered_designations(run, step, at_office) if office not in effect_by_office
+    ]
+    unknown_effects = dict.fromkeys(unanswered_offices, "unknown")
+    caveats = []
+    if unknown_effects:
+        caveats.append(question_clause("sold-unanswered", offices=run.names.offices(unknown_effects)))
+    if unknown_effects and not office_effects:
+        return QuestionReply(question_text, unknown_effects, question_clause("unknown"), tuple(caveats), (step.id,))
+
+    if not office_effects:
+        answer = _describe_absent_effect(run, step, at_office)
+        if not run.legal_state.is_known:
+            return QuestionReply(question_text, "unknown", answer, (answer_clause("law-not-known"),))
+        return QuestionReply(question_text, None, answer, tuple(refusals))
+
+    value = {effect.office: effects.classify_effect(effect) for effect in office_effects} | unknown_effects
+    if at_office:
+        (office_effect,) = office_effects
+        answer = _describe_effect_at_office(run, office_effect)
+    else:
+        answer = _describe_effects_by_office(run, office_effects, value, unknown_effects)
+    rulings = later_assignees.judge_later_assignees(run, step, office_effects)
+    answer = later_assignees.add_exceptions(run, answer, rulings)
+
+    # A refusal has already named the missing consent, or the conflicting licence.
+    refusal_codes = {run.step_results[related.id].reason for related in related_steps}
+    is_conflict_explained = "exclusive-conflict" in refusal_codes and len(office_effects) == 1
+    unexplained_effects = [effect for effect in office_effects if not _is_explained_by_refusal(effect, refusal_codes)]
+    effect_grounds = (
+        *effects.explain_effect(run, unexplained_effects),
+        *_describe_licensed_states(run, step, office_effects),
+        *corrections.explain_corrected_assignment(run, step),
+        *(() if is_conflict_explained else _describe_conflicts(run, office_effects)),
+        *caveats,
+    )
+    if at_office and not refusals:
+        effect_grounds += tuple(effects.explain_recordal_elsewhere(run, office_effects[0]))
+    effect_grounds += tuple(effects.explain_recordal_by_other_step(run, step, office_effects))
+    effect_grounds += tuple(later_assignees.explain_later_assignees(run, step, rulings))
+    is_decided_by_law = any(
+        effect.has_effect == "yes" or effect.reason in _REASONS_BEFORE_REFUSAL for effect in office_effects
+    )
+    is_refused = run.get_step_outcome(step.id) == "refused" and run.get_contract_outcome(step.id) == "refused"
+    refusal_decides = is_refused and not is_decided_by_law
+    grounds = (*refusals, *effect_grounds) if refusal_decides else (*effect_grounds, *refusals)
+    notices = deciding_facts.list_notices(run, step.right, (step,))
+    notice_grounds = deciding_facts.describe_decisive_notices(run, notices, at_office)
+    grounds = (*grounds[:1], *notice_grounds, *grounds[1:], *deciding_facts.describe_required_consents(run, step))
+
+    recordals = (*_list_other_requests(run, step), *_list_recordals(run, step, office_effects))
+    step_ids = tuple(
+        related.id for related in (*related_steps, *recordals) if run.get_step_or_entry_outcome(related.id)
+    )
+    validity: dict[str, str] = {effect.office: effect.validity for effect in office_effects if effect.validity}
+    missing_facts = merge_missing_facts(*(effect.missing_facts for effect in office_effects))
+    grounds += tuple(explain_missing_facts(run, _list_unexplained_facts(office_effects)))
+    grounds += tuple(deadlines.describe_dealing_in_application(run, office_effects))
+    not_bound = later_assignees.list_free_assignees(run, office_effects, rulings)
+    return QuestionReply(question_text, value, answer, grounds, step_ids, validity, missing_facts, not_bound=not_bound)
+
+
+def _is_explained_by_refusal(effect: EffectShown, refusal_codes: set[str]) -> bool:
+    """Return whether the effect's own ground would repeat the refusal, or suggest that a recordal could cure it."""
+    if effect.reason == "consent-not-given":
+        return "consent-missing" in refusal_codes
+    if effect.reason == "barred-for-kind":
+        return not refusal_codes.isdisjoint({"not-transferable", "not-licensable"})
+    lacks_title = not effect.entered_on and not refusal_codes.isdisjoint(_REASONS_OF_LOST_TITLE)
+    has_no_validity = effect.has_effect == "no" and effect.validity != "between-parties"
+    return lacks_title and has_no_validity and effect.reason in REASONS_FOR_LACK_OF_RECORDAL
+
+
+def _list_unexplained_facts(office_effects: Sequence[EffectShown]) -> MissingFacts:
+    """List the missing facts behind these effects, except where the sentence of the reason already names the point."""
+    explained = {
+        "class-not-stated",
+        "national-law-decides",
+        "rule-not-stated",
+        "succession-recorded",
+        "survival-not-stated",
+    }
+    return merge_missing_facts(*(effect.missing_facts for effect in office_effects if effect.reason not in explained))
+
+
+def _format_effect_question(run: RunFacts, step: Step, at_office: str) -> Sentence:
+    facts = {"act": run.names.act(corrections.apply_corrected_assignee(run, step)), "day": format_date(run.end_date)}
+    key = "protects" if step.verb == "extend" else "binds"
+    if at_office:
+        office_name = run.names.office(at_office)
+        for effect in run.legal_effects.get(step.id, ()):
+            if effect.office == at_office:
+                office_name = effects.limit_to_licensed_states(run, run.names.office(at_office), effect)
+        return question_clause(f"{key}-at", office=office_name, **facts)
+    return question_clause(f"{key}-where", **facts)
+
+
+def _list_unanswered_designations(run: RunFacts, step: Step, at_office: str) -> list[OfficeId]:
+    """List the offices that were designated before an assignment of the whole right, and accepted on a later day."""
+    right = run.legal_state.rights.get(step.right)
+    assigned_on = run.step_results[step.id].decided_on
+    if right is None or assigned_on is None:
+        return []
+    if not isinstance(step.act, Assign) or step.act.territory or run.get_step_outcome(step.id) != "final":
+        return []
+
+    offices = list_offices_answering_later(right, assigned_on, run.end_date)
+    return [office for office in offices if not at_office or office == at_office]
+
+
+def _is_yet_to_come(run: RunFacts, step: Step) -> bool:
+    """Return whether the step is submitted only after the past day in question."""
+    return run.step_results[step.id].due_us is None and run.uncut_run.step_results[step.id].due_us is not None
+
+
+def _describe_absent_effect(run: RunFacts, step: Step, at_office: str) -> Sentence:
+    """Word the answer for an act of which no office in question reports an effect."""
+    if run.step_results[step.id].due_us is None:
+        return question_clause("no-such-act")
+    is_known = (
+        run.legal_state.is_known and run.get_step_or_entry_outcome(step.id) and step.right in run.legal_state.rights
+    )
+    if not is_known:
+        return question_clause("unknown")
+    return question_clause("not-concerned" if at_office else "nowhere")
+
+
+def _describe_effect_at_office(run: RunFacts, effect: EffectShown) -> Sentence:
+    since = effect.since or dict(effect.facts).get("on", "")
+    day = date.fromisoformat(since) if since else run.end_date
+    verdict = effects.name_headline_verdict(run, effect)
+    answer = question_clause(f"effect-{verdict}", day=format_date(day), **_name_acquirers(run, verdict, [effect]))
+    if effect.reason == "succession-recorded":
+        answer = question_clause("effect-at-the-latest", day=format_date(day))
+    return answer_clause("unverified", what=answer) if effect_is_unverified(effect) else answer
+
+
+def _describe_effects_by_office(
+    run: RunFacts,
+    office_effects: Sequence[EffectShown],
+    standing_by_office: Mapping[OfficeId, str],
+    unanswered_offices: Iterable[OfficeId],
+) -> Sentence:
+    """List the offices, grouped by which effect the act has there."""
+    limited_verdicts = (
+        "outranked",
+        "not-exclusive",
+        "as-non-exclusive",
+        "with-notice",
+        "lost-for-lack-of-notice",
+        "between-parties",
+    )
+    negative_verdicts = ("not-passed", "not-created", "no-effect", "never-protected", "ended")
+    verdicts = ("in-effect", "without-recordal", *limited_verdicts, *negative_verdicts, "contested", "unknown")
+    names_by_verdict: dict[str, list[Sentence]] = {verdict: [] for verdict in verdicts}
+    for effect in office_effects:
+        verdict = effects.name_headline_verdict(run, effect)
+        is_unverified = effect_is_unverified(effect)
+        office_name = _name_office(run, effect.office, is_unknown=verdict == "unknown", is_unverified=is_unverified)
+        names_by_verdict[verdict].append(effects.limit_to_licensed_states(run, office_name, effect))
+    names_by_verdict["unknown"] += map(run.names.office, unanswered_offices)
+
+    answer = join_clauses(
+        question_clause(
+            f"where-{verdict}", offices=join_with_and(office_names), **_name_acquirers(run, verdict, office_effects)
+        )
+        for verdict, office_names in names_by_verdict.items()
+        if office_names
+    )
+    has_effect_nowhere = set(standing_by_office.values()) <= {"no-effect", "ended"}
+    binds_some_third_parties = any(names_by_verdict[key] for key in ("outranked", "as-non-exclusive", "with-notice"))
+    if has_effect_nowhere and not binds_some_third_parties and len(standing_by_office) > 1:
+        return question_clause("nowhere-for", what=answer)
+    return answer
+
+
+def _name_acquirers(run: RunFacts, verdict: str, office_effects: Sequence[EffectShown]) -> dict[str, Sentence]:
+    """Name those who prevail for lack of notice, as a fact for the sentence of that verdict. No other needs one."""
+    if verdict != "lost-for-lack-of-notice":
+        return {}
+    lost_effects = [effect for effect in office_effects if effects.name_headline_verdict(run, effect) == verdict]
+    return {"acquirer": later_assignees.name_prevailing_acquirers(run, lost_effects)}
+
+
+def _describe_licensed_states(run: RunFacts, step: Step, office_effects: Sequence[EffectShown]) -> Iterator[Sentence]:
+    """Name the states of a licence that covers only some of those of a regional office."""
+    for effect in office_effects:
+        if effect.states and isinstance(step.act, License) and effect.office not in step.act.territory:
+            places = join_with_and(describe_place(run, state) for state in effect.states)
+            yield question_clause("licensed-states", office=run.names.office(effect.office), states=places)
+
+
+def _describe_conflicts(run: RunFacts, office_effects: Sequence[EffectShown]) -> Iterator[Sentence]:
+    """Name the earlier licences of record with which a licence conflicts, or did until one of the two ended."""
+    current_rivals, former_rivals = effects.split_conflicts(run, office_effects)
+    if current_rivals:
+        yield question_clause("conflicting", steps=name_acts(run, current_rivals))
+    if former_rivals:
+        yield question_clause("conflicted", steps=name_acts(run, former_rivals))
+
+
+def _list_other_requests(run: RunFacts, step: Step) -> list[Step]:
+    """List the other written steps about the same contract."""
+    contract_step_id = run.get_contract_step_id(step.id)
+    others = (other for other in run.list_steps_on(step.right) if other.id != step.id and not other.repeats)
+    return [other for other in others if run.get_contract_step_id(other.id) == contract_step_id]
+
+
+def _list_recordals(run: RunFacts, step: Step, office_effects: Sequence[EffectShown]) -> list[Step]:
+    """List the `record` steps on an assigned right at the offices that have recorded the assignment themselves."""
+    if step.verb != "assign":
+        return []
+    recording_offices = {effect.office for effect in office_effects if effect.office == effect.recorded_at}
+    recordals = (
+        candidate for candidate in run.list_steps_on(step.right) if candidate.verb == "record" and not candidate.repeats
+    )
+    return [
+        recordal
+        for recordal in recordals
+        if recordal.office in recording_offices and not getattr(recordal.act, "new_name", "")
+    ]
+
+
+# ---- what a party owes -----------------------------------------------------------------------------
+
+
+def answer_owed(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer which fees and royalties a party owes, on one right or on all.
+
+    In the value, `owes` lists creditor, amount (null if unknown) and currency; `overpaid` lists amount and currency.
+    """
+    question_text = question_clause(
+        "owed" if question.right else "owed-all",
+        party=run.names.party(question.by),
+        right=run.names.right(question.right),
+        day=format_date(run.end_date),
+    )
+    requested_ids = [question.right] if question.right else list(run.legal_state.rights)
+    if not run.legal_state.is_known or any(right_id not in run.legal_state.rights for right_id in requested_ids):
+        return _reply_without_right(run, question, question_text)
+
+    right_ids = dict.fromkeys(right.id for right_id in requested_ids for right in run.list_with_divisions(right_id))
+    accounts = [
+        account
+        for right_id in right_ids
+        for account in run.legal_state.list_accounts(right_id)
+        if question.by in account.debtors
+    ]
+    missing_by_account = {account: find_missing_for_royalty(run, account) for account in accounts}
+    known_accounts = [account for account in accounts if not missing_by_account[account]]
+    debts: list[tuple[str, int | None, str]] = []
+    for account in accounts:
+        act = run.steps[account.reference].act if account.reference in run.steps else None
+        if missing_by_account[account] and isinstance(act, License):
+            debts.append((act.licensor, None, account.currency))
+        else:
+            debts += ((creditor, amount, account.currency) for creditor, amount in account.owed if amount != 0)
+    overpayments = [(account.overpaid, account.currency) for account in known_accounts if account.overpaid]
+    value = {"owes": list(map(list, debts)), "overpaid": list(map(list, overpayments))}
+
+    debt_clauses = [_describe_debt(run, *debt) for debt in debts]
+    clauses = [join_with_and(debt_clauses) if debts else question_clause("nothing")]
+    clauses += [
+        question_clause("overpaid", amount=format_currency_amount(amount, currency))
+        for amount, currency in overpayments
+    ]
+
+    step_ids = [account.reference for account in accounts if account.reference in run.steps]
+    for right_id in right_ids:
+        changing_ids = _find_steps_that_changed(run, right_id, _get_payments_and_royalty_ends)
+        step_ids += [step_id for step_id in changing_ids if run.steps[step_id].verb != "register"]
+
+    missing_facts = merge_missing_facts(*missing_by_account.values())
+    grounds = (*explain_missing_facts(run, missing_facts), *duties.explain_debt(run, known_accounts))
+    answer = join_clauses(clauses) if accounts else question_clause("nothing-played")
+    return QuestionReply(question_text, value, answer, grounds, tuple(dict.fromkeys(step_ids)), {}, missing_facts)
+
+
+def _describe_debt(run: RunFacts, creditor: str, amount: int | None, currency: str) -> Sentence:
+    creditor_name = run.names.office(creditor) if creditor in run.all_profiles else run.names.party(creditor)
+    key = "debt" if amount else "debt-unknown"
+    return question_clause(key, amount=format_currency_amount(amount or 0, currency), to=creditor_name)
+
+
+def _get_payments_and_royalty_ends(right: Right, _day: date) -> object:
+    royalty_licences = {duty.royalty.licence for duty in right.items.duties if duty.royalty}
+    royalty_ends = [licence.until for licence in clip_sublicences(right.licences) if licence.entry in royalty_licences]
+    return right.items.payments, royalty_ends
+
+
+# ---- shared helpers --------------------------------------------------------------------------------
+
+
+def _format_question(run: RunFacts, question: Question, office: str = "") -> Sentence:
+    """Word the question. `office` overrides the office that it names."""
+    office = office or question.at_office
+    if office:
+        right_name = run.names.right(question.right)
+        where: str = question_clause("at", office=run.names.office(office))
+    else:
+        right_name = run.names.right_without_office(question.right)
+        where = ""
+    return question_clause(question.kind, right=right_name, where=where, day=format_date(run.end_date))
+
+
+def _reply_without_right(run: RunFacts, question: Question, question_text: Sentence) -> QuestionReply:
+    """Reply that the right does not exist, citing any refused filing, or that the run cannot tell."""
+    if not run.legal_state.is_known:
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (answer_clause("law-not-known"),))
+
+    filings = [step for step in run.list_steps_on(question.right) if step.verb == "register"]
+    grounds = tuple(clause for step in filings for clause in _explain_failed_filing(run, step))
+    return QuestionReply(
+        question_text, None, question_clause("no-such-right"), grounds, tuple(step.id for step in filings)
+    )
+
+
+def _explain_failed_filing(run: RunFacts, filing: Step) -> Iterator[Sentence]:
+    """Say why a filing has created no right: it was not submitted yet, still waits, or was refused."""
+    result = run.step_results[filing.id]
+    facts = {"right": run.names.right(filing.right), "day": format_date(run.end_date)}
+    if result.due_us is None:
+        yield ground_clause("not-filed", **facts)
+    elif not run.get_step_or_entry_outcome(filing.id):
+        yield ground_clause("filing-waits", office=run.names.office(filing.office), **facts)
+    else:
+        yield from _explain_refusal(run, filing)
+
+
+def _explain_refusal(run: RunFacts, step: Step, at_office: str = "") -> Iterator[Sentence]:
+    """Yield who refused a step, and under which rule. Yield nothing if `at_office` is given and did not refuse it."""
+    if run.get_step_outcome(step.id) in {"refused", "partly"} and at_office in {
+        "",
+        *rights.find_refusing_offices(run, step),
+    }:
+        yield rights.describe_refusal(run, step)
+        yield from rights.describe_refusal_grounds(run, step)
+
+
+def _explain_refused_requests(run: RunFacts, step: Step, at_office: str) -> Iterator[Sentence]:
+    """Yield which offices with their own titles refused a contract, and why. Only WIPO's refusal can matter abroad."""
+    for request in run.list_contract_requests(step.id):
+        is_relevant = not at_office or request.office in {at_office, INTERNATIONAL_BUREAU}
+        if is_relevant and run.get_step_outcome(request.id) in {"refused", "partly"}:
+            yield rights.describe_refusal(run, request)
+            yield from rights.describe_refusal_grounds(run, request, only_law=request.verb == "assign")
+
+
+def _add_refused_extensions(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
+    """If the right never reached the office in question because an extension was refused, make that the ground."""
+    office = OfficeId(question.at_office)
+    if not office or group_parts_by_office(run, question.right, office):
+        return reply
+    extensions = rights.list_refused_extensions(run, question.right, office)
+    if not extensions:
+        return reply
+
+    grounds = [clause for step in extensions for clause in rights.explain_refused_extension(run, step, office)]
+    all_grounds = tuple(dict.fromkeys((*grounds, *reply.grounds)))
+    return replace(reply, grounds=all_grounds, step_ids=tuple(step.id for step in extensions))
+
+
+def group_parts_by_office(
+    run: RunFacts, right_id: str, at_office: str = ""
+) -> dict[OfficeId, list[tuple[Right, RegisterPart]]]:
+    """Group the parts of a right and its divisions by office. Keep the International Bureau only if it is alone."""
+    parts_by_office: dict[OfficeId, list[tuple[Right, RegisterPart]]] = {}
+    for right in run.list_with_divisions(right_id):
+        for part in _list_territorial_parts(right, run.end_date, at_office):
+            parts_by_office.setdefault(part.office, []).append((right, part))
+
+    territorial_parts = {office: parts for office, parts in parts_by_office.items() if office != INTERNATIONAL_BUREAU}
+    return territorial_parts or parts_by_office
+
+
+def _list_territorial_parts(right: Right, day: date, at_office: str = "") -> list[RegisterPart]:
+    """List the right's part at `at_office`, or without an office all parts that cover a territory.
+
+    The International Bureau has no territory, so its part is listed only if there is no other.
+    """
+    parts = list(right.list_parts_on(day))
+    if at_office:
+        return [part for part in parts if part.office == at_office]
+    return [part for part in parts if part.office != INTERNATIONAL_BUREAU] or parts
+
+
+def _filter_effects(office_effects: Iterable[EffectShown], at_office: str) -> list[EffectShown]:
+    """Keep the effects at this office, or else at a regional office for its state. Without an office, keep all."""
+    all_effects = list(office_effects)
+    own_effects = [effect for effect in all_effects if at_office in {"", effect.office}]
+    return own_effects or [effect for effect in all_effects if at_office in effect.states]
+
+
+def _state_first_answer(answers: Mapping[OfficeId, _OfficeAnswer]) -> Sentence:
+    """Give the answer without its office, where there is only one office or all agree."""
+    answer, is_unverified = next(iter(answers.values()))
+    return answer_clause("unverified", what=answer) if is_unverified else answer
+
+
+def _join_by_office(run: RunFacts, answers: Mapping[OfficeId, _OfficeAnswer]) -> Sentence:
+    """Join the offices' answers, grouping those that are equal."""
+    names_by_answer: dict[Sentence, list[Sentence]] = {}
+    for office, (answer, is_unverified) in answers.items():
+        office_name = _name_office(run, office, is_unknown=answer.key == "unknown", is_unverified=is_unverified)
+        names_by_answer.setdefault(answer, []).append(office_name)
+    clauses = tuple(
+        question_clause("at-what", what=answer, offices=join_with_and(office_names))
+        for answer, office_names in names_by_answer.items()
+    )
+    return question_clause("at-what-all", clauses=clauses)
+
+
+def _name_office(run: RunFacts, office: OfficeId, *, is_unknown: bool, is_unverified: bool) -> Sentence:
+    """Name an office in an answer with its caveat. The answer "not known" needs no caveat that the law is unknown."""
+    if is_unknown and not run.all_profiles[office].legal.is_known:
+        return run.names.office(office)
+    return run.names.office_with_caveat(office, unverified=is_unverified)
+
+
+def _find_steps_that_changed(
+    run: RunFacts, right_id: str, get_aspect: Callable[[Right, date], object]
+) -> tuple[str, ...]:
+    """Find the ids of the steps whose entries created the right, or changed what `get_aspect` returns for it."""
+    step_ids = []
+    for change in run.legal_state.changes.get(right_id, ()):
+        if change.entry.reference not in run.steps:
+            continue
+        if change.before is None or get_aspect(change.before, change.day) != get_aspect(change.after, change.day):
+            step_ids.append(change.entry.reference)
+    return tuple(dict.fromkeys(step_ids))
+
+
+def _drop_empty(clauses: Iterable[Sentence | None]) -> tuple[Sentence, ...]:
+    return tuple(filter(None, clauses))

@@ -1,0 +1,136 @@
+"""Finds who owns a right under the law of each office. Answers, notes and the report all take it from here.
+
+`ipchain.rights.ranking` gives the owners that follow from one ledger. This adds what only the whole run shows: that an
+assignment was forged, or that ledgers disagree.
+"""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import EffectShown
+from ipchain.report.answers import effects, window
+from ipchain.report.answers.grounds import cite_sources
+from ipchain.report.answers.legal_names import ground_clause, name_acts
+from ipchain.rights import clauses
+from ipchain.rights.dealing_law import find_rule
+from ipchain.rights.grounds import Grounds
+from ipchain.rights.recordal_days import RECORDAL_FROM
+from ipchain.rights.right import Right
+from ipchain.rights.view import Owners
+from ipchain.scenario.sections.steps import Assign, Step
+from ipchain.sentences.clauses import answer_clause, question_clause
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+
+def find_owners_in_law(run: RunFacts, right: Right, offices: Sequence[OfficeId]) -> dict[OfficeId, Owners | str]:
+    """Find who owns the right under the law of each office: the owners, "contested" or "unknown"."""
+    if right_items := run.registered_items.get(right.id):
+        known_owners = dict(right_items.owners_in_law)
+    elif any(run.get_step_or_entry_outcome(step.id) for step in list_assignments(run, right)):
+        # Editions of the law before 2027-01 do not track the owner in law through an assignment.
+        known_owners = {}
+    else:
+        known_owners = {
+            office: right.get_title_at(office).list_owners()
+            for office in offices
+            if run.all_profiles[office].legal.is_known
+        }
+
+    owners_in_law: dict[OfficeId, Owners | str] = {}
+    for office in offices:
+        owners = known_owners.get(office, ())
+        if run.find_scope_limit(right.id, office):
+            owners_in_law[office] = "unknown"
+        elif _is_title_contested(run, right, office, owners):
+            owners_in_law[office] = "contested"
+        else:
+            owners_in_law[office] = owners or "unknown"
+    return owners_in_law
+
+
+def add_missing_recordals(run: RunFacts, clause: Sentence, right: Right, offices: Sequence[OfficeId]) -> Sentence:
+    """Add to a clause on the owners in law that these offices have not recorded an assignment, if that is why."""
+    unrecorded_ids = []
+    for step in list_assignments(run, right):
+        if run.get_contract_outcome(step.id) != "final":
+            continue
+        rows = (row for row in run.legal_effects.get(step.id, ()) if row.right == right.id)
+        if set(offices) <= {row.office for row in rows if row.reason == "not-made-without-entry"}:
+            unrecorded_ids.append(step.id)
+    if not unrecorded_ids:
+        return clause
+    names = {"offices": run.names.offices(offices), "acts": name_acts(run, unrecorded_ids)}
+    return ground_clause("for-lack-of-recordal", clause=clause, count=len(offices), **names)
+
+
+def explain_foreign_decisions(run: RunFacts, right: Right, at_office: str) -> Iterator[Sentence]:
+    """State the reach of a decision on the title, if the legal owners abroad are not those of the deciding register."""
+    deciding_offices = {claim.office for claim in right.items.challenges if claim.ground == "title" and claim.is_upheld}
+    if not deciding_offices or right.id not in run.registered_items:
+        return
+    awarded_owners = {right.get_title_at(office).list_owners() for office in deciding_offices}
+    for office, owners in run.registered_items[right.id].owners_in_law:
+        if at_office not in {"", office} or deciding_offices == {office} or owners in awarded_owners:
+            continue
+        if run.all_profiles[office].legal.has(clauses.TERRITORIAL_DECISION):
+            clause = question_clause("decided-abroad")
+            grounds = Grounds(clauses.TERRITORIAL_DECISION, office, right.kind, ())
+            yield (
+                answer_clause("by-sources", clause=clause, sources=cite_sources(grounds)) if grounds.article else clause
+            )
+            return
+
+
+def _is_title_contested(run: RunFacts, right: Right, office: OfficeId, owners_in_law: Owners) -> bool:
+    """Return whether ledgers disagree on the owners, or an owner in law or of record took by a flawed entry."""
+    if run.ledgers:
+        distinct_owners = {frozenset(owners) for owners in window.find_owners_by_ledger(run, right.id).values()}
+        if len(distinct_owners) > 1:
+            return True
+    if not run.step_flaws:
+        return False
+
+    parties = {party for party, _, _ in (*owners_in_law, *right.get_title_at(office).list_owners())}
+    for step in list_assignments(run, right):
+        is_undone = effects.is_assignment_undone(run, step, office)
+        still_stands = run.get_contract_outcome(step.id) == "final" and not is_undone
+        is_to_an_owner = isinstance(step.act, Assign) and step.act.assignee in parties
+        if still_stands and is_to_an_owner and step.id in run.step_flaws:
+            return True
+    corrections = run.legal_state.list_owner_corrections(right.id)
+    return any(correction.reference in run.step_flaws and correction.owner in parties for correction in corrections)
+
+
+def list_assignments(run: RunFacts, right: Right) -> list[Step]:
+    """List the steps that assign this right, or the right from which it was divided."""
+    parent_id = right.id.partition("/")[0]
+    right_ids = dict.fromkeys((parent_id, right.id))
+    steps = (step for right_id in right_ids for step in run.list_steps_on(right_id))
+    return [step for step in steps if step.verb == "assign" and not run.is_further_request(step.id)]
+
+
+def list_assignment_effects(run: RunFacts, right: Right, office: str) -> list[EffectShown]:
+    """List this office's ruling on each written assignment of the right, or of the right from which it was divided."""
+    steps = list_assignments(run, right)
+    return [row for step in steps for row in run.legal_effects.get(step.id, ()) if row.office == office]
+
+
+def find_applicant_since(run: RunFacts, row: EffectShown) -> date | None:
+    """Find since when a regional office treats the assignee as applicant, although each state decides on the effect.
+
+    None if its member states do not decide, it has not recorded the assignment, or the owner is not known.
+    """
+    right = run.legal_state.rights.get(row.right)
+    if row.reason != "national-law-decides" or row.route != "own" or not row.entered_on or right is None:
+        return None
+    is_owner_known = not isinstance(find_owners_in_law(run, right, [row.office])[row.office], str)
+    return date.fromisoformat(row.entered_on) if is_owner_known else None
+
+
+def cite_rule_on_applicants(run: RunFacts, row: EffectShown) -> Sentence:
+    """Cite the rule by which an assignment counts towards the office itself, such as EPC Rule 22(3)."""
+    kind = run.legal_state.rights[row.right].kind
+    rule = find_rule(run.all_profiles[row.office].legal, kind, RECORDAL_FROM)
+    return cite_sources(Grounds(clauses.RANK, rule.office, kind, ((rule.path, rule.fact),)))

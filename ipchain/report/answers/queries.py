@@ -1,0 +1,212 @@
+"""Describes what an office responded to a query, or stated in a certificate, and whether that was stale.
+
+An office responds from its own copy of the ledger, which may lack entries that are already final elsewhere.
+"""
+
+from collections.abc import Iterator
+from datetime import date
+
+from ipchain.foundation.trace import CertificateIssued
+from ipchain.report.answers.holder_names import name_holder
+from ipchain.report.answers.model import Tone, TopicStatement
+from ipchain.report.answers.owners import describe_owners, format_shares
+from ipchain.report.answers.states import describe_right_state, list_parts_ended_with_basis, list_territorial_parts
+from ipchain.rights.right import Right, list_licensees
+from ipchain.rights.status import find_status
+from ipchain.scenario.sections.steps import Certify, Query, Step, Verify
+from ipchain.sentences.clauses import (
+    answer_clause,
+    format_date,
+    join_clauses,
+    join_with_and,
+    legal_clause,
+    question_clause,
+)
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.facts.run_law import LegalState, RightChange
+
+
+def describe_query_response(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | None:
+    """Describe the response to a `query`, `certify` or `verify` step. The tone is "doubt" if it was stale.
+
+    Return None for any other step, and for one that got no response.
+    """
+    ledger = run.find_ledger(step)
+    act = step.act
+    if isinstance(act, Verify) and run.get_step_outcome(step.id) in {"valid", "outdated"}:
+        return _describe_verification(ledger, step, act)
+    if not isinstance(act, Query | Certify):
+        return None
+    reported_change = _find_reported_change(ledger, step)
+    if reported_change is None:
+        return None
+
+    right = reported_change.after
+    key = "asked-issued" if isinstance(act, Certify) else "asked-owner"
+    owners = describe_owners(
+        ledger, right.get_title_at(step.office).list_owners(), right, step.office, _get_response_day(ledger, step)
+    )
+    response = legal_clause(key, owners=owners)
+    if isinstance(act, Query):
+        response = join_clauses((response, *_describe_states_and_licensees(ledger, step, right)))
+
+    if staleness := _describe_staleness(ledger, step, reported_change):
+        return join_clauses((response, staleness)), "doubt"
+    return response, "done"
+
+
+def _describe_states_and_licensees(run: RunFacts, step: Step, right: Right) -> Iterator[Sentence]:
+    day = _get_response_day(run, step)
+    offices_by_state: dict[str, list[str]] = {}
+    for part in right.list_parts_on(day):
+        offices_by_state.setdefault(part.state.value, []).append(part.office)
+    for state, offices in offices_by_state.items():
+        yield legal_clause("asked-state", state=state, offices=run.names.offices(offices))
+
+    if licensees := [name_holder(run, party, right, step.office, day) for party in list_licensees(right, day)]:
+        yield legal_clause("asked-licensees", parties=join_with_and(licensees))
+
+
+def build_query_statement(run: RunFacts, step: Step) -> TopicStatement | None:
+    """Build the statement on a `query`, `certify` or `verify` step, naming any fault that affected its office.
+
+    Return None for any other step, and for one that got no response.
+    """
+    description = describe_query_response(run, step)
+    result = run.step_results[step.id]
+    office = getattr(step.act, "at_office", None)
+    if description is None or office is None:
+        return None
+    response, tone = description
+
+    subject_step = run.steps[step.act.certificate_of] if isinstance(step.act, Verify) else step
+    subject_act = subject_step.act
+    facts = {"office": run.names.office(office), "right": run.names.right(subject_step.right), "step": step.id}
+    if isinstance(step.act, Verify) and isinstance(subject_act, Certify) and subject_act.goods and subject_act.to:
+        party = run.names.party(subject_act.to)
+        summary = answer_clause("reply-verify-goods", reply=response, party=party, goods=subject_act.goods, **facts)
+    else:
+        summary = answer_clause(f"reply-{step.verb}", reply=response, **facts)
+
+    detail = _describe_retroactive_end(run, subject_step) if result.reason == "right-ended" else None
+    if detail is None and tone == "doubt":
+        detail = describe_right_state(run, subject_step.right, list_parts_ended_with_basis(run, subject_step.right))
+    return TopicStatement(
+        "right", summary, detail, f"StepDecided {step.id}; BlockCommitted", step.id, result.decided_us
+    )
+
+
+def describe_response_source(run: RunFacts, step: Step) -> Sentence | None:
+    """Describe from which copy of the ledger a query was answered. None if it was not."""
+    result = run.step_results[step.id]
+    if not isinstance(step.act, Query) or result.outcome != "answered":
+        return None
+
+    key = "from-latest" if step.act.latest else "from-own-copy"
+    return question_clause(key, office=run.names.office(step.office))
+
+
+def format_response_as_data(run: RunFacts, step: Step) -> dict[str, object] | None:
+    """Return the owners, the states by office and the licensees in a query's response, or None without one."""
+    reported_change = _find_reported_change(run.find_ledger(step), step)
+    if reported_change is None:
+        return None
+
+    right = reported_change.after
+    day = _get_response_day(run, step)
+    return {
+        "owners": format_shares(right.get_title_at(step.office).list_owners()),
+        "states": {part.office: part.state.value for part in right.list_parts_on(day)},
+        "licensees": list(list_licensees(right, day)),
+    }
+
+
+def _describe_retroactive_end(run: RunFacts, certify_step: Step) -> Sentence | None:
+    """Note that a certified right ended with effect from a day before the register showed it. None if it did not."""
+    for part in list_territorial_parts(run, certify_step.right):
+        if part.office != certify_step.office:
+            continue
+        status = find_status(run.legal_state.rights[certify_step.right], part)
+        if status.ended_on is not None and status.ended_on < status.since:
+            facts = {"right": run.names.right(certify_step.right), "office": run.names.office(part.office)}
+            return legal_clause("asked-retroactive", day=format_date(status.ended_on), **facts)
+    return None
+
+
+def _get_response_day(run: RunFacts, step: Step) -> date:
+    return run.step_results[step.id].decided_on or run.end_date
+
+
+def _get_ledger_at_response(run: RunFacts, step: Step) -> LegalState:
+    """Get the rights on the ledger that existed when the step was decided, before any later rewrite."""
+    return run.replay_legal_state_at(run.step_results[step.id].decided_us or 0)
+
+
+def _find_reported_change(run: RunFacts, step: Step) -> RightChange | None:
+    """Find the latest change of the right that the office knew when it answered the query or issued the certificate."""
+    if run.get_step_outcome(step.id) == "answered":
+        history = _get_ledger_at_response(run, step).list_changes(step.right, run.step_heights[step.id].office_height)
+        return history[-1] if history else None
+
+    certificate = next((event for _, event in run.list_events(CertificateIssued) if event.step == step.id), None)
+    if certificate is None:
+        return None
+    history = _get_ledger_at_response(run, step).list_changes(step.right, certificate.height)
+    return next((change for change in history if change.entry.entry == certificate.entry), None)
+
+
+def _describe_staleness(run: RunFacts, step: Step, reported_change: RightChange) -> Sentence | None:
+    """Describe the entries on the right that were final at the request, but that the office lacked. None if none."""
+    heights = run.step_heights[step.id]
+    history = _get_ledger_at_response(run, step).list_changes(step.right, heights.max_height_at_request)
+    missing_changes = [change for change in history if change.entry.height > heights.office_height]
+    if not missing_changes:
+        return None
+    office_name = run.names.office(getattr(step.act, "at_office", ""))
+    clause = legal_clause("asked-behind", office=office_name, count=len(missing_changes))
+
+    day = _get_response_day(run, step)
+    reported_right = reported_change.after
+    actual_right = history[-1].after
+    reported_live_offices = {part.office for part in reported_right.list_live_parts(day)}
+    ended_offices = [
+        part.office
+        for part in actual_right.list_parts_on(day)
+        if part.office in reported_live_offices and not part.is_live
+    ]
+    if ended_offices:
+        clause = legal_clause("asked-had-ended", clause=clause, offices=run.names.offices(ended_offices))
+
+    actual_owners = actual_right.get_title_at(step.office).list_owners()
+    reported_owners = reported_right.get_title_at(step.office).list_owners()
+    actual_names = describe_owners(run, actual_owners, actual_right, step.office, day)
+    reported_names = describe_owners(run, reported_owners, reported_right, step.office, day)
+    if actual_owners == reported_owners and actual_names.localize() == reported_names.localize():
+        return clause
+    return legal_clause("asked-other-owner", clause=clause, owners=actual_names)
+
+
+def _describe_verification(run: RunFacts, step: Step, act: Verify) -> tuple[Sentence, Tone]:
+    """Describe whether a genuine certificate was still true when it was verified."""
+    certify_step = run.steps[act.certificate_of]
+    certified_change = _find_reported_change(run, certify_step)
+    if certified_change is None or not isinstance(certify_step.act, Certify):
+        return legal_clause("asked-genuine"), "done"
+
+    heights = run.step_heights[step.id]
+    height = max(heights.max_height_at_request, heights.office_height)
+    day = _get_response_day(run, step)
+    outdated = _get_ledger_at_response(run, step).explain_outdated_certificate(
+        certified_change, certify_step.act.at_office, height, day
+    )
+    if outdated is None:
+        # If the title is elsewhere, another ledger may have changed the right without telling this one.
+        is_title_here = certified_change.after.title_place == "here"
+        return legal_clause("asked-true" if is_title_here else "asked-genuine"), "done"
+
+    code, outdated_since = outdated
+    clause = legal_clause("asked-outdated", day=format_date(outdated_since), why=answer_clause(f"outdated-{code}"))
+    if run.get_step_outcome(step.id) == "valid":
+        clause = join_clauses((clause, answer_clause("line-unaware", office=run.names.office(act.at_office))))
+    return clause, "doubt"

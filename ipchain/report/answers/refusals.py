@@ -1,0 +1,247 @@
+"""Words the reason for a refusal with the party, the right and the day, where the run knows them.
+
+The section `law-refusals` has these sentences by reason code, some with variants such as `not-owner-former`. The most
+specific one whose facts are all known is used. Without one, the general text of the code stands, as it does for the
+gateway, a node and a stored run.
+"""
+
+from collections.abc import Iterator
+from fractions import Fraction
+from typing import Final, NamedTuple
+
+from ipchain.analysis.metrics.flaws import find_grantor_and_grantee
+from ipchain.foundation.names import OfficeId, PartyId
+from ipchain.report.answers.corrections import apply_corrected_assignee
+from ipchain.report.answers.deposits import find_deposit
+from ipchain.report.answers.grounds import explain_refusal, find_refusal_grounds, is_time_limit
+from ipchain.report.answers.legal_names import ground_clause, name_acts, name_right_or_division
+from ipchain.report.answers.unsupported_requests import add_unsupported_request
+from ipchain.rights.grounds import Grounds
+from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, UnrecordableLicence
+from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.rights.receipt import Receipt
+from ipchain.scenario.reading.figures import format_legal_term
+from ipchain.scenario.sections.steps import Assign, Disclose, OnDeposit, Recognise, Step, Verify
+from ipchain.sentences.catalogue import ENGLISH, get_template
+from ipchain.sentences.clauses import format_date, join_with_and
+from ipchain.sentences.sentence import PLACEHOLDER, Section, Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.facts.run_law import RightChange
+
+_REFUSALS: Final = Section("law-refusals")
+
+
+class _RefusedEntry(NamedTuple):
+    """The receipt of a step's refused entry, and the changes that its ledger had made to the right before."""
+
+    receipt: Receipt
+    earlier_changes: list[RightChange]
+
+
+def describe_refusal_reason(run: RunFacts, step: Step, code: str, office: OfficeId | None = None) -> Sentence:
+    """Say why an office refused a step. Without `office`, it is the one at which the step was submitted."""
+    reason = _describe_ledger_reason(run, step, code, office or OfficeId(step.office))
+    return add_unsupported_request(run, step, code, reason)
+
+
+def _describe_ledger_reason(run: RunFacts, step: Step, code: str, office: OfficeId) -> Sentence:
+    grounds = find_refusal_grounds(run, step, office, code)
+    entry = _find_refused_entry(run, step, code)
+    facts = _collect_names(run, step, office) | _collect_dates(grounds, code) | _collect_document_facts(run, step)
+    if entry is not None:
+        facts |= _collect_entry_facts(run, step, entry)
+
+    if code == "receipt-too-old" and office in run.all_profiles:
+        facts["limit"] = format_legal_term(run.all_profiles[office].legal.dated_by.at_most or DEFAULT_RECEIPT_LIMIT)
+
+    variants = [step.verb]
+    if code == "not-owner" and entry is not None:
+        variants[:0] = _classify_lack_of_title(run, step, entry)
+    elif code == "life-cycle" and entry is not None:
+        variants += ("late", *_classify_state(entry))
+    elif code == "goods-outside-right":
+        variants.append("assigned")
+    elif code == "not-depositor" and step.verb == "publish":
+        variants.insert(0, "deferred")
+    elif code == "not-transferable" and grounds is not None and grounds.kind is not None:
+        variants.append(grounds.kind.value)
+    elif code == "licence-not-recordable" and grounds is not None:
+        variants += _classify_unrecordable_licence(grounds)
+    elif grounds is not None:
+        variants.append(grounds.clause.name)
+
+    for key in (*(f"{code}-{variant}" for variant in variants), code):
+        if key in _REFUSALS and _list_placeholders(key) <= facts.keys():
+            reason = _REFUSALS(key, **{name: facts[name] for name in _list_placeholders(key)})
+            if entry is not None and grounds is not None and "last" in reason.arguments:
+                return _add_delay(run, step, reason, grounds)
+            return reason
+    return explain_refusal(code, step.verb, grounds)
+
+
+def _add_delay(run: RunFacts, step: Step, reason: Sentence, grounds: Grounds) -> Sentence:
+    """Add both dates of a request that was submitted within its time limit, but reached the ledger after it."""
+    request = run.requests.get(step.id)
+    entered_on = run.find_day_of_entry(step.id)
+    if request is None or entered_on is None:
+        return reason
+    submitted_on = run.calendar.date_at(request.due_us)
+    if grounds.is_over(submitted_on) or not grounds.has_begun(submitted_on) or not grounds.is_over(entered_on):
+        return reason
+    days = {"submitted": format_date(submitted_on), "day": format_date(entered_on)}
+    return ground_clause("submitted-in-time", reason=reason, **days)
+
+
+def _list_placeholders(key: str) -> set[str]:
+    return {name for name, _ in PLACEHOLDER.findall(get_template(ENGLISH, _REFUSALS.name, key))}
+
+
+def _find_refused_entry(run: RunFacts, step: Step, code: str) -> _RefusedEntry | None:
+    """Find the step's own entry, if that was refused for this reason. None if the replay does not reproduce the run."""
+    ledger = run.find_ledger(step)
+    if not ledger.legal_state.is_known:
+        return None
+    for entry, receipt in ledger.get_step_receipts(step.right, step.id):
+        if entry.reason == code:
+            return _RefusedEntry(receipt, ledger.ledger_legal_state.list_changes_before(step.right, entry))
+    return None
+
+
+def _find_acting_party(step: Step) -> PartyId:
+    """Find the party whose title or interest the step presupposes. Empty if it names none."""
+    grantor, _ = find_grantor_and_grantee(step)
+    parties = (getattr(step.act, field, None) for field in ("by", "of", "holder"))
+    return PartyId(grantor or next(filter(None, parties), ""))
+
+
+def _collect_names(run: RunFacts, step: Step, office: OfficeId) -> dict[str, object]:
+    """Name the right, the party and any conflicting licences. A recognition is about the licence that it brings."""
+    is_recognition = isinstance(step.act, Recognise) and step.act.entry_of
+    subject = run.steps.get(getattr(step.act, "entry_of", ""), step) if is_recognition else step
+
+    facts: dict[str, object] = {}
+    if subject.right:
+        facts["right"] = name_right_or_division(run, subject.right)
+    if party := _find_acting_party(subject):
+        facts["party"] = run.names.party(party)
+    effects = (effect for effect in run.legal_effects.get(subject.id, ()) if effect.office == office)
+    if rivals := [rival for effect in effects for rival in effect.conflicts if rival in run.steps]:
+        facts["rivals"] = name_acts(run, rivals)
+    return facts
+
+
+def _collect_document_facts(run: RunFacts, step: Step) -> dict[str, object]:
+    """Name the issuer of the certificate that a step verifies, or the keeper of its deposit and any deferment."""
+    act = step.act
+    # The earlier step may belong to another ledger.
+    if isinstance(act, Verify) and act.certificate_of in run.steps:
+        certification = run.steps[act.certificate_of]
+        return {"right": run.names.right(certification.right), "issuer": run.names.office(certification.office)}
+
+    source = run.steps.get(act.contents_of) if isinstance(act, Disclose | OnDeposit) else None
+    deposit = find_deposit(run, source) if source else None
+    if deposit is None:
+        return {}
+    facts: dict[str, object] = {"keeper": run.names.office(deposit.office)}
+    decided_on = run.step_results[step.id].decided_on or run.end_date
+    was_public = deposit.published_on is not None and deposit.published_on <= decided_on
+    if deposit.release_on is not None and decided_on < deposit.release_on and not was_public:
+        facts["release"] = format_date(deposit.release_on)
+    return facts
+
+
+def _collect_dates(grounds: Grounds | None, code: str) -> dict[str, object]:
+    """Collect the first and last day on which the act was admissible."""
+    facts: dict[str, object] = {}
+    if grounds is not None and grounds.first_day is not None:
+        facts["first"] = format_date(grounds.first_day)
+    if grounds is not None and grounds.last_day is not None and is_time_limit(grounds, code):
+        facts["last"] = format_date(grounds.last_day)
+    return facts
+
+
+def _collect_entry_facts(run: RunFacts, step: Step, entry: _RefusedEntry) -> dict[str, object]:
+    """Collect what the register held when it refused: the state, the party's share, and lacking consents or classes."""
+    facts: dict[str, object] = {}
+    if entry.receipt.status_before:
+        facts["state"] = entry.receipt.status_before
+    if entry.receipt.lacking_consent:
+        facts["parties"] = join_with_and(map(run.names.party, sorted(entry.receipt.lacking_consent)))
+    if not entry.earlier_changes:
+        return facts
+
+    right = entry.earlier_changes[-1].after
+    facts["share"] = str(right.get_title_at(step.office).share_of(_find_acting_party(step)))
+    if uncovered_classes := tuple(sorted(set(getattr(step.act, "part_of", ())) - set(right.nice_classes))):
+        facts |= {"classes": uncovered_classes, "count": len(uncovered_classes)}
+        facts |= _collect_assignees(run, entry, set(uncovered_classes))
+    return facts
+
+
+def _collect_assignees(run: RunFacts, entry: _RefusedEntry, classes: set[int]) -> dict[str, object]:
+    """Name to whom, and through which offices, these classes had been assigned. Empty unless all undisputedly were."""
+    assigned_classes: set[int] = set()
+    assignments = []
+    for change in entry.earlier_changes:
+        step = run.steps.get(change.entry.reference)
+        if step is None or change.before is None or step.id in run.step_flaws:
+            continue
+        act = apply_corrected_assignee(run, step).act
+        lost_classes = classes.intersection(change.before.nice_classes).difference(change.after.nice_classes)
+        if lost_classes and isinstance(act, Assign):
+            assigned_classes |= lost_classes
+            assignments.append(act)
+    if assigned_classes != classes:
+        return {}
+    assignees = dict.fromkeys(run.names.party(act.assignee) for act in assignments)
+    return {"assignees": join_with_and(assignees), "offices": run.names.offices(act.at_office for act in assignments)}
+
+
+def _classify_lack_of_title(run: RunFacts, step: Step, entry: _RefusedEntry) -> Iterator[str]:
+    """Yield "share" if the party owns too little, or "former" if it has undisputedly assigned the right.
+
+    Yield "elsewhere" if only another office has recorded that assignment, and this one has checked against it.
+    """
+    party = _find_acting_party(step)
+    changes = entry.earlier_changes
+    legal_state = run.find_ledger(step).ledger_legal_state
+    last_as_owner = legal_state.find_last_ownership(step.right, party, step.office, len(changes))
+    if last_as_owner is None:
+        return
+    if share := changes[-1].after.get_title_at(step.office).share_of(party):
+        needed_share = step.act.share if isinstance(step.act, Assign) else Fraction(1)
+        is_share_enough = share >= needed_share or step.verb in {"license", "pledge"}
+        if is_share_enough and run.scenario.registers == "cross-checked":
+            yield "elsewhere"
+        elif share < needed_share:
+            yield "share"
+        return
+
+    loss = changes[last_as_owner + 1].entry
+    items = run.registered_items.get(step.right)
+    request_ids = {request.id for request in run.list_contract_requests(step.id)}
+    is_competing_claim = items is not None and any(deal[1] in request_ids for deal in items.rival_deals)
+    if loss.verb == "assign" and loss.reference not in run.step_flaws and not is_competing_claim:
+        yield "former"
+
+
+def _classify_unrecordable_licence(grounds: Grounds) -> Iterator[str]:
+    """Yield the type of licence that the office does not record. Yield nothing if it records no licence at all."""
+    for fact in grounds.stated_facts:
+        if isinstance(fact.value, UnrecordableLicence):
+            yield "exclusive" if fact.value.exclusive else "non-exclusive"
+
+
+def _classify_state(entry: _RefusedEntry) -> Iterator[str]:
+    """Classify the right's state in the refusing register. It may still be in force in the others."""
+    state = entry.receipt.status_before
+    if not state:
+        return
+    if PHASE[State(state)] is not Phase.ENDED:
+        yield "live"
+        return
+
+    has_other_registers = any(len(change.after.parts) > 1 for change in entry.earlier_changes)
+    suffix = "-there" if has_other_registers else ""
+    yield f"{state}{suffix}"
+    yield f"ended{suffix}"

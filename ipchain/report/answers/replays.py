@@ -1,0 +1,449 @@
+"""The but-for test of causation: run the scenario again with one change, and compare the answers to a question.
+
+A different answer does not yet prove a cause:
+
+- Without a fault, a calendar jump may come sooner and move a later step to another legal day. Such jumps are pinned
+  to their original time. If a day still moves, the replay is inconclusive.
+- Any change shifts all later timings, and so may flip a race. A difference must also hold under other seeds.
+- Of two faults that each suffice, neither is decisive alone. Those that change nothing are also removed together.
+
+A replay writes no file, and runs only the check that its answer needs.
+`ipchain.report.answers.suspects` chooses the changes to try, and `ipchain.report.answers.causes` words the results.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from itertools import combinations
+from typing import Any, Final, Generic, Literal, NamedTuple, Protocol, TypeVar
+
+from msgspec import structs
+
+from ipchain.analysis.checkers.guarantees import build_window
+from ipchain.analysis.metrics.legal_calendar import LegalCalendar
+from ipchain.foundation.names import DAY, SECOND, Micros
+from ipchain.foundation.plugins.mistakes import CodeNotAllowed
+from ipchain.foundation.trace import CalendarJumped, Requested
+from ipchain.report.answers.suspects import find_related_steps
+from ipchain.scenario.changes import CounterfactualChange, InvalidChange, apply_change, parse_change
+from ipchain.scenario.completing.guarantees import has_byzantine_faults
+from ipchain.scenario.dependencies import list_referenced_steps
+from ipchain.scenario.driver.random_faults import expand_random_faults
+from ipchain.scenario.loader import reread
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.expectations import Always, Expectation
+from ipchain.scenario.sections.law_expectations import ReadBy
+from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.scenario.sections.questions import QUESTION_SLOTS, Question
+from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
+from ipchain.simulator.facts.run_facts import RunFacts
+from ipchain.simulator.runner import compute_deadline, compute_time_left, run
+
+SEED_COUNT: Final = 3
+SEED_COUNT_WITH_RACE: Final = 10
+"""Where two steps on the right overlap in time, three seeds agree too often by luck."""
+
+_DIFFERENCE_RATIO: Final = 0.9
+"""Two ranges of a metric differ if the maximum of one is below this fraction of the other's minimum."""
+_QUIET_MARGIN_US: Final[Micros] = 3 * SECOND
+"""How long a shortened replay must go on after its last step and fault."""
+_SETTLED_BY_STEPS: Final = frozenset(
+    {"owner", "holder_name", "licensees", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome"}
+)
+
+ReplayFinding = Literal["decides", "same", "chance", "no-subject", "not-known", "days-move", "out-of-time", "no-code"]
+
+
+class HasValue(Protocol):
+    """An answer. Its `value` is None if the run lacks the subject, and "unknown" if the run cannot tell."""
+
+    @property
+    def value(self) -> Any:
+        """The data by which two answers are compared."""
+
+
+AnswerT = TypeVar("AnswerT", bound=HasValue)
+
+
+class ReplayResult(NamedTuple, Generic[AnswerT]):
+    """The result of testing one change. `answer` is that under the original seed, or None if it was inconclusive."""
+
+    change: CounterfactualChange
+    finding: ReplayFinding
+    answer: AnswerT | None = None
+
+
+class _RunSummary(NamedTuple, Generic[AnswerT]):
+    """What is kept of a run, to compare it with others.
+
+    `day` is the legal day of the answer. `start_times_us` has the time at which each step and fault began, and
+    `activity_end_us` the time at which the last was over. `submission_days` and `decision_days` have the legal days of
+    the steps.
+    """
+
+    answer: AnswerT
+    day: date
+    start_times_us: Mapping[str, Micros]
+    submission_days: Mapping[str, date]
+    decision_days: Mapping[str, date]
+    activity_end_us: Micros | None
+    has_race: bool
+
+
+class _Inconclusive(Exception):
+    """A replay cannot show whether the change matters. `finding` says why."""
+
+    def __init__(self, finding: ReplayFinding) -> None:
+        self.finding = finding
+
+
+def can_replay(facts: RunFacts) -> bool:
+    """Return whether the run was simulated to its end, and is neither a comparison's cell nor one ledger of several."""
+    result = facts.result
+    scenario = facts.scenario
+    return result.is_complete and bool(result.digest) and not scenario.cell and scenario.part_of is None
+
+
+def compute_replay_deadline(facts: RunFacts) -> int | None:
+    """Compute when the run's time budget ends, on the monotonic clock. A stored run gets its whole budget again."""
+    left_us = (
+        facts.scenario.budget.wall_time_us
+        if facts.result.remaining_budget_us is None
+        else facts.result.remaining_budget_us
+    )
+    return compute_deadline(left_us)
+
+
+class ButForTester(Generic[AnswerT]):
+    """Tests changes to one run against one question, by replaying the run with each change.
+
+    `answer` is the original run's answer, and `answer_question` gets that of a replay. `deadline_ns` is on the
+    monotonic clock. `scenario` has its random faults drawn. Ctrl-C raises KeyboardInterrupt.
+    """
+
+    def __init__(
+        self,
+        facts: RunFacts,
+        question: Question,
+        answer: AnswerT,
+        answer_question: Callable[[RunFacts, Question], AnswerT],
+        deadline_ns: int | None,
+    ) -> None:
+        self._question = structs.replace(question, but_for=())
+        self._answer_question = answer_question
+        self.deadline_ns = deadline_ns
+        self._is_measured = question.kind == "metric" and bool(facts.scenario.warm_up_us and facts.result.measurements)
+        """Only a measured run excludes the warm-up from its metrics."""
+        self.scenario: Final = expand_random_faults(facts.scenario)
+        self._baseline_runs = {0: self._summarise(facts, answer)}
+        """The runs without any change, by the offset of their seed from the original seed."""
+
+    def parse_change(self, text: str) -> CounterfactualChange:
+        """Parse a change as `but_for` writes it. Raise an error if it cannot be applied."""
+        return parse_change(text, self.scenario, self._question, reread)
+
+    def test_change(self, change: CounterfactualChange) -> ReplayResult[AnswerT]:
+        """Replay the run with this change. Try further seeds only if the answer differs."""
+        try:
+            replay = self._replay_with_change(change, 0)
+            return ReplayResult(change, self._judge(change, replay), replay.answer)
+        except _Inconclusive as inconclusive:
+            return ReplayResult(change, inconclusive.finding)
+
+    def find_joint_cause(self, results: Sequence[ReplayResult[AnswerT]]) -> ReplayResult[AnswerT] | None:
+        """Find steps and faults whose removal changes the answer together, though that of each alone does not.
+
+        The faults are tried by themselves first. Return None if no such set is decisive.
+        """
+        removals = [result for result in results if result.change.kind == "without"]
+        candidates = [result.change.text for result in removals if result.finding == "same"]
+        step_ids = {step.id for step in self.scenario.steps}
+        faults = [name for name in candidates if name not in step_ids]
+
+        groups = [candidates] if faults == candidates else [faults, candidates]
+        for names in groups:
+            if self._matter_together(names):
+                joint_result = self.test_change(self.parse_change("+".join(self._minimise(names))))
+                return joint_result if joint_result.finding == "decides" else None
+        return None
+
+    def _minimise(self, names: Sequence[str]) -> Sequence[str]:
+        """Drop, in turn, each step or fault whose removal is not needed to change the answer."""
+        if len(names) <= 2:
+            return names
+        needed_names = names
+        for name in names:
+            remaining_names = [needed for needed in needed_names if needed != name]
+            if self._matter_together(remaining_names):
+                needed_names = remaining_names
+        return needed_names
+
+    def _matter_together(self, names: Sequence[str]) -> bool:
+        """Return whether removing these two or more steps and faults changes the answer, under the original seed."""
+        if len(names) < 2:
+            return False
+        try:
+            value = self._replay_with_change(self.parse_change("+".join(names)), 0).answer.value
+        except (InvalidChange, _Inconclusive):
+            return False
+        return value not in (None, "unknown") and values_differ([self._baseline_runs[0].answer.value], [value])
+
+    def _judge(self, change: CounterfactualChange, first_replay: _RunSummary[AnswerT]) -> ReplayFinding:
+        """Decide whether the change causes a different answer, replaying under further seeds to rule out chance."""
+        baselines = [self._baseline_runs[0]]
+        replays = [first_replay]
+        if not _answers_differ(baselines, replays):
+            return "same"
+        if first_replay.answer.value is None:
+            return "no-subject"
+        if first_replay.answer.value == "unknown":
+            return "not-known"
+
+        while len(replays) < _count_seeds_needed((*baselines, *replays)):
+            seed_offset = len(replays)
+            baselines.append(self._replay_unchanged(seed_offset))
+            if not _answers_differ(baselines, replays):
+                return "chance"
+            replays.append(self._replay_with_change(change, seed_offset))
+            if not _answers_differ(baselines, replays):
+                return "chance"
+        return "decides"
+
+    def _replay_unchanged(self, seed_offset: int) -> _RunSummary[AnswerT]:
+        if seed_offset not in self._baseline_runs:
+            self._baseline_runs[seed_offset] = self._play(
+                self.scenario, seed_offset, self._baseline_runs[0], keeps_day=True
+            )
+        return self._baseline_runs[seed_offset]
+
+    def _replay_with_change(self, change: CounterfactualChange, seed_offset: int) -> _RunSummary[AnswerT]:
+        """Replay with the change. Raise `_Inconclusive` if it moves a step to another legal day as a side effect."""
+        baseline = self._replay_unchanged(seed_offset)
+        scenario = apply_change(self.scenario, change, baseline.start_times_us)
+        if scenario.clock.is_dated:  # a step keeps its date, or follows its predecessor as the file says
+            return self._play(scenario, seed_offset, baseline, keeps_day=_ends_by(scenario, baseline.day))
+
+        replay = self._play(scenario, seed_offset, baseline, keeps_day=not change.moves_steps)
+        if change.moves_steps:
+            return replay
+
+        early_jumps = _find_early_jumps(scenario, baseline, replay)
+        has_later_decision = any(
+            day > baseline.decision_days.get(step_id, day) for step_id, day in replay.decision_days.items()
+        )
+        if early_jumps and (has_later_decision or _submission_days_differ(baseline, replay)):
+            pinned_steps = tuple(
+                structs.replace(step, after=None, at_us=baseline.start_times_us[step.id])
+                if step.id in early_jumps
+                else step
+                for step in scenario.steps
+            )
+            replay = self._play(replace(scenario, steps=pinned_steps), seed_offset, baseline, keeps_day=True)
+
+        if _submission_days_differ(baseline, replay):
+            raise _Inconclusive("days-move")
+        return replay
+
+    def _play(
+        self, scenario: Scenario, seed_offset: int, baseline: _RunSummary[AnswerT], *, keeps_day: bool
+    ) -> _RunSummary[AnswerT]:
+        """Run the scenario and answer the question. With `keeps_day`, answer it as of the baseline's legal day."""
+        question = self._question
+        seed = scenario.seed + seed_offset
+        scenario = replace(scenario, seed=seed, ask=(question,), expect=self._select_checks(), built_in=False)
+        facts = self._run_shortened(scenario, baseline) or self._run(scenario)
+
+        has_open_day = question.as_of is None and "as_of" in QUESTION_SLOTS[question.kind]
+        if keeps_day and has_open_day and facts.end_date != baseline.day:
+            question = structs.replace(question, as_of=baseline.day)
+        return self._summarise(facts, self._answer_question(facts, question), question.as_of)
+
+    def _run_shortened(self, scenario: Scenario, baseline: _RunSummary[AnswerT]) -> RunFacts | None:
+        """Run only until the steps and faults are over. Return None if that saves little or may change the answer."""
+        if baseline.activity_end_us is None or not _is_settled_by_steps(scenario, self._question):
+            return None
+        if scenario.clock != self.scenario.clock:  # the times of the baseline mean other dates
+            return None
+        duration_us = baseline.activity_end_us + 2 * _QUIET_MARGIN_US
+        if duration_us >= scenario.duration_us * 3 // 4:
+            return None
+
+        facts = self._run(replace(scenario, duration_us=duration_us))
+        quiet_from_us = _find_end_of_activity(facts) or duration_us
+        return facts if quiet_from_us + _QUIET_MARGIN_US <= duration_us else None
+
+    def _run(self, scenario: Scenario) -> RunFacts:
+        """Run the scenario before the deadline, or raise `_Inconclusive`."""
+        left_us = compute_time_left(self.deadline_ns)
+        if left_us == 0:
+            raise _Inconclusive("out-of-time")
+
+        try:
+            keep_messages = _needs_messages(scenario, self._question)
+            result = run(scenario, keep_messages=keep_messages, measured=self._is_measured, wall_time_us=left_us)
+        except CodeNotAllowed:
+            raise _Inconclusive("no-code") from None
+
+        if result.is_interrupted:
+            raise KeyboardInterrupt
+        if not result.is_complete:
+            raise _Inconclusive("out-of-time")
+        return RunFacts(result)
+
+    def _select_checks(self) -> tuple[Expectation, ...]:
+        """Select the only checks that the question needs.
+
+        That is the guarantee in question, or the check that makes the offices of all ledgers try to read a text.
+        """
+        question = self._question
+        if question.kind == "always":
+            check = Always(question.guarantee)
+            for expectation in self.scenario.expect:
+                is_same_guarantee = expectation.kind == "always" and expectation.check == check
+                if is_same_guarantee and not expectation.ledger and build_window(expectation).is_always:
+                    return (expectation,)
+            return (Expectation("asked", "always", check, "should", "", "", "", 0),)
+
+        if question.kind == "confidential":
+            return tuple(
+                expectation
+                for expectation in self.scenario.expect
+                if isinstance(expectation.check, ReadBy) and expectation.check.step == question.of
+            )
+        return ()
+
+    def _summarise(self, facts: RunFacts, answer: AnswerT, as_of: date | None = None) -> _RunSummary[AnswerT]:
+        results = facts.step_results
+        moments = {step_id: result.due_us for step_id, result in results.items() if result.due_us is not None}
+        for ledger in (facts, *facts.ledgers.values()):
+            moments |= {span.fault.id: span.from_us for span in ledger.faults}
+
+        relevant_ids = _find_relevant_steps(facts, self._question)
+        submission_days = {
+            step_id: day for step_id, day in find_submission_days(facts).items() if step_id in relevant_ids
+        }
+        decision_days = {
+            step_id: result.decided_on
+            for step_id, result in results.items()
+            if result.decided_on and step_id in relevant_ids
+        }
+        return _RunSummary(
+            answer=answer,
+            day=as_of or facts.end_date,
+            start_times_us=moments,
+            submission_days=submission_days,
+            decision_days=decision_days,
+            activity_end_us=_find_end_of_activity(facts),
+            has_race=_has_race(facts, self._question, relevant_ids),
+        )
+
+
+def values_differ(before: Sequence[Any], after: Sequence[Any]) -> bool:
+    """Return whether no value with the change equals one without it. Ranges of a metric must be 10 % apart."""
+    if all(isinstance(value, float) for value in (*before, *after)):
+        return bool(max(after) < _DIFFERENCE_RATIO * min(before) or max(before) < _DIFFERENCE_RATIO * min(after))
+    return not any(value in before for value in after)
+
+
+def _answers_differ(baselines: Sequence[_RunSummary[AnswerT]], replays: Sequence[_RunSummary[AnswerT]]) -> bool:
+    return values_differ([baseline.answer.value for baseline in baselines], [replay.answer.value for replay in replays])
+
+
+def _submission_days_differ(baseline: _RunSummary[AnswerT], replay: _RunSummary[AnswerT]) -> bool:
+    return any(day != baseline.submission_days.get(step_id, day) for step_id, day in replay.submission_days.items())
+
+
+def _ends_by(dated_scenario: Scenario, day: date) -> bool:
+    return dated_scenario.clock.to_datetime(dated_scenario.duration_us).date() <= day
+
+
+def _count_seeds_needed(summaries: Sequence[_RunSummary[AnswerT]]) -> int:
+    return SEED_COUNT_WITH_RACE if any(summary.has_race for summary in summaries) else SEED_COUNT
+
+
+def _find_early_jumps(scenario: Scenario, baseline: _RunSummary[AnswerT], replay: _RunSummary[AnswerT]) -> set[str]:
+    """Find the calendar jumps that came sooner in the replay than in the baseline."""
+    jump_ids = (step.id for step in scenario.steps if step.verb == "jump")
+    return {
+        jump_id
+        for jump_id in jump_ids
+        if replay.start_times_us.get(jump_id, scenario.duration_us) < baseline.start_times_us.get(jump_id, 0)
+    }
+
+
+def _find_relevant_steps(facts: RunFacts, question: Question) -> set[str]:
+    """Find the steps whose timing can matter: those that make an entry, the one in question, and those it names."""
+    ids_in_question = {question.step}
+    if question.step:
+        ids_in_question.update(list_referenced_steps(facts.steps[question.step]))
+    return {
+        step_id
+        for step_id, step in facts.steps.items()
+        if step.verb not in VERBS_WITHOUT_ENTRY or step_id in ids_in_question
+    }
+
+
+def _has_race(facts: RunFacts, question: Question, relevant_ids: set[str]) -> bool:
+    """Return whether two relevant steps on the question's subject were pending at the same time."""
+    spans = []
+    for step in find_related_steps(facts, question):
+        if step.id not in relevant_ids:
+            continue
+        result = facts.step_results[step.id]
+        if result.due_us is not None:
+            end_us = facts.end_us if result.decided_us is None else result.decided_us
+            spans.append((result.due_us, end_us))
+
+    return any(
+        first_start < second_end and second_start < first_end
+        for (first_start, first_end), (second_start, second_end) in combinations(spans, 2)
+    )
+
+
+def find_submission_days(facts: RunFacts) -> dict[str, date]:
+    """Find the legal day on which each step was submitted.
+
+    A calendar jump and the steps around it share one timestamp, so the order in the trace decides.
+    """
+    days: dict[str, date] = {}
+    marks = iter(facts.calendar.anchors)
+    calendar = LegalCalendar((next(marks),))
+    for time_us, event in facts.trace.only(CalendarJumped, Requested):
+        if type(event) is CalendarJumped:
+            calendar = LegalCalendar((next(marks),))
+        elif type(event) is Requested and event.step:
+            days.setdefault(event.request, calendar.date_at(time_us))
+    return days
+
+
+def _find_end_of_activity(facts: RunFacts) -> Micros | None:
+    """Find when the last step was decided and the last fault was over. Return None if any is still open."""
+    end_times = [result.decided_us for result in facts.step_results.values()]
+    end_times += [span.ended_us for span in facts.faults]
+    known_end_times = [end_us for end_us in end_times if end_us is not None]
+    if len(known_end_times) != len(facts.steps) + len(facts.scenario.faults):
+        return None
+    return max(known_end_times, default=0)
+
+
+def _is_settled_by_steps(scenario: Scenario, question: Question) -> bool:
+    """Return whether the answer is final once the steps are over.
+
+    That holds if only steps make entries on the rights that the scenario names, and only jumps move the calendar.
+    """
+    if any((scenario.ledgers, scenario.holdings, scenario.voting, scenario.plugins, has_byzantine_faults(scenario))):
+        return False
+    if any(load.acts for load in scenario.load):
+        return False
+    if any(fault.component == "disk" for fault in scenario.faults):
+        return False
+    if any(step.verb in {"propose", "withdraw", "refound"} for step in scenario.steps):
+        return False
+    return question.kind in _SETTLED_BY_STEPS and scenario.duration_us < DAY
+
+
+def _needs_messages(scenario: Scenario, question: Question) -> bool:
+    """Return whether the trace must keep messages: for a plugin, or for a metric of bytes or messages."""
+    if scenario.plugin(question.name or question.guarantee) is not None:
+        return True
+    return question.kind == "metric" and (ALL_METRICS[question.name].unit == "bytes" or "messages" in question.name)

@@ -1,0 +1,124 @@
+"""Answers a question about a finished run, by passing it to the function for its kind."""
+
+from collections.abc import Callable, Mapping
+from functools import partial
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.report.answers import on_rights, on_run, rewrites
+from ipchain.report.answers.assumed import add_assumptions
+from ipchain.report.answers.deadlines import explain_dating_rule
+from ipchain.report.answers.first_screen import choose_main_grounds
+from ipchain.report.answers.late_recordals import add_late_recordals
+from ipchain.report.answers.law_questions import format_assume_yaml, list_law_questions
+from ipchain.report.answers.member_states import answer_with_regional_right
+from ipchain.report.answers.missing_subjects import explain_missing_subject
+from ipchain.report.answers.model import Asked, Cause, QuestionReply
+from ipchain.report.answers.recordal_requests import explain_recordal_requests
+from ipchain.report.answers.register_modes import add_refusals_by_design
+from ipchain.report.answers.scope import explain_scope
+from ipchain.report.answers.short import format_heading
+from ipchain.report.answers.statements import split_by_place, state_answer, state_question
+from ipchain.report.answers.table import tabulate_answer
+from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
+from ipchain.sentences.clauses import as_sentence
+from ipchain.sentences.localized import LocalizedText, in_every_language
+from ipchain.sentences.moments import format_wait
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], QuestionReply]]] = {
+    "owner": on_rights.answer_owner,
+    "status": on_rights.answer_status,
+    "ranks_from": on_rights.answer_ranks_from,
+    "settles": on_rights.answer_settles,
+    "legal_effect": on_rights.answer_legal_effect,
+    "owed": on_rights.answer_owed,
+    "outcome": on_run.answer_outcome,
+    "confidential": on_run.answer_confidential,
+    "decision": on_run.answer_decision,
+    "power": on_run.answer_power,
+    "always": on_run.answer_always,
+    "metric": on_run.answer_metric,
+    "noticed": rewrites.answer_noticed,
+    "holder_name": on_rights.answer_holder_name,
+    "licensees": on_rights.answer_licensees,
+}
+
+
+def reply_to(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer the question, without repeating any ground. The run must have the steps that the question names."""
+    question = _refer_to_contract(run, question)
+
+    def answer(facts: RunFacts) -> QuestionReply:
+        reply = answer_with_regional_right(facts, question, _READERS[question.kind])
+        reply = explain_scope(facts, question, reply)
+        return explain_missing_subject(facts, question, reply)
+
+    run_on_day = run.as_of(question.as_of)
+    reply = add_late_recordals(run_on_day, question, answer(run_on_day), answer)
+    reply = _add_dating_rules(run_on_day, question, reply)
+    reply = explain_recordal_requests(run_on_day, question, reply)
+    reply = add_refusals_by_design(run_on_day, question, reply)
+    if run.scenario.is_law_assumed:
+        reply = add_assumptions(run, question, reply)
+    if law_questions := tuple(list_law_questions(run, reply.missing_facts)):
+        reply = replace(reply, law_questions=law_questions, assume_yaml=format_assume_yaml(run, law_questions))
+    reply = replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
+    return replace(reply, table=tabulate_answer(run_on_day, question, reply))
+
+
+def _refer_to_contract(run: RunFacts, question: Question) -> Question:
+    """Ask for the effect of the contract in place of a further request, which may lie after the day in question."""
+    if question.kind != "legal_effect" or run.steps[question.of].repeats or question.of in run.step_flaws:
+        return question
+    if run.get_step_or_entry_outcome(question.of) == "refused":
+        return question
+    return replace(question, of=run.get_contract_step_id(question.of))
+
+
+def _add_dating_rules(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
+    """Add the dating rule for each step behind the answer whose time limit it decides."""
+    steps = [run.steps[step_id] for step_id in reply.step_ids if step_id in run.steps]
+    if question.kind == "status":
+        # A refused step has changed nothing, but may be why the right has ended.
+        refused_steps = (
+            step for step in run.list_steps_on(question.right) if run.get_step_outcome(step.id) == "refused"
+        )
+        steps += (step for step in refused_steps if question.at_office in {"", step.office})
+    dating_grounds = (ground for step in steps for ground in explain_dating_rule(run, step, reply.grounds))
+    return replace(reply, grounds=(*reply.grounds, *dating_grounds))
+
+
+def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Cause, ...] = ()) -> Asked:
+    """Turn a reply into its stored form, with finished sentences in every language."""
+    statement = state_answer(reply)
+    return Asked(
+        kind=question.kind,
+        slots=format_slots(question),
+        question=as_sentence(state_question(reply), "question"),
+        value=reply.value,
+        answer=as_sentence(statement),
+        because=tuple(map(as_sentence, reply.grounds)),
+        steps=reply.step_ids,
+        but_for=but_for,
+        validity=reply.validity,
+        missing_facts=reply.missing_facts,
+        law_questions=reply.law_questions,
+        assume_yaml=reply.assume_yaml,
+        main_grounds=choose_main_grounds(question, reply),
+        is_lower_bound=reply.is_lower_bound,
+        not_bound=reply.not_bound,
+        parts=tuple(map(as_sentence, split_by_place(statement))),
+        brief=_format_brief_answer(question, reply),
+        samples=reply.samples,
+        vote=reply.vote,
+        table=reply.table,
+    )
+
+
+def _format_brief_answer(question: Question, reply: QuestionReply) -> LocalizedText:
+    """Format the answer without its subject. A measured time has the digits that it has in a table of measures."""
+    if question.kind == "metric" and reply.answer.key == "duration":
+        return in_every_language(partial(format_wait, int(reply.value)))
+    return format_heading(reply.answer)

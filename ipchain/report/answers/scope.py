@@ -1,0 +1,195 @@
+"""Says in an answer what is outside the scope of the simulated law, and why (`ipchain.rights.scope`).
+
+The readers of status, owner and legal effect leave the offices outside the scope unknown. The reason is added here.
+"""
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import EffectShown
+from ipchain.report.answers.model import QuestionReply
+from ipchain.rights import scope
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.lifecycle import Phase
+from ipchain.rights.right import Right
+from ipchain.rights.scope import ScopeLimit
+from ipchain.rights.treaty_states import EPC_STATES, EPO
+from ipchain.scenario.sections.questions import Question
+from ipchain.sentences.clauses import format_date, join_clauses, question_clause
+from ipchain.sentences.sentence import Section, Sentence, iter_clauses
+from ipchain.simulator.facts.run_facts import RunFacts
+
+scope_clause: Final = Section("scope")
+
+_UNKNOWN_ANSWERS: Final = frozenset({"unknown", "effect-unknown"})
+
+
+def find_limits(run: RunFacts, question: Question) -> dict[OfficeId, ScopeLimit]:
+    """Find the offices at which the question is outside the scope: its own, or else those that hold the right."""
+    right_id = run.steps[question.of].right if question.kind == "legal_effect" else question.right
+    if right_id not in run.legal_state.rights:
+        return {}
+    family = run.list_with_divisions(right_id)
+
+    limits = {}
+    for office in dict.fromkeys(office for right in family for office in _list_offices(run, right, question.at_office)):
+        holders = [right for right in family if _is_held_at(run, right, office)] or family[:1]
+        for right in holders:
+            limit = run.find_scope_limit(right.id, office)
+            if limit and not _is_settled_anyway(run, question, right, office, limit):
+                limits[office] = limit
+    return limits
+
+
+def list_unknown_offices(run: RunFacts, right: Right, at_office: str) -> list[OfficeId]:
+    """List the offices, of those that a question about this right covers, at which it is outside the scope."""
+    return [office for office in _list_offices(run, right, at_office) if run.find_scope_limit(right.id, office)]
+
+
+def _list_offices(run: RunFacts, right: Right, at_office: str) -> list[OfficeId]:
+    if at_office:
+        return [OfficeId(at_office)]
+    offices = [part.office for part in right.list_parts_on(run.end_date)]
+    return [office for office in offices if office != INTERNATIONAL_BUREAU] or offices
+
+
+def _is_held_at(run: RunFacts, right: Right, office: OfficeId) -> bool:
+    return bool(right.find_part(office, run.end_date) or right.find_designation(office))
+
+
+def _is_settled_anyway(run: RunFacts, question: Question, right: Right, office: OfficeId, limit: ScopeLimit) -> bool:
+    """Return whether the answer is known although the right is outside the scope at this office.
+
+    No later entry changes a date of priority, or the day on which a right became safe from opposition. The EPC settles
+    the date of priority in its states, and that an application is still pending.
+    """
+    is_held = _is_held_at(run, right, office)
+    if limit.absence and question.kind == "settles":
+        lives = (life for life in run.legal_state.list_life_cycles(right.id) if life.office == office)
+        return any(life.settled_on and date.fromisoformat(life.settled_on) <= limit.absence.since for life in lives)
+    if limit.absence:
+        return question.kind == "ranks_from" and is_held
+    if limit.reason != scope.EUROPEAN_PATENT or office not in EPC_STATES:
+        return False
+
+    european_part = right.find_part(EPO, run.end_date)
+    if question.kind == "status":
+        return european_part is not None and european_part.phase is Phase.PENDING
+    part = right.find_part(office, run.end_date)
+    return question.kind == "ranks_from" and not (part and scope.is_validation(right, office, part.filed_on))
+
+
+def explain_scope(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
+    """Add to an answer on a right what is outside the scope, and why. If all of it is, the answer is "not known"."""
+    if question.kind == "legal_effect":
+        return _explain_effect(run, question, reply)
+    if question.kind == "owed":
+        return _explain_debt(run, question, reply)
+    if question.kind not in {"status", "owner", "ranks_from", "settles", "holder_name", "licensees"}:
+        return reply
+
+    limits = list(find_limits(run, question).values())
+    if question.kind == "ranks_from" and not question.at_office:
+        return reply
+    has_no_known_name = question.kind == "holder_name" and reply.answer.key == "name-nowhere"
+    has_no_known_licence = question.kind == "licensees" and question.at_office
+    if limits and (question.kind == "ranks_from" or has_no_known_name or has_no_known_licence):
+        reply = _withdraw_reply(reply, "unknown")
+    elif question.kind == "owner":
+        limits += _list_limits_of_sales(run, reply)
+    elif question.kind == "status" and not limits and _is_in_force_at_epo(reply):
+        return replace(reply, answer=join_clauses((reply.answer, scope_clause("national-upkeep"))))
+    return _add_reasons(run, reply, limits)
+
+
+def _is_in_force_at_epo(reply: QuestionReply) -> bool:
+    return isinstance(reply.value, Mapping) and reply.value.get(EPO, {}).get("is") == "yes"
+
+
+def _list_limits_of_sales(run: RunFacts, reply: QuestionReply) -> Iterator[ScopeLimit]:
+    """Yield the limits of the assignments that leave the owners in an answer unknown."""
+    titles = reply.value if isinstance(reply.value, Mapping) else {}
+    for right_id, title in titles.items():
+        for step in run.list_steps_on(right_id.partition("/")[0]):
+            effects = run.legal_effects.get(step.id, ()) if step.verb == "assign" else ()
+            for effect in effects:
+                if title["in_law"].get(effect.office) == "unknown" and (limit := find_limit_of_effect(run, effect)):
+                    yield limit
+
+
+def find_limit_of_effect(run: RunFacts, effect: EffectShown) -> ScopeLimit | None:
+    """Find the limit of the scope that leaves this effect unknown, if there is one."""
+    if effect.reason == scope.REGISTER_NOT_SHOWN:
+        return run.find_register_limit(effect.right, effect.office)
+    if effect.reason == "national-law-decides" and effect.office == EPO:
+        return ScopeLimit(scope.EUROPEAN_PATENT)
+    return ScopeLimit(effect.reason) if effect.reason in scope.SCOPE_REASONS else None
+
+
+def _explain_effect(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
+    """Explain the unknown effects of an act, and that of an act which the ledger cannot place at the office."""
+    step = run.steps[question.of]
+    if isinstance(reply.value, Mapping):
+        effects = (effect for effect in run.legal_effects.get(step.id, ()) if effect.office in reply.value)
+        return _add_reasons(run, reply, list(filter(None, (find_limit_of_effect(run, effect) for effect in effects))))
+
+    result = run.step_results[step.id]
+    was_shut_out = result.reason == "office-suspended"
+    office = question.at_office or (step.office if was_shut_out else "")
+    is_concluded = run.get_step_or_entry_outcome(step.id) or step.id in run.pending_dealings
+    if not office or not is_concluded or (step.verb == "extend" and not was_shut_out):
+        return reply
+    limits = find_limits(run, replace(question, at_office=OfficeId(office)))
+    if not limits:
+        return reply
+    return _add_reasons(run, _withdraw_reply(reply, dict.fromkeys(limits, "unknown")), list(limits.values()))
+
+
+def _explain_debt(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
+    """Withdraw the answer on a debt if one of the party's accounts is outside the scope: payments may be missing."""
+    right_ids = [question.right] if question.right else run.legal_state.rights
+    rights = (right for right_id in right_ids for right in run.list_with_divisions(right_id))
+    limits = []
+    for right in rights:
+        for account in run.legal_state.list_accounts(right.id):
+            if question.by not in account.debtors:
+                continue
+            if limit := run.find_scope_limit(right.id, account.office):
+                limits.append(limit)
+    return _add_reasons(run, _withdraw_reply(reply, "unknown"), limits) if limits else reply
+
+
+def _withdraw_reply(reply: QuestionReply, value: object) -> QuestionReply:
+    return QuestionReply(reply.question, value, question_clause("unknown"), step_ids=reply.step_ids)
+
+
+def _add_reasons(run: RunFacts, reply: QuestionReply, limits: list[ScopeLimit]) -> QuestionReply:
+    """Put the reasons into the answer itself, and their law before the grounds, unless a ground already has it."""
+    if not limits:
+        return reply
+    reasons = join_clauses(dict.fromkeys(describe_limit(run, limit) for limit in limits))
+    if reply.answer.key in _UNKNOWN_ANSWERS:
+        answer = question_clause("unknown-since", why=reasons)
+    else:
+        answer = join_clauses((reply.answer, reasons))
+
+    explained = {clause.key for ground in reply.grounds for clause in iter_clauses(ground)}
+    grounds = (scope_clause(f"ground-{limit.reason}") for limit in limits if limit.reason not in explained)
+    if "national-law-decides" in explained:
+        grounds = (ground for ground in grounds if ground.key != f"ground-{scope.EUROPEAN_PATENT}")
+    return replace(reply, answer=answer, grounds=(*grounds, *reply.grounds))
+
+
+def describe_limit(run: RunFacts, limit: ScopeLimit) -> Sentence:
+    """Say in one clause why something is not known."""
+    absence = limit.absence
+    if absence is None:
+        return scope_clause(limit.reason)
+    facts = {"office": run.names.office(absence.office), "day": format_date(absence.since)}
+    if absence.returned_on is None:
+        return scope_clause(absence.cause, **facts)
+    return scope_clause("interrupted", returned=format_date(absence.returned_on), **facts)

@@ -1,0 +1,52 @@
+"""States the result of a rerun in brief: the values that differ, or why the rerun shows nothing."""
+
+from collections.abc import Iterator
+
+from ipchain.report.answers.model import JurisdictionAnswer, JurisdictionTable, QuestionReply
+from ipchain.report.answers.short_grounds import case_clause
+from ipchain.sentences.clauses import join_clauses, join_with_and, make_literal_clause, question_clause
+from ipchain.sentences.sentence import Sentence
+
+
+def list_differences(reply: QuestionReply, new_reply: QuestionReply) -> list[Sentence]:
+    """List the rows of a rerun's answer that differ. If rows cannot show the difference, give its whole answer."""
+    old_table, new_table = reply.table, new_reply.table
+    if old_table is None or new_table is None or _list_row_keys(old_table) != _list_row_keys(new_table):
+        return [new_reply.answer]
+
+    places_by_difference: dict[Sentence, list[Sentence]] = {}
+    for old_row, new_row in zip(old_table.rows, new_table.rows, strict=True):
+        if differences := list(_compare_rows(old_row, new_row, is_owner=new_table.subject == "owner")):
+            place = make_literal_clause(new_row.place)
+            if new_row.scope:
+                place = case_clause("place-with-scope", place=place, scope=new_row.scope)
+            places_by_difference.setdefault(join_clauses(differences), []).append(place)
+    if len(new_table.rows) == 1:
+        return list(places_by_difference)
+    return [
+        case_clause("in-places", places=join_with_and(places), what=difference)
+        for difference, places in places_by_difference.items()
+    ]
+
+
+def _list_row_keys(table: JurisdictionTable) -> list[tuple[object, ...]]:
+    return [(row.right, row.office, row.scope) for row in table.rows]
+
+
+def _compare_rows(old_row: JurisdictionAnswer, new_row: JurisdictionAnswer, *, is_owner: bool) -> Iterator[Sentence]:
+    has_other_value = (old_row.value, old_row.details) != (new_row.value, new_row.details)
+    has_other_record = is_owner and old_row.record != new_row.record
+    is_alike = has_other_value and has_other_record and new_row.record == new_row.value
+    if has_other_value:
+        value = make_literal_clause(new_row.value)
+        if new_row.caveats:
+            caveats = case_clause("caveats", caveats=tuple(map(case_clause, new_row.caveats)))
+            value = case_clause("with-caveats", what=value, caveats=caveats)
+        if is_alike:
+            value = question_clause("owner-alike", owners=value)
+        elif is_owner:
+            value = case_clause("in-law", owners=value)
+        yield value
+        yield from map(make_literal_clause, new_row.details)
+    if has_other_record and not is_alike:
+        yield case_clause("on-ledger", owners=new_row.record)

@@ -1,0 +1,404 @@
+"""Explains why a link between two ledgers stalled.
+
+The causes: an end of the link slept (it heard nothing for too long) or stopped (it saw conflicting proofs), signers
+were removed or down, no relayer worked, or a clock was skewed. Only the traces are read, so this also explains runs
+under earlier editions of the law.
+
+Times come from two clocks: `at` is the time of the run, and `ledger_time` the ledger time of a block.
+"""
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from typing import Final, NamedTuple
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from ipchain.foundation.names import SECOND, Height, Micros, OfficeId
+from ipchain.foundation.trace import (
+    BlockCommitted,
+    BorderEvent,
+    DecisionEnacted,
+    KeyChanged,
+    MembersBelieved,
+    MembersListed,
+    OnLedger,
+    PacketHeld,
+    PacketSent,
+    PacketSettled,
+    PacketTaken,
+    ProofRefused,
+)
+from ipchain.governance.link_changes import parse_link_change
+from ipchain.scenario.sections.faults import RelayFault
+from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
+from ipchain.sentences.clauses import answer_clause, round_duration, round_ledger_time, round_moment
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+NOTABLE_WAIT_US: Final[Micros] = 10 * SECOND
+"""A shorter wait on a link gets no remark."""
+
+_STOPPED: Final = "closed-two-stories"
+_MEMBERSHIP_DECISIONS: Final = frozenset({"expel-office", "admit-office"})
+
+Item = tuple[str, str | int]
+"""What crosses a link: a packet or its answer, with the packet's digest, or a handover of signers, with its epoch."""
+
+
+def describe_link_stalls(run: RunFacts) -> Iterator[Sentence]:
+    """Describe each direction of each link: its closures, its longest wait, and packets that clock skew made late."""
+    for link in run.scenario.links:
+        forward, backward = (_LinkDirection(run, link, receiver) for receiver in link.between)
+        yield from forward.describe(backward.closures)
+        yield from backward.describe(forward.closures)
+    yield from _describe_refused_releases(run)
+
+
+def _describe_refused_releases(run: RunFacts) -> Iterator[Sentence]:
+    """Describe each refusal to release a title whose packet had not expired, and could still arrive."""
+    for ledger, ledger_facts in run.ledgers.items():
+        for at, entry in ledger_facts.entries.values():
+            if entry.reason != "not-expired":
+                continue
+            titles = (trip for trip in run.packet_journeys if trip.sender == ledger and trip.sent.kind == "title")
+            *_, packet = (trip.sent for trip in titles if trip.sent.right == entry.right and trip.sent_at <= at)
+            yield answer_clause(
+                "still-not-released",
+                at=round_moment(at, run.clock),
+                ledger=ledger,
+                right=run.names.right(packet.right),
+                expiry=round_ledger_time(packet.expires_at, run.clock),
+            )
+
+
+class _LinkClosure(Struct):
+    """A period in which one end of a link was dormant or stopped, until a motion reopened it.
+
+    `skew_clause` describes the clock skew, if that was the cause.
+    """
+
+    sentence_key: str
+    since_us: Micros
+    skew_clause: Sentence | None = None
+    until_us: Micros | None = None
+
+    def covers(self, at: Micros) -> bool:
+        return self.since_us < at and (self.until_us is None or at < self.until_us)
+
+
+class _DeliveryWait(NamedTuple):
+    """How long an item waited to cross. The order of the fields ranks the items that never arrived highest."""
+
+    is_undelivered: bool
+    duration_us: Micros
+    since_us: Micros
+    height: Height
+    until_us: Micros
+
+
+def _find_outgoing_item(event: BorderEvent) -> Item | None:
+    """Find the item that this event adds to its ledger's outgoing list."""
+    if isinstance(event, PacketSent):
+        return "packet", event.packet
+    if isinstance(event, PacketTaken):
+        return "answer", event.packet
+    if type(event) is MembersListed:
+        return "handover", event.epoch
+    return None
+
+
+def _find_incoming_item(event: BorderEvent | None) -> Item | None:
+    """Find the item whose proof this event records. Locks, releases, reviews and reopenings have no signers."""
+    if isinstance(event, PacketHeld | PacketTaken) and event.signers:
+        return "packet", event.packet
+    if isinstance(event, PacketSettled) and event.signers:
+        return "answer", event.packet
+    if type(event) is MembersBelieved and event.signers:
+        return "handover", event.epoch
+    return None
+
+
+class _LinkDirection:
+    """One direction of a link: the items that the sender listed as outgoing, and the receiver's events."""
+
+    def __init__(self, run: RunFacts, link: LedgerLink, receiver: str) -> None:
+        self._run = run
+        self._clock = run.clock
+        self._link = link
+        self._receiver = receiver
+        self._sender = link.get_peer(receiver)
+        self._sent_items: dict[Item, tuple[Micros, BorderEvent]] = {}
+        self._receiver_events: list[tuple[Micros, BorderEvent]] = []
+
+        for at, on_ledger in run.list_events(OnLedger):
+            event = on_ledger.seen
+            if not isinstance(event, BorderEvent) or event.link != link.id:
+                continue
+            if on_ledger.ledger == receiver:
+                self._receiver_events.append((at, event))
+            elif item := _find_outgoing_item(event):
+                self._sent_items.setdefault(item, (at, event))
+
+    # ---- symptoms --------------------------------------------------------------------------------
+
+    def describe(self, sender_closures: Sequence[_LinkClosure]) -> Iterator[Sentence]:
+        """Describe the receiver's closures, the longest wait, and the packets that clock skew made late."""
+        for closure in self.closures:
+            yield self._describe_closure(closure, sender_closures)
+        yield from filter(None, (self._describe_longest_wait(), self._describe_packets_late_by_skew()))
+
+    def _describe_closure(self, closure: _LinkClosure, sender_closures: Sequence[_LinkClosure]) -> Sentence:
+        placeholders = {"ledger": self._receiver, "link": self._link.id, "within": self._link.heard_within_us}
+        clause = answer_clause(closure.sentence_key, at=round_moment(closure.since_us, self._clock), **placeholders)
+
+        if closure.sentence_key != _STOPPED:
+            cause = closure.skew_clause or self._find_cause(closure.since_us)
+            if not cause and any(sender_closure.covers(closure.since_us) for sender_closure in sender_closures):
+                cause = answer_clause("still-other-end", sender=self._sender, **placeholders)
+            clause = _add_cause(clause, cause)
+
+        if closure.until_us is None:
+            return answer_clause("closed-still", clause=clause)
+        return answer_clause("closed-reopened", clause=clause, at=round_moment(closure.until_us, self._clock))
+
+    @cached_property
+    def closures(self) -> Sequence[_LinkClosure]:
+        """The periods in which the receiver's end of the link was dormant or stopped."""
+        closures: list[_LinkClosure] = []
+        current: _LinkClosure | None = None
+        timeout_us = self._link.heard_within_us
+        # When the newest item that arrived was sent, on both clocks.
+        last_heard_ledger_time = last_heard_at = 0
+
+        for at, ledger_time, event in self._build_timeline():
+            item = _find_incoming_item(event)
+            if event and item:
+                sent_at, sent_event = self._sent_items.get(item, (at, event))
+                last_heard_ledger_time = max(last_heard_ledger_time, min(sent_event.ledger_time, ledger_time))
+                last_heard_at = max(last_heard_at, sent_at)
+                current = None
+            elif type(event) is ProofRefused and event.reason == "two-stories":
+                current = current or _LinkClosure(_STOPPED, at)
+            elif current is None and 0 < timeout_us < ledger_time - last_heard_ledger_time:
+                apparent_silence_us = ledger_time - last_heard_ledger_time
+                real_silence_us = self._clock.measure(last_heard_at, at)
+                skew = None
+                if real_silence_us <= timeout_us:
+                    skew = self._describe_skew(at, apparent_silence_us - real_silence_us)
+                has_slept_before = closures and closures[-1].sentence_key != _STOPPED
+                key = "closed-asleep-again" if has_slept_before else "closed-link-asleep"
+                timed_out_at = self._clock.from_ledger_time(self._clock.to_ledger_time(last_heard_at) + timeout_us)
+                current = _LinkClosure(key, min(at, timed_out_at), skew)
+
+            if type(event) is MembersBelieved and not event.signers:  # a motion reopened the link
+                if current:
+                    closures.append(replace(current, until_us=at))
+                current = None
+                last_heard_ledger_time, last_heard_at = ledger_time, at
+
+        if current:
+            closures.append(current)
+        return closures
+
+    def _build_timeline(self) -> list[tuple[Micros, Micros, BorderEvent | None]]:
+        """List the receiver's events as `(at, ledger_time, event)`, sorted by ledger time.
+
+        If the link has a timeout, each block and the end of the run are listed too, with None as their event.
+        """
+        timeline: list[tuple[Micros, Micros, BorderEvent | None]] = [
+            (at, event.ledger_time, event) for at, event in self._receiver_events
+        ]
+        if self._link.heard_within_us:
+            commits = self._run.ledgers[self._receiver].list_events(BlockCommitted)
+            # Reversed, so that the first commit of each height wins.
+            times_by_height = {commit.height: (at, commit.ledger_time) for at, commit in commits[::-1]}
+            last_at, last_block_time = times_by_height[max(times_by_height)] if times_by_height else (0, 0)
+            block_times = (*times_by_height.values(), (self._run.end_us, last_block_time + self._run.end_us - last_at))
+            timeline += ((at, self._clock.to_ledger_time(block_time), None) for at, block_time in block_times)
+        return sorted(timeline, key=lambda point: (point[1], point[2] is None))
+
+    def _describe_longest_wait(self) -> Sentence | None:
+        """Describe a long wait that has a known cause: of the first item that never arrived, else of the slowest."""
+        arrival_times = {_find_incoming_item(event): at for at, event in reversed(self._receiver_events)}
+        waits = []
+        for item, (sent_at, event) in self._sent_items.items():
+            if self._is_awaited(event):
+                until_us = arrival_times.get(item, self._run.end_us)
+                duration_us = self._clock.measure(sent_at, until_us)
+                waits.append(_DeliveryWait(item not in arrival_times, duration_us, sent_at, event.height, until_us))
+        if not waits:
+            return None
+
+        longest_wait = max(waits, key=lambda wait: wait.duration_us)
+        for wait in (max(waits), longest_wait):
+            if wait.duration_us < NOTABLE_WAIT_US:
+                continue
+            # Look for the cause at the end of the run if the item never arrived, else halfway through its wait.
+            halfway_us = self._clock.to_ledger_time(wait.since_us) + wait.duration_us // 2
+            # A fault begins and ends within a window, so the next simulated moment has the faults of an omitted one.
+            blocked_at = wait.until_us - 1 if wait.is_undelivered else self._clock.from_ledger_time(halfway_us)
+            if cause := self._find_cause(blocked_at, wait.height):
+                clause = answer_clause(
+                    "still-waits" if wait.is_undelivered else "still-waited",
+                    waited=round_duration(wait.duration_us),
+                    link=self._link.id,
+                    sender=self._sender,
+                    since=round_moment(wait.since_us, self._clock),
+                )
+                return _add_cause(clause, cause)
+        return None
+
+    def _is_awaited(self, event: BorderEvent) -> bool:
+        """Return False for a heartbeat, which nobody waits for, and a title under a hash lock, which has no proof."""
+        kind = getattr(event, "kind", "")
+        is_hash_locked_title = kind == "title" and self._link.proof == "hash-lock"
+        return kind != "heartbeat" and not is_hash_locked_title
+
+    def _describe_packets_late_by_skew(self) -> Sentence | None:
+        """Count the packets that the receiver rejected as too late, although they arrived before their expiry."""
+        skews = []
+        for at, event in self._receiver_events:
+            if type(event) is not PacketTaken or event.reason != "too-late" or event.kind == "heartbeat":
+                continue
+            sent_at, sent_event = self._sent_items.get(("packet", event.packet), (0, event))
+            latency_us = self._clock.measure(sent_at, at)
+            if latency_us >= self._link.expires_us:
+                continue
+            apparent_latency_us = event.ledger_time - sent_event.ledger_time
+            if skew := self._describe_skew(at, apparent_latency_us - latency_us):
+                skews.append(skew)
+        if not skews:
+            return None
+
+        clause = answer_clause("still-too-late", count=len(skews), link=self._link.id, expires=self._link.expires_us)
+        return _add_cause(clause, skews[0])
+
+    # ---- causes ----------------------------------------------------------------------------------
+
+    def _describe_skew(self, at: Micros, ahead_us: Micros) -> Sentence | None:
+        """Say how far the receiver's clock was ahead, if a skew fault had begun on either ledger.
+
+        Without such a fault the difference proves nothing: ledger times also differ when a block is decided late.
+        """
+        is_skewed = any(
+            span.fault.component == "clock" and span.fault.ledger in self._link.between and span.from_us <= at
+            for span in self._run.faults
+        )
+        if not is_skewed or ahead_us <= 0:
+            return None
+        return answer_clause("still-clock", ahead=round_duration(ahead_us), ledger=self._receiver, sender=self._sender)
+
+    def _find_cause(self, at: Micros, height: Height = 0) -> Sentence | None:
+        """Say why an item of the sender's block at `height` cannot cross at this time. Return None if unknown."""
+        if missing_signers := self._describe_missing_signers(at, height):
+            return missing_signers
+        if self._are_relayers_down(at):
+            return answer_clause("still-relayers")
+
+        tolerance = self._run.ledgers[self._receiver].validator_history.find_tolerance_at(at)
+        down = tolerance.powers.keys() - self._find_working_offices(self._receiver, at, 0)
+        if not tolerance.assess(down).is_live:
+            return answer_clause("still-no-blocks", ledger=self._receiver)
+        return None
+
+    def _describe_missing_signers(self, at: Micros, height: Height) -> Sentence | None:
+        """Say that too few of the signers whom the receiver trusts are left, or are up. Return None if enough are."""
+        sender = self._find_ledger(self._sender)
+        epoch = 0
+        signers = self._link.list_signers(sender)
+        for event_at, event in self._receiver_events:
+            if type(event) is MembersBelieved and event_at <= at:
+                epoch, signers = event.epoch, event.members
+
+        handover_at, handover = self._sent_items.get(("handover", epoch + 1), (at + 1, None))
+        is_handover_pending = handover_at <= at
+        if handover and is_handover_pending:
+            height = min(height or handover.height, handover.height)
+
+        threshold = self._find_voted_threshold(at) or self._link.needed(sender.consensus.model, max(1, len(signers)))
+        expelled, keyless = self._find_removed_signers(at)
+        able_signers = self._find_working_offices(self._sender, at, height) & set(signers)
+        if not is_handover_pending:
+            able_signers -= keyless
+        remaining_signers = able_signers | (set(signers) - expelled - keyless)
+
+        if len(remaining_signers) < threshold:
+            return answer_clause(
+                "still-signers-gone", count=len(remaining_signers), needed=threshold, sender=self._sender
+            )
+        if len(able_signers) < threshold:
+            offices = self._run.names.offices(signer for signer in signers if signer not in able_signers)
+            return answer_clause("still-signers-down", offices=offices, needed=threshold, sender=self._sender)
+        return None
+
+    def _are_relayers_down(self, at: Micros) -> bool:
+        """Return whether one fault keeps all relayers of the link from delivering at this time."""
+        for span in self._run.faults:
+            fault = span.fault.what
+            if not isinstance(fault, RelayFault) or fault.link != self._link.id:
+                continue
+            hits_all_relayers = not fault.relayers or fault.relayers == self._link.relayers
+            if hits_all_relayers and fault.how != "repeating" and span.is_active_at(at):
+                return True
+        return False
+
+    def _find_ledger(self, name: str) -> Ledger:
+        return next(ledger for ledger in self._run.scenario.ledgers if ledger.name == name)
+
+    def _find_enacted_decisions(self, ledger: str, until: Micros) -> Iterator[DecisionEnacted]:
+        for at, on_ledger in self._run.list_events(OnLedger):
+            if on_ledger.ledger != ledger or at > until:
+                continue
+            if type(on_ledger.seen) is DecisionEnacted and not on_ledger.seen.obstacle:
+                yield on_ledger.seen
+
+    def _find_voted_threshold(self, at: Micros) -> int:
+        """Find the number of signatures that the receiver last set by a motion. Return 0 if it never did."""
+        threshold = 0
+        for decision in self._find_enacted_decisions(self._receiver, at):
+            change = parse_link_change(decision.concerns)
+            if change and change.link == self._link.id and change.signatures:
+                threshold = change.signatures
+        return threshold
+
+    def _find_removed_signers(self, at: Micros) -> tuple[set[OfficeId], set[OfficeId]]:
+        """Find the sender's expelled offices, and those whose event key was revoked and not replaced."""
+        decisions = self._find_enacted_decisions(self._sender, at)
+        last_decisions = {
+            decision.concerns: decision.kind for decision in decisions if decision.kind in _MEMBERSHIP_DECISIONS
+        }
+        expelled = {OfficeId(office) for office, kind in last_decisions.items() if kind == "expel-office"}
+
+        key_changes = self._run.ledgers[self._sender].list_events(KeyChanged)
+        event_keys = {
+            change.owner: change.new
+            for changed_at, change in key_changes
+            if changed_at <= at and change.role == "event"
+        }
+        keyless = {office for office, key in event_keys.items() if not key}
+        return expelled, keyless
+
+    def _find_working_offices(self, ledger: str, at: Micros, height: Height) -> set[OfficeId]:
+        """Find the ledger's offices that are running at this time and, unless `height` is 0, have that block."""
+        ledger_facts = self._run.ledgers[ledger]
+        if height:
+            offices = {
+                commit.office
+                for committed_at, commit in ledger_facts.trace.only(BlockCommitted)
+                if type(commit) is BlockCommitted and committed_at <= at and commit.height >= height
+            }
+        else:
+            offices = set(ledger_facts.profiles)
+
+        for office, outages in ledger_facts.downtimes.items():
+            if any(since <= at < until for since, until in outages):
+                offices.discard(office)
+        for span in ledger_facts.faults:
+            if span.fault.effect == "pauses" and span.is_active_at(at):
+                offices.difference_update(span.targets)
+        return offices
+
+
+def _add_cause(clause: Sentence, cause: Sentence | None) -> Sentence:
+    return clause if cause is None else answer_clause("still-because", clause=clause, cause=cause)

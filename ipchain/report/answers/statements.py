@@ -1,0 +1,236 @@
+"""Turns the brief answer to a question, such as "yes, until 2036", into a sentence that names its subject.
+
+A `QuestionReply` has the brief form, which suits a table or a headline. Each of its clauses `KEY` that has a template
+`full-KEY` in the section `ask` is restated with the names from the question; any other stays as it is. The templates
+`would-KEY` do the same for a counterfactual. A statement names the country whose law decides, not its office.
+"""
+
+import re
+from collections.abc import Iterator
+from typing import Final, Literal, cast
+
+from ipchain.report.answers.model import QuestionReply
+from ipchain.sentences.catalogue import ENGLISH, find_template, get_template
+from ipchain.sentences.clauses import join_clauses, question_clause
+from ipchain.sentences.sentence import PLACEHOLDER, Section, Sentence, iter_clauses
+
+_Mood = Literal["full", "would"]
+
+_QUALIFIERS: Final = frozenset({"clauses", "unverified", "marked", "if-duties-done", "only-classes", "at-the-latest"})
+"""Clauses that add to the answer inside them. Its Yes or No is that of the whole answer."""
+_SCOPES: Final = frozenset(
+    {"at-what", "at-what-all", "at-offices", "for-classes", "for-scopes", "as-regional-right", "nowhere-for"}
+)
+"""Clauses whose inner answer holds for only some offices or classes."""
+_ON_SOME_PLACES: Final = ("full-where-", "full-at-", "for-scopes", "legal-owner-in")
+"""The key prefixes of statements that hold in some jurisdictions only."""
+_INNER_FACTS: Final = ("what", "clause", "clauses")
+"""The facts under which a qualifier or a scope holds its inner clauses."""
+_BARE_VALUES: Final = frozenset({"duration", "nothing", "no-reader", "no-reader-at-all"})
+_TERRITORIAL_QUESTIONS: Final = frozenset({"owner", "licensees", "status", "ranks_from", "binds-at", "protects-at"})
+_VERDICT: Final = re.compile(r"(yes|no|not yet)(?=[:,]|$)")
+_VERDICT_KEYS: Final = {"yes": "yes", "no": "no", "not yet": "verdict-not-yet"}
+
+
+def state_question(reply: QuestionReply) -> Sentence:
+    """Word the question. One about the law at an office names that office's country."""
+    question = reply.question
+    if question.key not in _TERRITORIAL_QUESTIONS:
+        return question
+    key = f"full-{question.key}" if f"full-{question.key}" in question_clause else question.key
+    return question_clause(key, **{**question.arguments, "where": _describe_place(reply)})
+
+
+def state_answer(reply: QuestionReply) -> Sentence:
+    """Word the answer as a sentence. The answer to a yes-or-no question begins with Yes or No."""
+    restater = _Restater(reply, "full")
+    statement = restater.restate(reply.answer)
+
+    first = next(_list_parts(reply.answer, _QUALIFIERS))
+    verdict = _VERDICT.match(get_template(ENGLISH, first.section, first.key))
+    if verdict is None or not restater.can_restate(first):
+        return statement
+    return question_clause("verdict", verdict=question_clause(_VERDICT_KEYS[verdict[0]]), what=statement)
+
+
+def state_without_question(reply: QuestionReply) -> Sentence | None:
+    """Word the answer without its Yes or No. Return None if it does not then name its subject."""
+    statement = state_answer(reply)
+    if statement.key == "verdict":
+        return cast("Sentence", statement.arguments["what"])
+    first = next(_list_parts(reply.answer, _QUALIFIERS))
+    if _VERDICT.match(get_template(ENGLISH, first.section, first.key)):
+        return None
+    is_restated = any(clause.key.startswith(("full-", "frame-")) for clause in iter_clauses(statement))
+    return statement if is_restated else None
+
+
+def split_by_place(statement: Sentence) -> tuple[Sentence, ...]:
+    """Split a statement that differs between jurisdictions into a clause for each group of them. Else return none."""
+    facts = statement.arguments
+    if statement.key in {"verdict", "marked", "nowhere-for"}:
+        parts = split_by_place(cast("Sentence", facts["what"]))
+        wrapped = tuple(Section(statement.section)(statement.key, **{**facts, "what": part}) for part in parts)
+        # Each part is under assumed law, but Yes or No is said once.
+        return wrapped if statement.key == "marked" else (*wrapped[:1], *parts[1:])
+
+    parts = list_joined_clauses(statement)
+    return parts if sum(part.key.startswith(_ON_SOME_PLACES) for part in parts) > 1 else ()
+
+
+def list_joined_clauses(statement: Sentence) -> tuple[Sentence, ...]:
+    """List the clauses that semicolons join, at any depth."""
+    facts = statement.arguments
+    if statement.key == "full-owner-apart":
+        on_ledger = question_clause("owner-on-ledger", **facts)
+        return on_ledger, *list_joined_clauses(cast("Sentence", facts["in_law"]))
+    if statement.key not in {"clauses", "at-what-all"}:
+        return (statement,)
+    clauses = cast("tuple[Sentence, ...]", facts["clauses"])
+    return tuple(part for clause in clauses for part in list_joined_clauses(clause))
+
+
+def state_counterfactual(reply: QuestionReply) -> Sentence | None:
+    """Word the answer of a changed scenario with "would". Return None if a clause of it has no such form."""
+    if f"would-frame-{reply.question.key}" in question_clause:
+        statement = _Restater(reply, "full", frame_prefix="would-frame").restate(reply.answer)
+        if any(clause.key.startswith("would-frame") for clause in iter_clauses(statement)):
+            return statement
+
+    restater = _Restater(reply, "would")
+    if all(map(restater.can_restate, _list_parts(reply.answer, _QUALIFIERS | _SCOPES))):
+        return restater.restate(reply.answer)
+    return None
+
+
+def _list_parts(clause: Sentence, wrappers: frozenset[str]) -> Iterator[Sentence]:
+    """Yield the clauses inside these wrappers, at any depth."""
+    if clause.key not in wrappers:
+        yield clause
+        return
+    inner = next(clause.arguments[name] for name in _INNER_FACTS if name in clause.arguments)
+    for part in inner if isinstance(inner, tuple) else (inner,):
+        if isinstance(part, Sentence):
+            yield from _list_parts(part, wrappers)
+
+
+def _describe_place(reply: QuestionReply) -> Sentence | str:
+    """Say in which country a territorial question is asked. Empty if it names no office."""
+    facts = reply.question.arguments
+    where = facts.get("where")
+    office = where.arguments["office"] if isinstance(where, Sentence) else facts.get("office")
+    if not isinstance(office, Sentence):
+        return ""
+    # If a national right and a regional one are told apart, only the office says which is meant.
+    _, *later_parts = _list_parts(reply.answer, _QUALIFIERS)
+    has_two_rights = any(part.key == "as-regional-right" for part in later_parts)
+    return question_clause("at" if has_two_rights else "in", office=office)
+
+
+def _collect_facts(reply: QuestionReply) -> dict[str, object]:
+    """Collect what a statement may take from the question."""
+    question = reply.question
+    facts = dict(question.arguments)
+    if question.key in _TERRITORIAL_QUESTIONS:
+        facts["where"] = _describe_place(reply)
+    facts.setdefault("where", "")
+
+    if subject := facts.get("act") or facts.get("right"):
+        facts["subject"] = subject
+    if question.key.startswith("binds-"):
+        facts["effective"] = question_clause("effective")
+    elif question.key.startswith("protects-"):
+        facts["effective"] = question_clause("protective")
+    if f"holds-{question.key}" in question_clause:
+        facts["holds"] = question_clause(f"holds-{question.key}", **question.arguments)
+        facts["fails"] = question_clause(f"fails-{question.key}", **question.arguments)
+    return facts
+
+
+class _Restater:
+    """Restates the clauses of one answer, in their order. Only the first names the subject; later ones say "it"."""
+
+    def __init__(self, reply: QuestionReply, mood: _Mood, frame_prefix: str = "frame") -> None:
+        self._mood = mood
+        self._frame_prefix = frame_prefix
+        self._question = reply.question
+        self._facts = _collect_facts(reply)
+        self._is_first = True
+
+    def can_restate(self, clause: Sentence) -> bool:
+        """Return whether the clause has a template in this mood, and the question has the facts that it needs."""
+        template = find_template(ENGLISH, question_clause.name, f"{self._mood}-{clause.key}")
+        if template is None:
+            return False
+        available = {*self._facts, *clause.arguments, "owner_count"}
+        return all(name in available for name, _ in PLACEHOLDER.findall(template))
+
+    def restate(self, clause: Sentence) -> Sentence:
+        """Restate a clause, and those inside it."""
+        if clause.key in _QUALIFIERS | _SCOPES:
+            return self._restate_wrapper(clause)
+
+        statement = self._restate_value(clause)
+        self._is_first = False
+        if "subject" in self._facts and statement is not clause:
+            self._facts["subject"] = question_clause("it")
+        return statement
+
+    def _restate_wrapper(self, clause: Sentence) -> Sentence:
+        if clause.key == "as-regional-right":
+            self._facts["where"] = ""
+        if clause.key == "at-offices" and self._facts["where"]:
+            # The answer for one office says nothing of the law at the other offices of a division.
+            return self.restate(cast("Sentence", clause.arguments["what"]))
+
+        facts = dict(clause.arguments)
+        for name in _INNER_FACTS:
+            inner = facts.get(name)
+            if isinstance(inner, tuple):
+                facts[name] = tuple(map(self.restate, inner))
+            elif isinstance(inner, Sentence):
+                is_unknown_in_scope = clause.key in _SCOPES and inner.key == "unknown"
+                facts[name] = question_clause("answer-unknown") if is_unknown_in_scope else self.restate(inner)
+
+        if self.can_restate(clause):
+            return question_clause(f"{self._mood}-{clause.key}", **facts)
+        return Section(clause.section)(clause.key, **facts)
+
+    def _restate_value(self, clause: Sentence) -> Sentence:
+        if self.can_restate(clause):
+            facts = {**self._facts, **clause.arguments}
+            owners, owners_in_law = facts.get("owners"), facts.get("in_law")
+            if isinstance(owners_in_law, Sentence):
+                facts["in_law"] = self._describe_legal_owners(owners_in_law, owners)
+            return question_clause(f"{self._mood}-{clause.key}", **facts, owner_count=_count_owners(owners))
+
+        frame = f"{self._frame_prefix}-{self._question.key}"
+        is_bare = clause.section != question_clause.name or clause.key in _BARE_VALUES
+        if self._is_first and is_bare and frame in question_clause:
+            return question_clause(frame, **self._question.arguments, value=clause)
+        return clause
+
+    def _describe_legal_owners(self, in_law: Sentence, owners_on_ledger: object) -> Sentence:
+        """Name the legal owners by country. Leave out the countries whose law is known to agree with the ledger."""
+        groups = in_law.arguments.get("clauses")
+        if not isinstance(groups, tuple):
+            return self._name_legal_owners(in_law)
+
+        clauses = []
+        for group in groups:
+            owners, offices = group.arguments["what"], group.arguments["offices"]
+            has_caveat = any("what" in name.arguments for name in iter_clauses(offices))
+            if has_caveat or owners != owners_on_ledger:
+                clauses.append(question_clause("legal-owner-in", places=offices, what=self._name_legal_owners(owners)))
+        return join_clauses(clauses) if clauses else self._name_legal_owners(groups[0].arguments["what"])
+
+    def _name_legal_owners(self, owners: Sentence) -> Sentence:
+        key = f"legal-owner-{owners.key}" if owners.key in {"contested", "unknown"} else "legal-owner"
+        if owners.arguments.get("is_forked"):
+            key = "legal-owner-forked"
+        return question_clause(f"{self._mood}-{key}", owners=owners, owner_count=_count_owners(owners))
+
+
+def _count_owners(owners: object) -> int:
+    """Count the owners in a clause that lists them. Only co-owners are listed with shares."""
+    return sum(clause.key == "share" for clause in iter_clauses(owners)) or 1

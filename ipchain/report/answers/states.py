@@ -1,0 +1,197 @@
+"""Clauses on a right's legal status on the last day of a run, on its licensees, and on missing consents.
+
+A right has one `RegisterPart` in each register that holds it. A designation "falls" when it ends with its basis.
+"""
+
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.effects import describe_ineffective_licence
+from ipchain.report.answers.holder_names import name_holder
+from ipchain.report.answers.legal_names import ground_clause
+from ipchain.report.answers.unverified import state_is_unverified
+from ipchain.rights.clauses import DEPENDENCY, SURRENDER
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.parts import RegisterPart
+from ipchain.rights.right import Right
+from ipchain.rights.status import find_status
+from ipchain.scenario.sections.steps import License, Step
+from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, join_with_and, legal_clause
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+
+def list_territorial_parts(run: RunFacts, right_id: str, offices: Collection[str] = ()) -> list[RegisterPart]:
+    """List the right's parts at these offices or, if they hold none, at all offices but the International Bureau."""
+    if right_id not in run.legal_state.rights:
+        return []
+    parts = run.legal_state.rights[right_id].list_parts_on(run.end_date)
+    territorial_parts = [part for part in parts if part.office != INTERNATIONAL_BUREAU]
+    requested_parts = [part for part in territorial_parts if part.office in offices]
+    return requested_parts or territorial_parts
+
+
+def list_parts_ended_with_basis(run: RunFacts, right_id: str) -> list[RegisterPart]:
+    """List the right's designations that ended with its basis."""
+    return [
+        part
+        for part in list_territorial_parts(run, right_id)
+        if has_ended_with_basis(run.legal_state.rights[right_id], part)
+    ]
+
+
+def has_ended_with_basis(right: Right, part: RegisterPart) -> bool:
+    """Return whether a designation ended with its basis, or by renunciation of the international registration."""
+    if part.is_live or not part.route:
+        return False
+    cause = right.find_ending(part).cause
+    if cause is SURRENDER:
+        return part.status_history[-1] == right.find_renunciation()
+    return cause is DEPENDENCY
+
+
+def _has_ended_with_basic_mark(right: Right, part: RegisterPart) -> bool:
+    """Return whether a designation ended with a national or regional mark, rather than by an act at WIPO."""
+    has_basic_mark = right.international is not None and right.international.basic_mark_office != INTERNATIONAL_BUREAU
+    return has_basic_mark and right.find_ending(part).cause is DEPENDENCY
+
+
+class _StatusWording(NamedTuple):
+    """The sentence for the status of a part, and its facts. Offices for which they are equal share one clause."""
+
+    sentence_key: str
+    state: str
+    since: date
+    is_date_known: bool
+
+
+def describe_right_state(run: RunFacts, right_id: str, parts: Collection[RegisterPart]) -> Sentence | None:
+    """Describe the status of these parts, as in `AURORA is registered at EUIPO`. Return None if there are no parts.
+
+    For a part that has ended, the clause gives the date, and says if the part fell with its basis.
+    """
+    offices_by_status: dict[_StatusWording, list[Sentence]] = {}
+    for part in parts:
+        right = run.legal_state.rights[right_id]
+        status = _choose_wording(right, part, run.end_date)
+        office_name = run.names.office_with_caveat(part.office, unverified=state_is_unverified(run, right, part))
+        offices_by_status.setdefault(status, []).append(office_name)
+
+    clauses = []
+    for status, office_names in offices_by_status.items():
+        clause = legal_clause(
+            status.sentence_key,
+            right=run.names.right(right_id),
+            state=status.state,
+            offices=join_with_and(office_names),
+            day=format_date(status.since),
+        )
+        clauses.append(qualify_uncertain_end(clause, is_known=status.is_date_known))
+    return join_clauses(clauses) if clauses else None
+
+
+def _choose_wording(right: Right, part: RegisterPart, today: date) -> _StatusWording:
+    status = find_status(right, part)
+    state = status.state.value
+    if status.ended_on is None:
+        return _StatusWording("state-is", state, today, is_date_known=True)
+
+    is_date_known = status.last_day is not None
+    if has_ended_with_basis(right, part):
+        key = "state-fell" if _has_ended_with_basic_mark(right, part) else "state-ceased"
+        return _StatusWording(key, state, status.since, is_date_known)
+    return _StatusWording("state-since", state, status.ended_on, is_date_known)
+
+
+def qualify_uncertain_end(clause: Sentence, *, is_known: bool) -> Sentence:
+    """Add "at the latest" to a clause that gives an end date, unless that date is known.
+
+    A lapse whose date is unknown is reported on the day after the last day for payment.
+    """
+    return clause if is_known else answer_clause("at-the-latest", clause=clause)
+
+
+def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
+    """Say who holds a licence that is in force, in the right or in a division of it, and where it lacks effect."""
+    family = run.list_with_divisions(right_id)
+    parties = dict.fromkeys(party for right in family for party in run.legal_state.list_licensees(right.id))
+    exclusive_parties = {
+        licence.licensee
+        for right in family
+        for licence in right.licences
+        if licence.exclusive and right.is_in_force(licence, run.end_date)
+    }
+    clause = _name_licensees(run, right_id, parties, [party for party in parties if party in exclusive_parties])
+    if parties:  # the clause stands among the grounds of ownership, but is none
+        clause = ground_clause("ownership-unaffected", clause=clause)
+
+    caveats = list_licence_caveats(run, right_id, parties)
+    return join_clauses((clause, *caveats)) if caveats else clause
+
+
+def list_licence_caveats(run: RunFacts, right_id: str, parties: Collection[str]) -> list[Sentence]:
+    """Say where the licences of these parties lack effect, and which sub-licences may have outlived their head."""
+    steps = [step for right in run.list_with_divisions(right_id) for step in run.list_steps_on(right.id)]
+    caveats = (*_describe_ineffective_licences(run, steps, parties), *_describe_unknown_survival(run, right_id))
+    return list(dict.fromkeys(caveats))
+
+
+def _describe_unknown_survival(run: RunFacts, right_id: str) -> Iterator[Sentence]:
+    """Name the sub-licences for which an office's file does not say whether they outlive their head licence."""
+    for step in run.list_steps_on(right_id):
+        reasons = {effect.reason for effect in run.legal_effects.get(step.id, ())}
+        if "survival-not-stated" in reasons:
+            yield answer_clause("survival-unknown", act=run.names.act(step))
+
+
+def _describe_ineffective_licences(
+    run: RunFacts, steps: Sequence[Step], parties: Collection[str]
+) -> Iterator[Sentence]:
+    """Say where the licences of these parties lack effect, unless a like one is effective there.
+
+    One contract may be recorded at several offices, each time by a step of its own.
+    """
+    licences = [(step, step.act) for step in steps if isinstance(step.act, License) and step.act.licensee in parties]
+    effective_offices: dict[tuple[str, bool], set[OfficeId]] = {}
+    for step, licence in licences:
+        offices = effective_offices.setdefault((licence.licensee, licence.exclusive), set())
+        offices.update(row.office for row in run.legal_effects.get(step.id, ()) if row.has_effect == "yes")
+
+    for step, licence in licences:
+        if run.get_step_or_entry_outcome(step.id) == "final":
+            yield from describe_ineffective_licence(run, step, effective_offices[licence.licensee, licence.exclusive])
+
+
+def _name_licensees(run: RunFacts, right_id: str, parties: Collection[str], exclusive: Collection[str]) -> Sentence:
+    """Say that these parties hold a licence, and which of them an exclusive one."""
+    right_name = run.names.right(right_id)
+    if not parties:
+        return legal_clause("licensees-none", right=right_name)
+
+    names = {party: name_holder(run, party, run.legal_state.rights.get(right_id)) for party in parties}
+    facts = {"parties": join_with_and(names.values()), "number": len(parties), "right": right_name}
+    if not exclusive:
+        return legal_clause("licensees", **facts)
+    if len(exclusive) == len(parties):
+        return legal_clause("licensees-exclusive", **facts)
+    return legal_clause(
+        "licensees-partly-exclusive", holders=join_with_and(names[party] for party in exclusive), **facts
+    )
+
+
+def describe_missing_consent(run: RunFacts, step: Step) -> Sentence | None:
+    """Say who had to consent to a refused step and did not. Return None if no consent is known to be missing."""
+    if not run.legal_state.is_known:
+        return None
+
+    parties: list[str] = []
+    for entry, receipt in run.get_step_receipts(step.right, step.id):
+        if entry.reason == "consent-missing":
+            parties.extend(receipt.lacking_consent)
+    if not parties:
+        return None
+
+    party_names = map(run.names.party, sorted(parties))
+    return legal_clause("consent-lacking", claim=run.names.act(step), parties=join_with_and(party_names))

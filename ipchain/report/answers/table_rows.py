@@ -1,0 +1,440 @@
+"""Builds the rows of a legal answer: for each jurisdiction the value, the state of the record, and the ground."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from typing import Any, Final
+
+from ipchain.foundation.names import OfficeId
+from ipchain.foundation.trace import EffectShown
+from ipchain.report.answers import deadlines, effects, later_assignees, on_rights, scope, window
+from ipchain.report.answers.legal_names import describe_place, ground_clause
+from ipchain.report.answers.model import JurisdictionAnswer, QuestionReply, Tone
+from ipchain.report.answers.owners import describe_owners
+from ipchain.report.answers.owners_in_law import (
+    cite_rule_on_applicants,
+    find_applicant_since,
+    find_owners_in_law,
+    list_assignment_effects,
+)
+from ipchain.report.answers.short import split_answer
+from ipchain.report.answers.short_grounds import (
+    ShortGround,
+    case_clause,
+    explain_limit,
+    explain_rule,
+    explain_ruling,
+    explain_unknown_law,
+)
+from ipchain.report.answers.unknown_owners import list_unrecorded_sales_of_classes
+from ipchain.report.answers.unverified import owner_is_unverified
+from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
+from ipchain.rights.legal_effect import FLAWS, INTERNATIONAL_BUREAU
+from ipchain.rights.lifecycle import Phase
+from ipchain.rights.parts import RegisterPart
+from ipchain.rights.right import Right
+from ipchain.rights.treaty_states import EPO
+from ipchain.rights.view import Owners
+from ipchain.scenario.sections.questions import Question
+from ipchain.scenario.sections.steps import Assign
+from ipchain.sentences.citation import is_inferred
+from ipchain.sentences.clauses import format_date, join_clauses, join_with_and, question_clause
+from ipchain.sentences.localized import LocalizedText, in_every_language
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_VALUE_BY_VERDICT: Final[Mapping[str, tuple[str, str]]] = {
+    "in-effect": ("yes", ""),
+    "without-recordal": ("yes", ""),
+    "with-notice": ("only-with-notice", ""),
+    "between-parties": ("no", "between-parties"),
+    "lost-for-lack-of-notice": ("no", "between-parties"),
+    "outranked": ("in-part", ""),
+    "not-exclusive": ("no", "not-exclusive"),
+    "as-non-exclusive": ("as-non-exclusive", ""),
+    "not-passed": ("no", "not-passed"),
+    "not-created": ("no", "not-created"),
+    "no-effect": ("no", ""),
+    "ended": ("no", ""),  # not "no longer": it may never have bound third parties
+    "never-protected": ("never", ""),
+    "contested": ("contested", ""),
+    "unknown": ("unknown", ""),
+}
+"""The keys of the value and of its detail, for each verdict of `effects.name_headline_verdict`."""
+
+_REASONS_OF_PARTIAL_EFFECT: Final = frozenset({"outranked-in-part", "licence-outranked-in-part"})
+_ROUTES_WITHOUT_RECORDAL: Final = frozenset({"elsewhere", ""})
+
+
+def _build_row(
+    run: RunFacts,
+    right_id: str,
+    office: str,
+    value: Sentence,
+    ground: ShortGround,
+    *,
+    tone: Tone = "doubt",
+    details: Iterable[Sentence | None] = (),
+    record: Sentence | None = None,
+    extent: Sentence | None = None,
+) -> JurisdictionAnswer:
+    place = describe_place(run, office)
+    return JurisdictionAnswer(
+        office=office,
+        right=right_id,
+        place=in_every_language(lambda language: place.text(language).removeprefix("the ")),
+        scope=_localize(extent),
+        value=value.localize(),
+        tone=tone,
+        details=tuple(detail.localize() for detail in details if detail),
+        record=_localize(record),
+        ground=_localize(ground.text),
+        citation=_localize(ground.citation),
+        caveats=ground.caveats,
+    )
+
+
+def _localize(clause: Sentence | None) -> LocalizedText | None:
+    return clause.localize() if clause else None
+
+
+def _describe_classes(run: RunFacts, right: Right, office: str) -> Sentence | None:
+    """Name the classes that a right still has at an office. None if it has no classes there."""
+    part = right.find_part(OfficeId(office), run.end_date)
+    classes = right.list_remaining_classes(part) if part else right.nice_classes
+    return case_clause("classes", classes=classes, count=len(classes)) if classes else None
+
+
+# ---- legal effect -------------------------------------------------------------------------------
+
+
+def list_effect_rows(run: RunFacts, question: Question, reply: QuestionReply) -> Iterator[JurisdictionAnswer]:
+    """Yield for each office whether the act binds third parties there, or gives protection."""
+    step = run.steps[question.of]
+    effect_by_office = {effect.office: effect for effect in run.legal_effects.get(step.id, ())}
+    for office, standing in reply.value.items():
+        effect = effect_by_office.get(office)
+        if effect is not None and effects.classify_effect(effect) == standing:
+            yield _build_effect_row(run, effect)
+            continue
+        limit = run.find_scope_limit(step.right, office)
+        ground = explain_limit(run, limit) if limit else ShortGround()
+        yield _build_row(run, step.right, office, case_clause("unknown"), ground)
+
+
+def _build_effect_row(run: RunFacts, effect: EffectShown) -> JurisdictionAnswer:
+    value_key, detail_key = _VALUE_BY_VERDICT[effects.name_headline_verdict(run, effect)]
+    if value_key == "yes" and effect.reason in _REASONS_OF_PARTIAL_EFFECT:
+        value_key = "in-part"
+
+    details = [case_clause(detail_key)] if detail_key else []
+    if effect.since and effect.since != run.end_date.isoformat():
+        key = "since-at-the-latest" if effect.reason == "succession-recorded" else "since"
+        details.append(case_clause(key, day=format_short_date(date.fromisoformat(effect.since))))
+    if effect.reason == "outranked" and dict(effect.facts).get("rival") in run.steps:
+        details.append(case_clause("yields-to", party=later_assignees.name_prevailing_acquirers(run, [effect])))
+    exceptions = list(_list_exceptions(run, effect))
+
+    ground = explain_ruling(run, effect)
+    if limit := scope.find_limit_of_effect(run, effect):
+        ground = explain_limit(run, limit)._replace(citation=ground.citation)
+
+    extent = None
+    if effect.states and not set(effect.states) >= set(run.all_profiles[effect.office].legal.member_states):
+        extent = case_clause("only-states", states=join_with_and(describe_place(run, code) for code in effect.states))
+    return _build_row(
+        run,
+        effect.right,
+        effect.office,
+        case_clause(value_key),
+        ground,
+        tone="done" if value_key == "yes" and not exceptions else "doubt",
+        details=(*exceptions, *details),
+        record=None if effect.verb == "extend" else _describe_recordal(run, effect),
+        extent=extent,
+    )
+
+
+def _list_exceptions(run: RunFacts, effect: EffectShown) -> Iterator[Sentence]:
+    """Name the later assignees whom an effective licence or pledge does not bind, or may not."""
+    if effect.has_effect != "yes" or effect.act not in run.steps:
+        return
+    for ruling in later_assignees.judge_later_assignees(run, run.steps[effect.act], [effect]):
+        binding = later_assignees.BINDING_BY_KEY[ruling.key]
+        if binding != "bound":
+            yield case_clause(f"assignee-{binding}", party=run.names.party(ruling.assignee))
+
+
+def _describe_recordal(run: RunFacts, effect: EffectShown) -> Sentence:
+    """Say whether the office has recorded the dealing, or which other entry stands for its recordal."""
+    if effects.is_refused_at_office(run, effect):
+        return case_clause("refused")
+    if effect.route in _ROUTES_WITHOUT_RECORDAL:
+        return case_clause("no")
+    request = run.find_request_at(effect.act, effect.recorded_at)
+    if request is not None and request.id in run.pending_dealings:
+        return case_clause("not-yet")
+    if not effect.entered_on:
+        is_refused = run.scenario.has_one_title and run.get_step_or_entry_outcome(effect.act) == "refused"
+        return case_clause("refused" if is_refused else "no")
+    if effect.route != "own" and run.get_contract_outcome(effect.act) == "refused" and not run.scenario.has_one_title:
+        return case_clause("no")
+    lacks_recordal = effect.reason in REASONS_FOR_LACK_OF_RECORDAL
+    if effect.route == "own":
+        # An entry on another ledger is this office's own only once it has recognised it.
+        return case_clause("no" if lacks_recordal else "yes")
+    return case_clause(
+        "recorded-only-at" if lacks_recordal else "recorded-at", office=run.names.office(effect.recorded_at)
+    )
+
+
+def format_short_date(day: date) -> Sentence:
+    """Format a date as `2 Jun 2026`."""
+    return case_clause("date", day=day.day, month=day.month, year=day.year)
+
+
+# ---- owners -------------------------------------------------------------------------------------
+
+
+def list_owner_rows(run: RunFacts, reply: QuestionReply) -> Iterator[JurisdictionAnswer]:
+    """Yield the owners in law and of record for each office, of the right and of each of its divisions."""
+    titles: Mapping[str, Mapping[str, Any]] = reply.value
+    for right_id, title in titles.items():
+        right = run.legal_state.rights[right_id]
+        for office, owners in find_owners_in_law(run, right, list(title["in_law"])).items():
+            is_shared_office = sum(office in other["in_law"] for other in titles.values()) > 1
+            details = [on_rights.describe_burdens_at(run, right, office)]
+            if isinstance(owners, str):
+                value = case_clause(owners)
+                ground = _explain_open_title(run, right, office, owners)
+                if owners == "contested" and _do_ledgers_differ(run, right):
+                    details.insert(0, case_clause("no-ledger-prevails"))
+            else:
+                value = describe_owners(run, owners, right, office)
+                ground = _explain_title(run, right, office, owners)
+            yield _build_row(
+                run,
+                right_id,
+                office,
+                value,
+                ground,
+                tone="doubt" if isinstance(owners, str) else "done",
+                details=details,
+                record=_describe_owners_of_record(run, right, office, owners),
+                extent=_describe_classes(run, right, office) if is_shared_office else None,
+            )
+
+
+def _do_ledgers_differ(run: RunFacts, right: Right) -> bool:
+    return len(set(map(frozenset, window.find_owners_by_ledger(run, right.id).values()))) > 1
+
+
+def _describe_owners_of_record(run: RunFacts, right: Right, office: OfficeId, owners: Owners | str) -> Sentence:
+    """Name the owners of record. If copies or ledgers disagree on them, none is named."""
+    if _do_ledgers_differ(run, right):
+        return case_clause("ledgers-differ")
+    assignments = list_assignment_effects(run, right, office)
+    if owners == "contested" and any(run.step_flaws.get(row.act) == "ledgers-differ" for row in assignments):
+        return case_clause("copies-differ")
+    owners_of_record = right.get_title_at(office).list_owners()
+    if not isinstance(owners, str) and set(owners) == set(owners_of_record):
+        owners_of_record = owners  # in the same order
+    return describe_owners(run, owners_of_record, right, office)
+
+
+def _explain_open_title(run: RunFacts, right: Right, office: OfficeId, standing: str) -> ShortGround:
+    """Say why the owners in law are contested or unknown."""
+    if limit := run.find_scope_limit(right.id, office):
+        return explain_limit(run, limit)
+    latest_first = list_assignment_effects(run, right, office)[::-1]
+    if standing == "contested":
+        flawed = next((row for row in latest_first if row.reason in FLAWS), None)
+        return explain_ruling(run, flawed) if flawed else ShortGround()
+    if office == INTERNATIONAL_BUREAU:
+        return ShortGround(ground_clause("owner-at-wipo"))
+
+    right_items = run.registered_items.get(right.id)
+    missing_rows = right_items.missing_for_owners if right_items else ()
+    missing_facts = tuple((source, path) for register, source, path in missing_rows if register == office)
+    ground = explain_unknown_law(run, office, missing_facts)
+    open_row = next((row for row in latest_first if row.has_effect == "unknown"), None)
+    if not ground.text and open_row is None and list_unrecorded_sales_of_classes(run, right, office):
+        return ShortGround(case_clause("ground-classes-unrecorded"))
+    if ground.text or open_row is None:
+        return ground
+    limit = scope.find_limit_of_effect(run, open_row)
+    return explain_limit(run, limit) if limit else explain_ruling(run, open_row)
+
+
+def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners) -> ShortGround:
+    """Give the ruling on the assignment that decides who owns the right."""
+    if run.scenario.has_one_title:
+        foreign_ids = _find_assignments_of_other_divisions(run, right)
+    else:
+        foreign_ids = _find_transfers_of_other_divisions(run, right, office)
+    all_rows = [row for row in list_assignment_effects(run, right, office) if row.act not in foreign_ids]
+    rows = [row for row in all_rows if effects.has_reportable_effect(run, row.act)]
+    rows = [row for row in rows if effects.counts_without_entry(run, row) or not effects.is_refused_at_office(run, row)]
+    if not rows:
+        if _is_awarded_here(run, right, office, owners):
+            return ShortGround(case_clause("ground-decided"))
+        if _is_corrected(run, right, owners):
+            return ShortGround(case_clause("ground-corrected"))
+        if all_rows:
+            return ShortGround(case_clause("ground-refused"))
+        return ShortGround(case_clause("ground-remainder" if foreign_ids else "ground-never-assigned"))
+
+    row = _find_deciding_assignment(run, rows, owners)
+    if since := find_applicant_since(run, row):
+        citation = cite_rule_on_applicants(run, row)
+        text = case_clause("ground-applicant", office=run.names.office(office), day=format_date(since))
+        return ShortGround(text, citation, ("inferred",) if is_inferred(citation) else ())
+
+    ground = explain_ruling(run, row)
+    if _get_assignment(run, row).assignee not in {party for party, _, _ in owners}:
+        if row.validity != "not-passed" and row.reason != "outranked":
+            return ShortGround()  # the title has returned by other means, which the notes give
+        assignee = run.names.party(_get_assignment(run, row).assignee)
+        key = "ground-unrecorded" if row.reason == "not-made-without-entry" else "ground-of-assignment"
+        ground = ground._replace(text=case_clause(key, party=assignee, rule=ground.text))
+    elif row.has_effect != "yes":
+        key = "ground-passed-unrecorded" if row.reason == "not-against-others-without-entry" else "ground-passed"
+        ground = ground._replace(text=case_clause(key, rule=ground.text))
+    is_undone = effects.is_assignment_undone(run, run.steps[row.act], office)
+    if not is_undone and owner_is_unverified(run, office, right.id) and "unverified" not in ground.caveats:
+        return ground._replace(caveats=(*ground.caveats, "unverified"))
+    return ground
+
+
+def _is_awarded_here(run: RunFacts, right: Right, office: OfficeId, owners: Owners) -> bool:
+    """Return whether an office with its own title has decided that these are the owners."""
+    claims = (claim for claim in right.items.challenges if claim.ground == "title" and claim.is_upheld)
+    return not run.scenario.has_one_title and any(
+        claim.office == office and owners == ((claim.by, 1, 1),) for claim in claims
+    )
+
+
+def _is_corrected(run: RunFacts, right: Right, owners: Owners) -> bool:
+    """Return whether a correction explains these owners. With own titles, it may concern only other registers."""
+    all_corrections = run.legal_state.list_owner_corrections(right.id)
+    if run.scenario.has_one_title:
+        return bool(all_corrections)
+    return any(correction.owner == party for correction in all_corrections for party, _, _ in owners)
+
+
+def _find_assignments_of_other_divisions(run: RunFacts, right: Right) -> set[str]:
+    """Find the assignments that split off another division, and those of the parent after this one had left it."""
+    step_ids = set()
+    for ledger in run.ledgers.values() or (run,):
+        has_left_parent = False
+        for act in ledger.ledger_legal_state.list_dealings_in_family(right.id):
+            is_own_origin = f"{right.id}/".startswith(f"{act.divided_right}/")
+            is_on_parent = act.reference in run.steps and run.steps[act.reference].right != right.id
+            if (act.divided_right and not is_own_origin) or (has_left_parent and is_on_parent):
+                step_ids.add(act.reference)
+            has_left_parent = has_left_parent or act.divided_right == right.id
+    return step_ids
+
+
+def _find_transfers_of_other_divisions(run: RunFacts, right: Right, office: OfficeId) -> set[str]:
+    """Find the same as `_find_assignments_of_other_divisions` for an office with its own title, by its own entries."""
+    ledgers = (ledger for ledger in run.ledgers.values() or (run,) if office in ledger.profiles)
+    acts = [act for ledger in ledgers for act in ledger.ledger_legal_state.list_dealings_in_family(right.id)]
+    step_ids_by_entry = {act.entry: run.get_contract_step_id(act.reference) for act in acts}
+    is_foreign: dict[str, bool] = {}
+    has_left_parent = False
+    for act in acts:
+        is_foreign.setdefault(step_ids_by_entry[act.entry], has_left_parent and act.action.right != right.id)
+        for transfer in act.transfers:
+            if office not in transfer.offices or transfer.source not in step_ids_by_entry:
+                continue
+            if transfer.division:
+                is_of_other_division = not f"{right.id}/".startswith(f"{transfer.division}/")
+            else:
+                is_of_other_division = has_left_parent and transfer.right != right.id
+            is_foreign[step_ids_by_entry[transfer.source]] = is_of_other_division
+            has_left_parent = has_left_parent or transfer.division == right.id
+    return {step_id for step_id in is_foreign if is_foreign[step_id]}
+
+
+def _find_deciding_assignment(run: RunFacts, rows: Sequence[EffectShown], owners: Owners) -> EffectShown:
+    """Find the last assignment to an owner or, if a later one by an owner has failed without a rival, that one."""
+    parties = {party for party, _, _ in owners}
+    passed_positions = [
+        position
+        for position, row in enumerate(rows)
+        if _get_assignment(run, row).assignee in parties and row.validity != "not-passed" and row.reason != "outranked"
+    ]
+    if not passed_positions:
+        return rows[0]
+    last_passed, *later_rows = rows[passed_positions[-1] :]
+    sales_by_owners = (row for row in later_rows if _get_assignment(run, row).assignor in parties)
+    failed_rows = (row for row in sales_by_owners if row.validity == "not-passed" and row.reason != "outranked")
+    return last_passed if last_passed.reason == "ranks-first" else next(failed_rows, last_passed)
+
+
+def _get_assignment(run: RunFacts, row: EffectShown) -> Assign:
+    act = effects.find_assignment_at(run, row).act
+    assert isinstance(act, Assign), row
+    return act
+
+
+# ---- status -------------------------------------------------------------------------------------
+
+
+def list_status_rows(run: RunFacts, question: Question, reply: QuestionReply) -> Iterator[JurisdictionAnswer]:
+    """Yield for each office whether the right is in force there. Divisions have rows only if their status differs."""
+    parts_by_office = on_rights.group_parts_by_office(run, question.right)
+    for office, status in reply.value.items():
+        parts = parts_by_office.get(office) or on_rights.group_parts_by_office(run, question.right, office).get(office)
+        if parts and (status["is"] != "unknown" or status["classes"]):
+            is_divided = len({on_rights.describe_part_status(run, right, part)[1] for right, part in parts}) > 1
+            for right, part in parts if is_divided else parts[:1]:
+                yield _build_status_row(run, right, part, is_divided=is_divided)
+        elif status["is"] == "unknown":
+            limit = scope.find_limits(run, question).get(office)
+            missing_facts = tuple(fact for fact in reply.missing_facts if fact[0] == office)
+            ground = explain_limit(run, limit) if limit else explain_unknown_law(run, office, missing_facts)
+            yield _build_row(run, question.right, office, case_clause("unknown"), ground)
+        else:
+            value, reason = split_answer(question_clause("unanswered" if status["is"] == "not-yet" else "not-there"))
+            yield _build_row(run, question.right, office, value, ShortGround(reason))
+
+
+def _build_status_row(run: RunFacts, right: Right, part: RegisterPart, *, is_divided: bool) -> JurisdictionAnswer:
+    status, answer = on_rights.describe_part_status(run, right, part)
+    value, *details = split_answer(answer)
+    if answer.key == "only-classes":
+        value, *details = split_answer(on_rights.decide_in_force(run, right, part)[2])
+    if status["is"] == "yes" and status["day"]:
+        value = case_clause("yes")
+        details.insert(0, case_clause("until", day=format_short_date(date.fromisoformat(status["day"]))))
+    if part.office == EPO and status["is"] == "yes":
+        details.append(scope.scope_clause("national-upkeep"))
+
+    rule = on_rights.find_rule_of_state(run, right, part)
+    if missing_facts := on_rights.list_missing_for_status(run, right, part):
+        ground = explain_unknown_law(run, part.office, missing_facts)
+    elif part.phase is Phase.PENDING and part.office in deadlines.list_offices_without_decision(run, right.id):
+        ground = ShortGround(case_clause("ground-awaits-grant"))
+    elif rule:
+        ground = explain_rule(rule.grounds, is_of_act=rule.is_of_act, other_grounds=rule.other_grounds)
+    else:
+        ground = ShortGround()
+
+    has_own_classes = is_divided or answer.key == "only-classes"
+    return _build_row(
+        run,
+        right.id,
+        part.office,
+        value,
+        ground,
+        tone="done" if status["is"] == "yes" else "doubt",
+        details=[join_clauses(details)] if details else [],
+        extent=_describe_classes(run, right, part.office) if has_own_classes else None,
+    )
+
+
+def list_grounds_of_states(run: RunFacts, question: Question) -> list[Sentence]:
+    """List the grounds of an answer on a status that its rows state."""
+    all_parts = (pair for parts in on_rights.group_parts_by_office(run, question.right).values() for pair in parts)
+    return list(filter(None, (on_rights.explain_state(run, right, part) for right, part in all_parts)))

@@ -1,0 +1,79 @@
+"""Says why the owner in law is not known, where no missing fact and no ground on a recorded assignment does."""
+
+from collections.abc import Iterator, Sequence
+
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers import effects
+from ipchain.report.answers.legal_names import ground_clause, name_all, name_law, name_place
+from ipchain.report.answers.owners_in_law import list_assignment_effects, list_assignments
+from ipchain.rights.corrected_dealings import list_title_claimants
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.refused_sales import REFUSALS_OF_RECORDAL_ONLY
+from ipchain.rights.right import Right
+from ipchain.scenario.sections.steps import Assign, Step
+from ipchain.sentences.sentence import Sentence
+from ipchain.simulator.facts.run_facts import RunFacts
+
+
+def explain_unknown_owners(run: RunFacts, right: Right, offices: Sequence[OfficeId]) -> Iterator[Sentence]:
+    """Explain why the owners of a right are not known under the law of these offices."""
+    if INTERNATIONAL_BUREAU in offices:
+        yield ground_clause("owner-at-wipo")
+    offices = [office for office in offices if office != INTERNATIONAL_BUREAU]
+    if not offices:
+        return
+    if right.title_place != "here" and not right.is_shared:
+        yield ground_clause(f"owner-title-{right.title_place}", right=run.names.right(right.id))
+
+    assignments = list_assignments(run, right)
+    offices_with_law = {office for office in offices if run.all_profiles[office].legal.is_known}
+    explained_offices = offices_with_law | {
+        row.office
+        for step in assignments
+        if effects.has_reportable_effect(run, step.id)
+        for row in run.legal_effects[step.id]
+        if row.reason == "law-unknown"
+    }
+    if offices_without_law := [office for office in offices if office not in explained_offices]:
+        yield ground_clause("law-unknown", laws=name_all(run, name_law, offices_without_law))
+
+    for step in assignments:
+        if run.get_contract_outcome(step.id) == "refused":
+            yield from _explain_refused_assignment(run, right, step, offices_with_law)
+    for office in sorted(offices_with_law):
+        for step in list_unrecorded_sales_of_classes(run, right, office):
+            yield ground_clause("classes-unrecorded", act=run.names.act(step), office=run.names.office(office))
+
+
+def list_unrecorded_sales_of_classes(run: RunFacts, right: Right, office: OfficeId) -> list[Step]:
+    """List the assignments of some classes that are valid where an office with its own title has not recorded them."""
+    if run.scenario.has_one_title:
+        return []
+    sales = []
+    for row in list_assignment_effects(run, right, office):
+        step = run.steps[row.act]
+        is_unrecorded = row.validity in {"between-parties", "without-recordal"} and row.right == right.id
+        if is_unrecorded and isinstance(step.act, Assign) and step.act.part_of:
+            sales.append(step)
+    return sales
+
+
+def _explain_refused_assignment(run: RunFacts, right: Right, step: Step, offices: set[OfficeId]) -> Iterator[Sentence]:
+    """Say where a refused assignment has passed some classes, or may have passed the title."""
+    sale = step.act
+    assert isinstance(sale, Assign), step
+    rows = [row for row in run.legal_effects.get(step.id, ()) if row.office in offices]
+    act = run.names.act(step)
+
+    prevailing_offices = [row.office for row in rows if row.reason == "ranks-first"]
+    if prevailing_offices and sale.part_of:
+        yield ground_clause("owners-differ-by-class", act=act, places=name_all(run, name_place, prevailing_offices))
+
+    refusal = run.step_results[step.id].reason
+    is_by_stranger = refusal == "not-owner" and sale.assignor not in list_title_claimants(right)
+    open_rows = [row for row in rows if row.has_effect == "unknown"]
+    if open_rows and refusal in REFUSALS_OF_RECORDAL_ONLY and not is_by_stranger:
+        places = name_all(run, name_place, (row.office for row in open_rows))
+        yield ground_clause("refused-may-pass-title", act=act, places=places)
+        if not effects.has_reportable_effect(run, step.id):  # otherwise the answer explains its effects anyway
+            yield from effects.explain_effect(run, open_rows, step)

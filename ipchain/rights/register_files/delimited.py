@@ -1,0 +1,305 @@
+"""Read delimited text as spreadsheets and other tools save it.
+
+    table = read_table(raw, "marks.csv", lambda cells: "number" in cells)
+
+The reader detects the encoding, the line ends and the separator, obeys a `sep=` line, and skips title rows, empty rows,
+empty leading columns and repeated headers. The caller recognises the header and gives the cells their meaning.
+"""
+
+import csv
+import re
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from fractions import Fraction
+from functools import partial
+from itertools import islice, product
+from typing import Final, NamedTuple
+from unicodedata import normalize
+
+from msgspec import Struct
+
+from ipchain.foundation.text_files import BYTE_ORDER_MARKS
+from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, truncate
+
+MAX_TITLE_ROWS: Final = 50
+
+_MAX_LINES_PER_ROW: Final = 500
+"""How far to look for a closing quote in a file that may have stray quotes."""
+
+_SEPARATORS: Final = ("\t", ";", "|", ",", " ")
+_BINARY_SIGNATURES: Final = {
+    b"PK\x03\x04": "a workbook or a ZIP archive",
+    b"\xd0\xcf\x11\xe0": "an Excel workbook",
+    b"\x1f\x8b": "a gzip archive",
+    b"%PDF": "a PDF document",
+}
+_SAVE_AS_CSV: Final = "Save the table as 'CSV UTF-8'."
+_NUMBER: Final = re.compile(r"[+-]?(?:\d{1,18}|(?=[.,]\d))(?:([.,])(\d{1,30}))?(?:[eE][+-]?\d{1,2})?", re.ASCII)
+_GROUPED: Final = re.compile(r"[+-]?\d{1,3}([ '.,])\d{3}(?:\1\d{3})*(?:(?!\1)[.,]\d+)?", re.ASCII)
+
+
+class TableRow(NamedTuple):
+    """The cells of a row without surrounding space and trailing empty cells, and the line on which it begins.
+
+    `row_number` counts rows as a spreadsheet does, and `raw_cell_count` the cells as written.
+    """
+
+    line_number: int
+    cells: tuple[str, ...]
+    row_number: int = 0
+    raw_cell_count: int = 0
+
+    def get_cell(self, column: int) -> str:
+        """Return the cell in a column; empty if the row is shorter."""
+        return self.cells[column] if column < len(self.cells) else ""
+
+
+class DelimitedTable(Struct, frozen=True):
+    """A table with its header. `is_encoding_guessed`: the text is not Unicode, and was read as Windows-1252."""
+
+    source: Source
+    separator: str
+    is_encoding_guessed: bool
+    title_rows: tuple[TableRow, ...]
+    header: TableRow
+    rows: tuple[TableRow, ...]
+
+    def build_row_problem(self, row: TableRow, invalid: InvalidValue) -> Problem:
+        """Build an error that marks the whole row."""
+        spot = Position(self.source, row.line_number, 1, max(1, len(self.source.lines[row.line_number - 1])))
+        return Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice)
+
+
+def read_table(
+    raw: bytes,
+    name: str,
+    *header_tests: Callable[[Sequence[str]], object],
+    example: str = "",
+    encoding: str = "",
+    allow_stray_quotes: bool = False,
+    old_reading: bool = False,
+) -> DelimitedTable:
+    """Read the table under the first row that passes a header test. Earlier tests win.
+
+    `encoding` applies to a text without a byte order mark. `allow_stray_quotes` is for exports that quote nothing: a
+    quote that does not enclose a cell is then part of its text. `old_reading` finds such quotes as version 0.2 did.
+    Raises ScenarioError, which suggests the header `example` if no row passes.
+    """
+    text, is_encoding_guessed = _decode(raw, name, encoding)
+    text = text.replace("\ufeff", "").removesuffix("\x1a")
+    source = Source.of(name, re.sub(r"\r+\n?", _normalise_line_ends, text))
+    read_rows = partial(_read_rows_with_stray_quotes, old_reading=old_reading) if allow_stray_quotes else _read_rows
+
+    top_rows_by_separator: dict[str, list[TableRow]] = {}
+    for is_header, separator in product(header_tests, _list_separators(source)):
+        if separator not in top_rows_by_separator:
+            top_rows_by_separator[separator] = []
+            with suppress(ScenarioError):  # a wrong separator can make quotes look unbalanced
+                top_rows_by_separator[separator].extend(islice(read_rows(source, separator), MAX_TITLE_ROWS + 1))
+        top_rows = top_rows_by_separator[separator]
+
+        header_index = next((index for index, row in enumerate(top_rows) if is_header(row.cells)), None)
+        if header_index is None:
+            continue
+
+        header = top_rows[header_index]
+        rows_from_header = islice(read_rows(source, separator), header_index, None)
+        body = [row for row in rows_from_header if not _is_filler_row(row, header)]
+        header, *body = _drop_empty_leading_columns([header, *body])
+        return DelimitedTable(
+            source, separator, is_encoding_guessed, tuple(top_rows[:header_index]), header, tuple(body)
+        )
+
+    note = f"write '{example}'" if example else ""
+    raise ScenarioError([Problem("E203", Position(source, 1, 1), "no line names the columns", note)])
+
+
+def _list_separators(source: Source) -> tuple[str, ...]:
+    """List the separators to try: the one that a `sep=` line declares, or else all the usual ones."""
+    declaration = re.match(r'"?sep=(.)', source.lines[0], re.IGNORECASE) if source.lines else None
+    if declaration and declaration[1] != '"':
+        return (declaration[1],)
+    return _SEPARATORS
+
+
+def _drop_empty_leading_columns(rows: list[TableRow]) -> list[TableRow]:
+    first_filled_columns = (next(column for column, cell in enumerate(row.cells) if cell) for row in rows)
+    margin = min(first_filled_columns)
+    if not margin:
+        return rows
+    return [TableRow(row.line_number, row.cells[margin:], row.row_number, row.raw_cell_count - margin) for row in rows]
+
+
+def _is_filler_row(row: TableRow, header: TableRow) -> bool:
+    """Return whether the row repeats the header, or holds the backticks that end a table copied from a chat."""
+    return row.cells in {header.cells, ("```",)}
+
+
+def split_header_words(cell: str) -> tuple[str, ...]:
+    """Split a column name into lower-case words: `One-way (ms)`, `oneWayMs` and `one_way_ms` give the same."""
+    without_camel_case = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", normalize("NFKC", cell))
+    return tuple(re.findall(r"[^\W_]+", without_camel_case.casefold()))
+
+
+class NumberReader:
+    """Reads the numbers of one table exactly. All of them must have the same decimal mark."""
+
+    def __init__(self, table: DelimitedTable) -> None:
+        self._separator = table.separator
+        self._decimal_mark = ""
+
+    def read(self, cell: str) -> Fraction | InvalidValue:
+        """Parse a number such as `121.5`, `121,5`, `1 234,5` or `1.2e3`. A single point or comma marks decimals."""
+        text = normalize("NFKC", cell)
+        grouped = None if _NUMBER.fullmatch(text) else _GROUPED.fullmatch(text)
+        if grouped:
+            text = text.replace(grouped[1], "")
+        match = _NUMBER.fullmatch(text)
+        if match is None:
+            return InvalidValue("E302", f"'{truncate(cell)}' is not a number", "write it like '121.5'")
+
+        decimal_mark, decimals = match.groups()
+        note = "write a point or a comma, the same everywhere, and nothing between thousands"
+        if decimal_mark == self._separator and len(decimals) == 3 and not self._decimal_mark:
+            return InvalidValue("E302", f"'{cell}': does the comma mark thousands or decimals?", note)
+        self._decimal_mark = self._decimal_mark or decimal_mark or ""
+        if decimal_mark and decimal_mark != self._decimal_mark:
+            return InvalidValue("E302", f"'{cell}': the decimals of this table have another mark", note)
+        return Fraction(text.replace(",", "."))
+
+
+def _normalise_line_ends(match: re.Match[str]) -> str:
+    """Replace a run of carriage returns: it is one line end before a line feed, and otherwise one each."""
+    line_ends = match[0]
+    return "\n" if line_ends.endswith("\n") else "\n" * len(line_ends)
+
+
+def _decode(raw: bytes, name: str, stated_encoding: str) -> tuple[str, bool]:
+    """Decode the file. Return its text, and whether the encoding is a guess."""
+    start = Position(Source(name, ()), 1, 1)
+    for signature, file_type in _BINARY_SIGNATURES.items():
+        if raw.startswith(signature):
+            raise ScenarioError([Problem("E108", start, f"the file is {file_type}, not text", advice=(_SAVE_AS_CSV,))])
+
+    encoding = next((encoding for mark, encoding in BYTE_ORDER_MARKS if raw.startswith(mark)), "")
+    # UTF-16 without a byte order mark shows in zero bytes at every second position.
+    zeros_at_even = raw[:1024:2].count(0)
+    zeros_at_odd = raw[1:1024:2].count(0)
+    if not encoding and abs(zeros_at_even - zeros_at_odd) * 8 > len(raw[:1024]):
+        encoding = "utf-16-le" if zeros_at_odd > zeros_at_even else "utf-16-be"
+    encoding = encoding or stated_encoding
+
+    try:
+        return raw.decode(encoding or "utf-8"), False
+    except UnicodeDecodeError as error:
+        if not encoding:
+            return raw.decode("cp1252", "replace"), True
+        message = f"byte {error.start:,} is not {encoding.upper()} text"
+        raise ScenarioError([Problem("E108", start, message, advice=(_SAVE_AS_CSV,))]) from None
+
+
+def _read_rows(source: Source, separator: str) -> Iterator[TableRow]:
+    """Yield the rows that are not empty. A quoted cell can span lines."""
+    reader = csv.reader((f"{line}\n" for line in (*source.lines, "")), delimiter=separator, skipinitialspace=True)
+    line_number = 1
+    with suppress(csv.Error):  # a cell above the size limit
+        for row_number, raw_cells in enumerate(reader, 1):
+            if reader.line_num > len(source.lines) and raw_cells:
+                break  # an open quote has swallowed the empty line that was added above
+            if cells := _clean_cells(raw_cells):
+                yield TableRow(line_number, cells, row_number, len(raw_cells))
+            line_number = reader.line_num + 1
+
+    if line_number <= len(source.lines):
+        message = "a quote in this row is never closed, or a cell is too long"
+        position = Position(source, line_number, 1)
+        raise ScenarioError([Problem("E101", position, message, "close it with the same quote")])
+
+
+def _read_rows_with_stray_quotes(source: Source, separator: str, *, old_reading: bool) -> Iterator[TableRow]:
+    """Yield the rows that are not empty, from a file in which a quote may be part of a cell's text."""
+    lines = source.lines
+    line_index = 0
+    row_number = 0
+    table_width = 0
+    while line_index < len(lines):
+        row_number += 1
+        if '"' in lines[line_index]:
+            raw_cells, line_count = _read_quoted_row(lines, line_index, separator, table_width, old_reading=old_reading)
+        else:
+            raw_cells = lines[line_index].split(separator)
+            line_count = 1
+
+        if cells := _clean_cells(raw_cells):
+            if row_number <= MAX_TITLE_ROWS:
+                table_width = max(table_width, len(raw_cells))
+            yield TableRow(line_index + 1, cells, row_number, len(raw_cells))
+        line_index += line_count
+
+
+def _read_quoted_row(
+    lines: Sequence[str], start: int, separator: str, table_width: int, *, old_reading: bool
+) -> tuple[list[str], int]:
+    """Read the row at the line index `start`, which has a quote. Return its cells and its number of lines.
+
+    A quoted cell spans lines only if it is closed properly, and those lines do not look like rows themselves.
+    """
+    end = min(start + 1 + _MAX_LINES_PER_ROW, len(lines))
+    following_lines = (f"{lines[index]}\n" for index in range(start, end))
+    reader = csv.reader(following_lines, delimiter=separator, skipinitialspace=True, strict=True)
+    try:
+        raw_cells = next(reader)
+    except csv.Error:
+        raw_cells = []
+
+    spanned_lines = lines[start : start + reader.line_num] if reader.line_num > 1 else ()
+    full_width_count = sum(line.count(separator) + 1 >= table_width for line in spanned_lines)
+    spans_rows = table_width > 2 and full_width_count > 1
+    if spans_rows and _has_width(raw_cells, table_width) and not old_reading:
+        spans_rows = _are_separate_rows(spanned_lines, separator, table_width)
+
+    if raw_cells and not spans_rows:
+        return raw_cells, reader.line_num
+    return _split_line(lines[start], separator), 1
+
+
+def _are_separate_rows(lines: Sequence[str], separator: str, width: int) -> bool:
+    """Return whether lines that parse as one row are more likely separate rows.
+
+    Running text seldom has exactly as many separators as a row.
+    """
+    has_width = [_has_width(_split_line(line, separator), width) for line in lines if line]
+    return has_width[-1] or sum(has_width) * 2 >= len(has_width)
+
+
+def _has_width(raw_cells: Sequence[str], width: int) -> bool:
+    """Return whether the row has this width, apart from further empty cells at its end."""
+    return len(_clean_cells(raw_cells)) <= width <= len(raw_cells)
+
+
+def _split_line(line: str, separator: str) -> list[str]:
+    """Split one line into cells. A quote that does not enclose a cell is part of its text."""
+    delimiter = re.escape(separator)
+    cell_pattern = rf' *"((?:[^"]|"")*+)" *(?:{delimiter}|\Z)|([^{delimiter}]*)(?:{delimiter}|\Z)'
+
+    cells = []
+    for match in re.finditer(cell_pattern, f"{line}{separator}"):
+        quoted_text, plain_text = match.groups()
+        cells.append(plain_text if quoted_text is None else quoted_text.replace('""', '"'))
+    return cells[:-1]  # the last match is the empty one at the end of the text
+
+
+def _clean_cells(raw_cells: Sequence[str]) -> tuple[str, ...]:
+    """Strip spaces and Excel's text formulas from the cells, and drop the empty cells at the end."""
+    cells = list(map(str.strip, raw_cells))
+    row_text = "".join(cells)
+    if "\u200b" in row_text or '="' in row_text:
+        cells = [_unwrap_text_formula(cell.strip("\u200b")) for cell in cells]
+    while cells and not cells[-1]:
+        cells.pop()
+    return tuple(cells)
+
+
+def _unwrap_text_formula(cell: str) -> str:
+    """Turn `="0123"`, which exports write so that Excel keeps a cell as text, into `0123`."""
+    return cell[2:-1] if cell.startswith('="') and cell.endswith('"') else cell

@@ -1,0 +1,63 @@
+"""Parse the priority claims, basic marks, pledges and next fee date of a record.
+
+If one of these cannot be read, the right is imported without it, and a note says so.
+"""
+
+from collections.abc import Callable, Sequence
+from datetime import date
+
+from ipchain.problems import truncate
+from ipchain.rights.register_files import cells
+from ipchain.rights.register_files.records import VALUE_SEPARATOR, EarlierFiling, Fields, InvalidField, Pledge
+
+DateParser = Callable[[str, str], date | None]
+"""Parses a date, given the name and the text of its field."""
+
+Particulars = tuple[tuple[EarlierFiling, ...], tuple[EarlierFiling, ...], tuple[Pledge, ...], date | None]
+
+
+def parse_particulars(
+    parts: Sequence[tuple[str, Fields]], parse_date: DateParser, notes: dict[str, None]
+) -> Particulars:
+    """Return the priority claims, the basic marks, the pledges, and the day on which the next fee is due.
+
+    `parts` are the record's rows and elements, each with its file. Faults are added to the ordered set `notes`.
+    """
+    priorities = []
+    basic_marks = []
+    pledges: list[Pledge] = []
+    fee_due = None
+    for _, part in parts:
+        try:
+            if "priority_date" in part:
+                priorities.append(_parse_earlier_filing(part, "priority", parse_date))
+            if "basic_number" in part:
+                basic_marks.append(_parse_earlier_filing(part, "basic", parse_date))
+            if "pledgee" in part:
+                pledges += _parse_pledges(part, parse_date)
+            if "fee_due" in part:
+                fee_due = parse_date("fee_due", part["fee_due"])
+        except InvalidField as fault:
+            notes[f"left out: {fault.field} '{truncate(fault.value)}': {fault.reason}"] = None
+    return tuple(dict.fromkeys(priorities)), tuple(basic_marks), tuple(dict.fromkeys(pledges)), fee_due
+
+
+def _parse_earlier_filing(part: Fields, prefix: str, parse_date: DateParser) -> EarlierFiling:
+    office = cells.parse_country(part.get(f"{prefix}_office", ""))
+    number = part.get(f"{prefix}_number", "")
+    filed_on = parse_date(f"{prefix}_date", part.get(f"{prefix}_date", ""))
+    return EarlierFiling(office[:40], number[:100], filed_on)
+
+
+def _parse_pledges(part: Fields, parse_date: DateParser) -> list[Pledge]:
+    """Return one pledge for each creditor that the part names."""
+    if not part["pledgee"].strip(VALUE_SEPARATOR):
+        raise InvalidField("pledgee", "", "the pledge names no creditor", "write the creditor")
+
+    entered_on = parse_date("pledge_date", part["pledge_date"])
+    classes = cells.parse_nice_classes(part.get("licence_classes", ""))
+    return [
+        Pledge(cells.parse_text("pledgee", name), entered_on, classes)
+        for name in part["pledgee"].split(VALUE_SEPARATOR)
+        if name
+    ]

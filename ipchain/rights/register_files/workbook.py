@@ -1,0 +1,365 @@
+"""Reads the sheets of an Excel workbook (.xlsx, ECMA-376) as rows of text, using `python-calamine`.
+
+The library never sees the user's file. It gets a rebuilt ZIP package with only the parts whose size was checked here.
+Each cell gets the value that Excel displays: a number has 15 digits, a formula its saved value, and a merged cell is
+repeated in each of its rows. Dates, times and numbers with a format are returned as `FormattedCell` strings.
+"""
+
+import io
+import posixpath
+import re
+import zipfile
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import date, time
+from functools import lru_cache
+from typing import TYPE_CHECKING, Final
+
+from ipchain.problems import truncate
+from ipchain.rights.register_files.cells import UNSAVED_FORMULA
+from ipchain.rights.register_files.delimited import MAX_TITLE_ROWS, TableRow
+from ipchain.rights.register_files.number_formats import BUILT_IN_FORMATS, DATE_FORMAT, FormattedCell, is_number_format
+from ipchain.rights.register_files.records import (
+    MAX_REGISTER_BYTES,
+    MAX_TOTAL_CELLS,
+    MAX_TOTAL_ROWS,
+    UnreadableRegister,
+)
+from ipchain.rights.register_files.safe_xml import parse_xml
+
+if TYPE_CHECKING:
+    from python_calamine import CalamineSheet
+
+_SAVE_AS_CSV: Final = "save the table as 'CSV UTF-8'"
+_MAX_SHEETS: Final = 100
+_MOST_TAGS: Final = {"sharedStrings": 10_000_000, "styles": 1_000_000}
+"""The most XML tags allowed in each of the parts that all sheets share."""
+_TOP_BYTES: Final = 4 << 20
+"""Divided among all sheets: the size of the top section, which must contain a header and a first record."""
+_RELATIONS: Final = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
+
+_EMPTY_SHEET: Final = b"<sheetData></sheetData>"
+
+_VALUE_END: Final = re.compile(rb"</(?:\w++:)?(?:v|is)>")
+_ROW_END: Final = re.compile(rb"</(?:\w++:)?row>")
+_NON_EMPTY_CELL: Final = rb"""["'](?!(?: s="\d++")?/>)"""
+_COLUMN: Final = re.compile(rb"""r=(?<!\wr=)["']([A-Za-z]++)\d*+""" + _NON_EMPTY_CELL)
+_ROW: Final = re.compile(rb"""r=(?<!\wr=)["'][A-Za-z]++(\d{1,9}+)""" + _NON_EMPTY_CELL)
+_SHARED_STRING_INDEX: Final = re.compile(rb"""t=["']s["'][^<>]*+>\s*+<(?:\w++:)?v>(\d{1,9})<""")
+_ERROR: Final = re.compile(rb"""t=["']e["'](?=[^<>]*+>)""")
+_STYLE_OF_NEGATIVE: Final = re.compile(
+    rb"""\ss=["']\d++["'](?=[^<>]*+>\s*+(?:<(?:\w++:)?f\b[^<>]*+>(?:[^<]*+</[\w:]++>)?\s*+)?<(?:\w++:)?v>-)"""
+)
+_FORMULA: Final = re.compile(
+    rb"<((?:\w++:)?)c\b([^<>]*+)>\s*+<\1f\b[^<>]*+>(?:[^<]*+</\1f>)?\s*+(<\1v\s*+/>|<\1v>0?</\1v>)?\s*+</\1c>"
+)
+_NUMBER_WITH_STYLE: Final = re.compile(
+    rb"""<((?:\w++:)?)c(?![^<>]*\st=["'][^n])(?=[^<>]*\ss=["'](\d{1,9})["'])(\s[^<>/]*+)>\s*+"""
+    rb"(?:<\1f\b[^<>]*+>(?:[^<]*+</\1f>)?\s*+)?<\1v>(-?\d++(?:\.\d*+)?(?:[eE][+-]?\d++)?)(?=<)"
+)
+_CELL_REFERENCE: Final = re.compile(rb"""\sr=["']\w++["']""")
+_STYLE_SEPARATOR: Final = "\ufdd0"
+"""Separates a value from its style in a text passed through the library. Unicode reserves it for internal use."""
+_MAX_FORMAT_LENGTH: Final = 255
+
+
+class Workbook:
+    """A workbook, built from the files in its ZIP package. Raises UnreadableRegister.
+
+    With `old_reading`, number formats are ignored, as in version 0.2.
+    """
+
+    def __init__(self, name: str, parts: Mapping[str, bytes], *, old_reading: bool = False) -> None:
+        self._name = name
+        self._parts = {path.casefold(): raw for path, raw in parts.items()}
+        book_elements = self._parse_elements("xl/workbook.xml")
+
+        relationships = [attributes for _, attributes in self._parse_elements("xl/_rels/workbook.xml.rels")]
+        path_by_id = {
+            relationship.get("Id"): posixpath.normpath(posixpath.join("/xl", relationship.get("Target", "")))[1:]
+            for relationship in relationships
+        }
+        path_by_type = {
+            relationship.get("Type", "").rpartition("/")[2]: path_by_id[relationship.get("Id")]
+            for relationship in relationships
+        }
+
+        self._shared_parts: dict[str, bytes] = {}
+        for kind in _MOST_TAGS:
+            if raw := self._read_part(path_by_type.get(kind, f"xl/{kind}.xml")):
+                self._shared_parts[kind] = raw
+
+        self._titles: dict[str, str] = {}
+        """The title of each visible sheet, by its path."""
+        for tag, attributes in book_elements:
+            if tag == "sheet" and attributes.get("state", "visible") == "visible":
+                relationship_id = next((value for key, value in attributes.items() if key.endswith(":id")), "")
+                self._titles[path_by_id.get(relationship_id, "")] = attributes.get("name", "")
+
+        if len(self._titles) > _MAX_SHEETS or not all(path.casefold() in self._parts for path in self._titles):
+            message = f"{name} lacks a sheet that it names, or has more than {_MAX_SHEETS}"
+            raise UnreadableRegister(message, _SAVE_AS_CSV)
+        for kind, raw in self._shared_parts.items():
+            if len(raw) > MAX_REGISTER_BYTES // 3 or raw.count(b"<") > _MOST_TAGS[kind]:
+                raise UnreadableRegister(f"{name} has too many texts or styles", _SAVE_AS_CSV)
+
+        settings = [attributes for _, attributes in book_elements]
+        self.uses_1904_dates: Final = any(setting.get("date1904") in {"1", "true"} for setting in settings)
+        self._awaits_calculation = any(setting.get("fullCalcOnLoad") in {"1", "true"} for setting in settings)
+
+        shared_strings = self._shared_parts.get("sharedStrings", b"")
+        string_tag = re.search(rb"<(?:\w++:)?si\b", shared_strings[:100_000])
+        self._shared_string_sizes = list(map(len, shared_strings.split(string_tag[0] if string_tag else b"<si")))[1:]
+        self._formats = {} if old_reading else self._read_number_formats()
+
+    def iter_sheets(self, has_records: Callable[[Sequence[TableRow]], bool]) -> Iterator[tuple[str, list[TableRow]]]:
+        """Yield the name and the non-empty rows of each visible sheet.
+
+        A long sheet is read in full only if `has_records` accepts its top section.
+        """
+        # A sheet that holds a chart has no cells.
+        full_sheets = [raw if b"sheetData" in raw else _EMPTY_SHEET for raw in map(self._read_part, self._titles)]
+        tops = [_truncate_sheet(sheet, _TOP_BYTES // len(full_sheets)) for sheet in full_sheets]
+        rows_by_sheet = self._read_sheets(tops)
+
+        to_read_in_full = [
+            index
+            for index, top in enumerate(tops)
+            if top is not full_sheets[index] and has_records(rows_by_sheet[index])
+        ]
+        for index, top in enumerate(tops):
+            if index in to_read_in_full or len(rows_by_sheet[index]) > MAX_TITLE_ROWS:
+                continue
+            if _VALUE_END.search(full_sheets[index], len(top)):
+                message = f"{self._name} has cells far below the top of a sheet, and no record above them"
+                raise UnreadableRegister(message, "delete the empty rows")
+
+        full_rows = self._read_sheets([full_sheets[index] for index in to_read_in_full])
+        for index, rows in zip(to_read_in_full, full_rows, strict=True):
+            rows_by_sheet[index] = rows
+
+        for title, rows in zip(self._titles.values(), rows_by_sheet, strict=True):
+            name = f"{self._name}/{truncate(title)}" if len(rows_by_sheet) > 1 else self._name
+            yield name, rows
+
+    def get_sheet_title(self, sheet: str) -> str:
+        """Return the title for a name from `iter_sheets`. A workbook's only sheet is named after the file."""
+        return sheet[len(self._name) + 1 :] or next(iter(self._titles.values()))
+
+    def _read_part(self, path: str) -> bytes:
+        raw = self._parts.get(path.casefold(), b"")
+        if raw.startswith((b"\xff\xfe", b"\xfe\xff")):
+            raw = re.sub(r"\A<\?xml[^>]*>", "", raw.decode("utf-16", "replace")).encode()
+        if b"<!DOCTYPE" in raw:
+            raise UnreadableRegister(
+                f"{self._name} has a document type, which can hold an entity of its own", _SAVE_AS_CSV
+            )
+        return raw
+
+    def _parse_elements(self, path: str) -> list[tuple[str, dict[str, str]]]:
+        raw = self._read_part(path) or b"<none/>"
+        if len(raw) > 4 << 20:
+            raise UnreadableRegister(f"{self._name} has a table of contents of more than 4 MiB", _SAVE_AS_CSV)
+
+        elements: list[tuple[str, dict[str, str]]] = []
+
+        def start(tag: str, attributes: dict[str, str]) -> None:
+            elements.append((tag.rpartition(":")[2], attributes))
+
+        parse_xml(self._name, raw, start, _ignore, _ignore)
+        return elements
+
+    def _read_number_formats(self) -> dict[str, str]:
+        """Return the format code of each style that formats numbers, by style index. An unknown code is empty."""
+        code_by_id = dict(BUILT_IN_FORMATS)
+        style_format_ids = []
+        open_tags = [""]
+
+        def start(tag: str, attributes: dict[str, str]) -> None:
+            open_tags.append(tag.rpartition(":")[2])
+            if open_tags[-2:] == ["numFmts", "numFmt"]:
+                code_by_id[attributes.get("numFmtId", "")] = attributes.get("formatCode", "")[:_MAX_FORMAT_LENGTH]
+            elif open_tags[-2:] == ["cellXfs", "xf"]:
+                style_format_ids.append(attributes.get("numFmtId", "0"))
+
+        def end(_tag: str) -> None:
+            open_tags.pop()
+
+        parse_xml(self._name, self._shared_parts.get("styles", b"<none/>"), start, end, _ignore)
+
+        number_codes = {}
+        for format_id in set(style_format_ids):
+            code = code_by_id.get(format_id, "")
+            if is_number_format(code):
+                number_codes[format_id] = code
+        return {
+            str(index): number_codes[format_id]
+            for index, format_id in enumerate(style_format_ids)
+            if format_id in number_codes
+        }
+
+    def _read_sheets(self, sheets: Sequence[bytes]) -> list[list[TableRow]]:
+        if not sheets:
+            return []
+        import python_calamine  # noqa: PLC0415 - loaded only when a workbook is read
+
+        max_cells = sum(map(self._estimate_max_cells, sheets))
+        self._check_size(max_cells > MAX_TOTAL_CELLS)
+        # The library aborts the process when memory runs out. Allocating about as much here raises MemoryError instead.
+        bytes(64 * max_cells + 5 * sum(map(len, (*sheets, *self._shared_parts.values()))))
+
+        try:
+            book = python_calamine.load_workbook(self._build_package(sheets))
+            return [self._read_rows(book.get_sheet_by_index(index)) for index in range(len(sheets))]
+        except BaseException as error:
+            # The exception class of a Rust panic cannot be imported.
+            if not isinstance(error, python_calamine.CalamineError) and type(error).__name__ != "PanicException":
+                raise
+            raise UnreadableRegister(f"{self._name} is damaged: {truncate(str(error))}", _SAVE_AS_CSV) from None
+
+    def _estimate_max_cells(self, sheet: bytes) -> int:
+        """Estimate the library's memory use for a sheet, in cells.
+
+        It allocates the rectangle around all cells, and copies a shared string into each cell that uses it.
+        """
+        width = max(map(_parse_column_letters, set(_COLUMN.findall(sheet))), default=0)
+        height = max(map(int, set(_ROW.findall(sheet))), default=0)
+        if not width:  # cell references are optional
+            self._check_size(sheet.count(b"row>") > 2 * MAX_TOTAL_ROWS)
+            rows = _ROW_END.split(sheet)
+            width = max(row.count(b"<c") + row.count(b":c") for row in rows)
+            height = len(rows)
+
+        sizes = self._shared_string_sizes
+        uses = Counter(map(int, _SHARED_STRING_INDEX.findall(sheet)))
+        copied_bytes = sum(
+            sizes[index] * count for index, count in uses.items() if index < len(sizes) and sizes[index] > 100
+        )
+        return width * height + copied_bytes // 16
+
+    def _build_package(self, sheets: Sequence[bytes]) -> io.BytesIO:
+        """Build a minimal .xlsx file from these sheets and the shared parts."""
+
+        def format_relationships(kind: str, targets: Sequence[str]) -> str:
+            elements = (
+                f'<Relationship Id="{target}" Type="{_RELATIONS}/{kind}" Target="{target}"/>' for target in targets
+            )
+            return f"<Relationships>{''.join(elements)}</Relationships>"
+
+        paths = [f"worksheets/{index}.xml" for index in range(len(sheets))]
+        sheet_elements = "".join(f'<sheet name="{index}" r:id="{path}"/>' for index, path in enumerate(paths))
+        book = f'<workbookPr date1904="{self.uses_1904_dates:d}"/><sheets>{sheet_elements}</sheets>'
+
+        buffer = io.BytesIO()
+        with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as package:
+            package.writestr("_rels/.rels", format_relationships("officeDocument", ["xl/workbook.xml"]))
+            package.writestr("xl/_rels/workbook.xml.rels", format_relationships("worksheet", paths))
+            package.writestr("xl/workbook.xml", f'<workbook xmlns:r="{_RELATIONS}">{book}</workbook>')
+            for kind, raw in self._shared_parts.items():
+                package.writestr(f"xl/{kind}.xml", raw, zipfile.ZIP_STORED)
+            for path, raw in zip(paths, sheets, strict=True):
+                package.writestr(f"xl/{path}", self._embed_styles(self._errors_to_text(raw)))
+        buffer.seek(0)
+        return buffer
+
+    def _errors_to_text(self, sheet: bytes) -> bytes:
+        """Turn errors such as `#REF!`, and formulas without a saved value, into text. The library would drop them."""
+
+        def mark_if_unsaved(cell: re.Match[bytes]) -> bytes:
+            prefix, attributes, value = cell.groups(b"")
+            # Programs that cannot calculate write 0, and ask Excel to calculate when it opens the file.
+            is_zero = b">0<" in value
+            is_saved = not self._awaits_calculation if is_zero else value and b"str" in attributes
+            if is_saved:
+                return cell[0]
+            reference = b"".join(_CELL_REFERENCE.findall(attributes))
+            marker = UNSAVED_FORMULA.encode()
+            return b'<%bc%b t="str"><%bv>%b</%bv></%bc>' % (prefix, reference, prefix, marker, prefix, prefix)
+
+        sheet = _ERROR.sub(b't="str"', sheet)
+        return _FORMULA.sub(mark_if_unsaved, sheet) if b"<f" in sheet or b":f>" in sheet else sheet
+
+    def _embed_styles(self, sheet: bytes) -> bytes:
+        """Turn each formatted number into a text that includes its style, because the library drops formats."""
+
+        def embed_style(cell: re.Match[bytes]) -> bytes:
+            prefix, style, attributes, number = cell.groups()
+            if style.decode() not in self._formats:
+                return cell[0]
+            reference = b"".join(_CELL_REFERENCE.findall(attributes))
+            text = f"{float(number):.15g}{_STYLE_SEPARATOR}".encode() + style
+            return b'<%bc%b t="str"><%bv>%b' % (prefix, reference, prefix, text)
+
+        if self._formats:
+            sheet = _NUMBER_WITH_STYLE.sub(embed_style, sheet)
+        # No date is negative, and the library panics at one that is far below zero.
+        return _STYLE_OF_NEGATIVE.sub(b"", sheet) if b"v>-" in sheet else sheet
+
+    def _attach_format(self, text: str) -> str:
+        value, _, style = text.partition(_STYLE_SEPARATOR)
+        return FormattedCell(value, self._formats[style]) if style in self._formats else text
+
+    def _read_rows(self, sheet: "CalamineSheet") -> list[TableRow]:
+        if sheet.start is None or sheet.end is None:
+            return []
+        _, left = sheet.start
+        bottom, _ = sheet.end
+        self._check_size(bottom >= MAX_TOTAL_ROWS or (bottom + 1) * sheet.width > MAX_TOTAL_CELLS)
+
+        grid = [list(map(_format_cell, row)) for row in sheet.iter_rows()]
+        if self._formats:
+            for row in grid:
+                row[:] = [self._attach_format(text) if _STYLE_SEPARATOR in text else text for text in row]
+
+        merged_ranges = [
+            (first_row, min(last_row, bottom), column - left)
+            for (first_row, column), (last_row, _) in sheet.merged_cell_ranges or ()
+            if first_row < min(last_row, bottom) and 0 <= column - left < sheet.width
+        ]
+        self._check_size(sum(last_row - first_row for first_row, last_row, _ in merged_ranges) > MAX_TOTAL_CELLS)
+        for first_row, last_row, column in merged_ranges:
+            for row in grid[first_row + 1 : last_row + 1]:
+                row[column] = grid[first_row][column]
+
+        rows = []
+        for number, cells in enumerate(grid, 1):
+            while cells and not cells[-1]:
+                cells.pop()
+            if cells:
+                rows.append(TableRow(number, tuple(cells), number))
+            cells.clear()
+        return rows
+
+    def _check_size(self, is_too_large: bool) -> None:  # noqa: FBT001 - the condition is the only argument
+        if is_too_large:
+            message = f"{self._name} has more than {MAX_TOTAL_ROWS:,} rows or {MAX_TOTAL_CELLS:,} cells"
+            raise UnreadableRegister(message, "import a part of the register")
+
+
+@lru_cache(maxsize=1 << 14, typed=True)
+def _format_cell(value: object) -> str:
+    """Convert a cell's value to text. The library returns day 0 of a workbook as the time 00:00."""
+    if isinstance(value, str):
+        return value.replace("\r\n", "\n").strip()
+    if isinstance(value, bool):
+        return str(value).upper()
+    if isinstance(value, int | float):
+        return f"{value:.15g}" if isinstance(value, float) else str(value)
+    return FormattedCell("0" if value == time() else str(value), DATE_FORMAT if isinstance(value, date) else "")
+
+
+def _truncate_sheet(sheet: bytes, size_bytes: int) -> bytes:
+    """Cut a sheet's XML after the last row that ends within `size_bytes`."""
+    if len(sheet) <= size_bytes:
+        return sheet
+    row_ends = [match.end() for match in _ROW_END.finditer(sheet, 0, size_bytes)]
+    prefix = re.search(rb"<((?:\w++:)?)sheetData", sheet[:size_bytes])
+    return sheet[: row_ends[-1]] + b"</%bsheetData>" % prefix[1] if row_ends and prefix else _EMPTY_SHEET
+
+
+def _parse_column_letters(letters: bytes) -> int:
+    return sum((letter - ord("@")) * 26**position for position, letter in enumerate(reversed(letters[:4].upper())))
+
+
+def _ignore(_text: str) -> None:
+    """Ignore an end tag or a text: only attributes are needed."""

@@ -1,0 +1,163 @@
+"""Draw random faults: the scenario's `chaos` gives their number and kinds, and the seed their times and targets.
+
+They are drawn before the run, so the world, the checkers and the report see the same list. The fuzzer also uses
+`FAULT_DRAWERS`.
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from fractions import Fraction
+from types import MappingProxyType
+from typing import Final, get_args
+
+from ipchain.foundation.names import MILLISECOND, SECOND, OfficeId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.scenario.completing.captions import format_fault_caption
+from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.sections.faults import (
+    Busy,
+    Chaos,
+    Clog,
+    Crash,
+    DiskFault,
+    DiskFaultMode,
+    Fault,
+    FaultDetails,
+    FaultKind,
+    MessageFault,
+    Partition,
+    Pause,
+    Skew,
+    Slow,
+    Target,
+    TargetRole,
+)
+from ipchain.scenario.tolerance import build_initial_tolerance
+
+FaultDrawer = Callable[[RandomStream, tuple[OfficeId, ...], int], FaultDetails]
+"""Draws one fault from a random stream, the sorted offices, and the number of faults that the model tolerates."""
+
+
+def expand_random_faults(scenario: Scenario) -> Scenario:
+    """Replace the scenario's `chaos` with the faults drawn for it. Those of `storm` are `storm-1`, `storm-2`, ..."""
+    names = DisplayNames({office.code: office.name for office in scenario.offices})
+    random_faults = [
+        replace(fault, say=format_fault_caption(fault, names))
+        for ledger in split_by_ledger(scenario)
+        for chaos in ledger.chaos
+        for fault in _draw_faults(ledger, chaos)
+    ]
+    return replace(scenario, faults=(*scenario.faults, *random_faults), chaos=()) if scenario.chaos else scenario
+
+
+def _draw_faults(scenario: Scenario, chaos: Chaos) -> list[Fault]:
+    stream = RandomStream(scenario.seed, f"chaos:{chaos.id}")
+    offices = tuple(sorted(office.code for office in scenario.offices))
+    tolerated = build_initial_tolerance(scenario).max_faulty
+    faults: list[Fault] = []
+    for number in range(1, chaos.count + 1):
+        kind = stream.choose(chaos.kinds)
+        from_us = chaos.from_us + stream.below(max(1, chaos.until_us - chaos.from_us))
+        for_us = 1 + stream.below(chaos.until_us - from_us) if from_us < chaos.until_us else 1
+        details = FAULT_DRAWERS[kind](stream, offices, tolerated)
+        faults.append(Fault(f"{chaos.id}-{number}", kind, details, from_us, None, for_us, "", chaos.line, chaos.ledger))
+    return faults
+
+
+# ---- one function for each kind of fault --------------------------------------------------------
+
+
+def _draw_targets(stream: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> Target:
+    """Draw the leader, or up to as many offices as the model tolerates."""
+    if stream.happens(1, 2):
+        return TargetRole("leader")
+    max_count = max(1, min(tolerated, len(offices)))
+    count = stream.between(1, max_count)
+    return tuple(sorted(stream.sample(offices, count)))
+
+
+def _draw_office(stream: RandomStream, offices: tuple[OfficeId, ...]) -> Target:
+    return (stream.choose(offices),)
+
+
+def _draw_partition(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> FaultDetails:
+    every_us = stream.choose((0, 0, 0, 500 * MILLISECOND, 3 * SECOND))
+    shape = stream.below(6)
+    if shape == 0:
+        return Partition(isolate=TargetRole("leader"), every_us=every_us)
+    if shape == 1:
+        unheard = TargetRole("leader") if stream.happens(1, 2) else _draw_office(stream, offices)
+        return Partition(unheard=unheard, every_us=every_us)
+    if shape == 2:
+        return Partition(bridge=_draw_office(stream, offices), every_us=every_us)
+    if shape == 3:
+        return Partition(is_ring=True, every_us=every_us)
+    shuffled = stream.sample(offices, len(offices))
+    cut = stream.between(1, max(1, len(shuffled) - 1))
+    return Partition(groups=(tuple(sorted(shuffled[:cut])), tuple(sorted(shuffled[cut:]))), every_us=every_us)
+
+
+def _draw_slow_link(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> FaultDetails:
+    plus_us = stream.between(50, 1_500) * MILLISECOND
+    return Slow(_draw_office(stream, offices), None, plus_us=plus_us, is_uneven=stream.happens(1, 3))
+
+
+def _draw_message_fault(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> FaultDetails:
+    target = _draw_office(stream, offices) if stream.happens(1, 2) else None
+    spread_us = stream.choose((50, 500, 5_000)) * MILLISECOND
+    return MessageFault(Fraction(stream.between(1, 40), 100), target, spread_us=spread_us)
+
+
+def _draw_loss(stream: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> FaultDetails:
+    fault = _draw_message_fault(stream, offices, tolerated)
+    assert isinstance(fault, MessageFault)
+    # A lost message has no delay, and the scenario format has no spread for it.
+    return MessageFault(fault.share, fault.target, burst_us=stream.choose((0, 0, 100, 1_000)) * MILLISECOND)
+
+
+def _draw_clog(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> FaultDetails:
+    count = stream.between(1, len(offices))
+    return Clog(tuple(sorted(stream.sample(offices, count))), in_turns=stream.happens(1, 2))
+
+
+def _draw_skew(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> FaultDetails:
+    target = _draw_office(stream, offices)
+    shape = stream.below(4)
+    if shape == 0:
+        return Skew(target, is_frozen=True)
+    if shape == 1:
+        return Skew(target, coarse_us=SECOND)
+    if shape == 2:
+        return Skew(target, drift_ppm=stream.choose((-100_000, -500, 500, 100_000)))
+    return Skew(target, by_us=stream.choose((-3_600, -5, 5, 3_600)) * SECOND)
+
+
+def _draw_crash(stream: RandomStream, offices: tuple[OfficeId, ...], tolerated: int) -> FaultDetails:
+    return Crash(_draw_targets(stream, offices, tolerated))
+
+
+def _draw_disk_fault(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> FaultDetails:
+    troubles: tuple[DiskFaultMode, ...] = get_args(DiskFaultMode)
+    return DiskFault(_draw_office(stream, offices), stream.choose(troubles))
+
+
+FAULT_DRAWERS: Final[Mapping[FaultKind, FaultDrawer]] = MappingProxyType(
+    {
+        "partition": _draw_partition,
+        "crash": _draw_crash,
+        "pause": lambda stream, offices, tolerated: Pause(_draw_targets(stream, offices, tolerated)),
+        "slow": _draw_slow_link,
+        "lose": _draw_loss,
+        "duplicate": _draw_message_fault,
+        "reorder": _draw_message_fault,
+        "clog": _draw_clog,
+        "busy": lambda stream, offices, _tolerated: Busy(
+            _draw_office(stream, offices), stream.between(5, 100) * MILLISECOND
+        ),
+        "skew": _draw_skew,
+        "disk": _draw_disk_fault,
+    }
+)
+"""The kinds that can be drawn. Disk damage outlasts its fault, so not every schedule may include it."""

@@ -1,0 +1,73 @@
+"""Keep the date of receipt of a request that its office cannot sign at once, as when its computer is down.
+
+Under `dated_by: receipt`, a crash then has the same legal result as a partition. Before the edition 2027-05, only
+renewals and payments keep their date.
+
+Not here: whether the ledger lets that date count (`rights.entry_reader`).
+"""
+
+from datetime import date
+from functools import partial
+from typing import Final
+
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import Listeners
+from ipchain.office.confidential_request import ConfidentialRequest
+from ipchain.office.state import Request
+from ipchain.rights import clauses
+from ipchain.rights.actions import VERB_OF, Answer, Identified, Import, Processed, Received
+from ipchain.rights.acts import ACTS
+from ipchain.rights.calendar import add_term
+from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT
+from ipchain.scenario.driver.clause_adoption import ClauseAdoption
+from ipchain.scenario.driver.host import Calendar
+from ipchain.scenario.model import Scenario
+
+_MAINTENANCE_ACTIONS: Final = frozenset(action for action, verb in VERB_OF.items() if ACTS[verb].maintenance)
+_RECEIVED_ACTIONS: Final = frozenset({*VERB_OF, Received, Processed, Identified}) - {Answer, Import}
+
+
+class ReceiptDates:
+    """The dates of receipt of the open requests, at the offices that date by receipt."""
+
+    def __init__(self, scenario: Scenario, legal_date: Calendar) -> None:
+        self._legal_date = legal_date
+        self._limits = {
+            office.code: office.legal.dated_by.at_most
+            for office in scenario.offices
+            if office.legal.has(clauses.RECEIPT) and office.legal.dated_by.model == "receipt"
+        }
+        self._outage_clause = ClauseAdoption(clauses.RECEIPT_DURING_OUTAGE, scenario)
+        self._dates: dict[tuple[OfficeId, str], date] = {}
+
+    @property
+    def listeners(self) -> Listeners:
+        """The events to observe; none unless the members vote on an edition with the clause."""
+        return self._outage_clause.listeners
+
+    def receive(self, now: Micros, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
+        """Note the day on which a request first reaches its office."""
+        if office in self._limits and self._keeps_date(request):
+            self._dates.setdefault((office, reference), self._legal_date(now))
+
+    def _keeps_date(self, request: Request | ConfidentialRequest) -> bool:
+        if not self._outage_clause.is_in_force:
+            return type(request) in _MAINTENANCE_ACTIONS
+        return type(request) in _RECEIVED_ACTIONS or isinstance(request, ConfidentialRequest)
+
+    def forget(self, office: OfficeId, reference: str) -> None:
+        """Forget an executed request."""
+        self._dates.pop((office, reference), None)
+
+    def find_calendar(self, office: OfficeId, reference: str) -> Calendar:
+        """Return the source of the date with which the office signs this request."""
+        received_on = self._dates.get((office, reference))
+        return self._legal_date if received_on is None else partial(self._choose_date, office, received_on)
+
+    def _choose_date(self, office: OfficeId, received_on: date, now: Micros) -> date:
+        """Choose the date of receipt, or today if that lies further back than the office may date an entry."""
+        limit = self._limits[office]
+        if limit is None and self._outage_clause.is_in_force:
+            return received_on  # the ledger applies the default limit itself, and refuses nothing for it
+        today = self._legal_date(now)
+        return received_on if add_term(received_on, limit or DEFAULT_RECEIPT_LIMIT) >= today else today

@@ -1,5 +1,0 @@
-"""Drives the steps, load and faults of a scenario, in the same way in every world.
-
-A world (`ipchain.simulation`, `ipchain.live`) provides a clock, a trace and access to each office: see `host`.
-Read `driver` first.
-"""

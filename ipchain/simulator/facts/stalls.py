@@ -1,0 +1,40 @@
+"""Detects a stall: a run that ended with a register that no longer decides requests.
+
+No guarantee catches this without a quorum, because a protocol can then only stand still.
+"""
+
+from collections.abc import Sequence
+
+from ipchain.analysis.metrics.service import STALL_US
+from ipchain.foundation.names import Micros
+from ipchain.simulator.facts.records import Request
+from ipchain.simulator.facts.run_facts import RunFacts
+
+
+def has_stalled(run: RunFacts) -> bool:
+    """Return whether requests are left undecided, and the ledger has been down for the last `STALL_US`."""
+    if not list_undecided_requests(run):
+        return False
+    periods = run.ledger_downtime.periods
+    return any(until == run.end_us and run.clock.measure(since, until) >= STALL_US for since, until in periods)
+
+
+def list_undecided_requests(run: RunFacts) -> Sequence[Request]:
+    """List the requests at honest offices that had waited too long when the run ended, the oldest first."""
+    return [
+        request
+        for request in run.requests.values()
+        if request.decided_us is None
+        and request.office in run.honest_offices
+        and request.office not in run.stranded_offices
+        and run.measure_wait(request) >= STALL_US + run.profiles[request.office].review_us
+    ]
+
+
+def has_stopped(run: RunFacts, waiting: Sequence[Request]) -> bool:
+    """Return whether no office has executed a new entry since shortly after the oldest of these requests."""
+    return _find_last_entry_us(run) <= min(waiting[0].due_us + STALL_US, run.end_us - STALL_US)
+
+
+def _find_last_entry_us(run: RunFacts) -> Micros:
+    return max((at_us for at_us, _ in run.entries.values()), default=-STALL_US)

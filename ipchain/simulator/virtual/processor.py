@@ -1,0 +1,191 @@
+"""The processor of one office under a scenario's `costs`: every input takes time, and later inputs wait.
+
+An input costs its message, the signatures that the office makes and checks for it, and the entries that it executes.
+All of that passes before its first effect. A message leaves when its own cost has passed; the copies of a broadcast
+leave together. Costs add up in picoseconds, and what is left of a microsecond goes into the next piece of work.
+
+It goes on working while the disk syncs; a message that is paid for may still be held for that.
+
+Not here: several cores.
+"""
+
+from collections.abc import Callable, Sequence
+from copy import copy
+from dataclasses import replace
+from functools import cache, partial
+from typing import Final
+
+from ipchain.consensus.core import NOTHING, Broadcast, Effect, Message, Observe, Send
+from ipchain.foundation.encoding import size_bytes
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import EntryExecuted, Worked
+from ipchain.identity.counting import CountingSigner, CountingVerifier, SignatureCount
+from ipchain.office.config import OfficeConfig
+from ipchain.office.executed_block import BlockExecuted
+from ipchain.rights.actions import request_bytes
+from ipchain.rights.receipt import Receipt
+from ipchain.scenario.driver.saturation import BusyTime
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.figures import PICOS_PER_MICRO
+from ipchain.scenario.sections.costs import REPLY, REQUEST, ClientLine, Costs, Picos, Prices
+from ipchain.simulator.virtual.crash_point import Effects, HostEffect, ProcessorWork
+from ipchain.simulator.virtual.office_host import OfficeHost
+from ipchain.simulator.virtual.scheduler import Scheduler
+
+WORK_REPORTS_PER_RUN: Final = 100
+"""A run is divided into this many intervals, and each office reports its work in each."""
+
+
+class Processor:
+    """Takes the place of the host's service queue, and counts the signatures of its office."""
+
+    def __init__(
+        self, scenario: Scenario, costs: Costs, host: OfficeHost, scheduler: Scheduler, busy_time: BusyTime
+    ) -> None:
+        self.office_id: Final = host.office_id
+        self._host = host
+        self._scheduler = scheduler
+        self._busy_time = busy_time
+        self._prices: Callable[[str], Prices] = cache(partial(costs.of, host.office_id))
+        peers = len(scenario.offices) - 1
+        self._copies_per_broadcast = min(1, peers) if costs.multicast else peers
+        self._client_link = scenario.clients or ClientLine()
+        self._processing_us = scenario.network.processing_us
+        self._extra_us: Micros = 0
+        self._slowed_count = 0
+        self._signatures = SignatureCount()
+        self._charged_signatures = SignatureCount()
+        self._reported_signatures = SignatureCount()
+        self._pending_cost_ps: Picos = 0
+        self._unanswered_references: set[str] = set()
+        self._busy_us: Micros = 0
+        self._busy_until: Micros = 0
+        self._last_report_at: Micros = 0
+        host.processor, host.config = self, self._with_signature_counters(host.config)
+
+    def _with_signature_counters(self, config: OfficeConfig) -> OfficeConfig:
+        watch = partial(CountingSigner, self._signatures)
+        return replace(
+            config,
+            signer=watch(config.signer),
+            verifier=CountingVerifier(self._signatures, config.verifier),
+            ring=config.ring and config.ring.with_wrapper(watch),
+            consensus_ring=config.consensus_ring and config.consensus_ring.with_wrapper(watch),
+        )
+
+    # ---- inputs ----------------------------------------------------------------------------------
+
+    def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+        """Queue a message at the host."""
+        self._scheduler.now = now
+        if self._host.office is None:
+            return self._host.receive(now, sender, message)
+        self._host.enqueue(now, partial(self._handle, sender, message))
+        return NOTHING
+
+    def _handle(self, sender: OfficeId, message: Message, now: Micros) -> Effects:
+        host = self._host
+        assert host.input_handler is not None
+        if host.recording is not None:
+            host.recording.record_receipt(now, sender, host.office_id, message)
+        self._slowed_count += self._extra_us > 0
+        self._pending_cost_ps += (self._processing_us + self._extra_us) * PICOS_PER_MICRO + self._cost(
+            "receive", message
+        )
+        return host.input_handler.receive(host.local_time(now), sender, message) or _ONLY_WORK
+
+    def charge_request(self, reference: str, request: object, effects: Effects) -> Effects:
+        """Charge for a client's request, which had these effects. Its reply is charged when it is executed."""
+        prices = self._prices(REQUEST)
+        self._pending_cost_ps += prices["receive"] + prices["receive_byte"] * max(
+            self._client_link.request_bytes, request_bytes(request)
+        )
+        self._unanswered_references.add(reference)
+        return effects or _ONLY_WORK
+
+    def slow_down(self, each_us: Micros) -> int:
+        """Set the extra time per message. Returns how many messages were slowed since the last call."""
+        slowed_count = self._slowed_count
+        self._slowed_count = 0
+        self._extra_us = each_us
+        return slowed_count
+
+    # ---- effects ---------------------------------------------------------------------------------
+
+    def insert_work(self, effects: Effects) -> Effects:
+        """Return the effects of one input, each preceded by the processor work that it must wait for."""
+        prices = self._prices("")
+        count, paid = self._signatures, self._charged_signatures
+        self._pending_cost_ps += (count.signed - paid.signed) * prices["sign"] + (
+            count.verified - paid.verified
+        ) * prices["verify"]
+        paid.signed, paid.verified = count.signed, count.verified
+        for effect in effects:
+            if type(effect) is Observe and type(effect.event) is EntryExecuted:
+                self._pending_cost_ps += prices["execute"] + self._reply_cost(effect.event)
+            elif type(effect) is Observe and type(effect.event) is BlockExecuted:
+                self._pending_cost_ps += sum(
+                    prices["execute"] + self._reply_cost(receipt) for receipt in effect.event.receipts
+                )
+        timed: list[HostEffect] = [*self._work(0)]
+        for effect in effects:
+            if type(effect) is Send:
+                timed += self._work(self._cost("send", effect.message))
+            elif type(effect) is Broadcast:
+                timed += self._work(self._cost("send", effect.message) * self._copies_per_broadcast)
+            if type(effect) is not ProcessorWork:
+                timed.append(effect)
+        return timed
+
+    def _cost(self, verb: str, message: Message) -> Picos:
+        prices = self._prices(type(message).__name__)
+        per_byte = prices[f"{verb}_byte"]
+        return prices[verb] + (per_byte and per_byte * size_bytes(message))
+
+    def _reply_cost(self, entry: EntryExecuted | Receipt) -> Picos:
+        if entry.signer != self.office_id or entry.reference not in self._unanswered_references:
+            return 0
+        self._unanswered_references.remove(entry.reference)
+        prices = self._prices(REPLY)
+        return prices["send"] + prices["send_byte"] * self._client_link.reply_bytes
+
+    def _work(self, cost: Picos) -> tuple[ProcessorWork, ...]:
+        duration_us, self._pending_cost_ps = divmod(self._pending_cost_ps + cost, PICOS_PER_MICRO)
+        return (ProcessorWork(duration_us),) if duration_us else ()
+
+    # ---- utilisation -----------------------------------------------------------------------------
+
+    def begin(self, now: Micros, work: ProcessorWork) -> Micros:
+        """Begin this work, and return when it ends."""
+        self._busy_us += work.duration_us
+        self._busy_time.occupy(now, work.duration_us)
+        self._busy_until = now + work.duration_us
+        return self._busy_until
+
+    def stop(self, now: Micros) -> None:
+        """Abort the work in progress, because the office has crashed."""
+        self._busy_us -= max(0, self._busy_until - now)
+        self._busy_until = now
+        self._busy_time.abort(now)
+
+    def add_skipped_work(self, busy_us: Micros, signed: int, verified: int) -> None:
+        """Add the work of skipped time to the next report: its duration, and the signatures made and checked."""
+        self._busy_us += busy_us
+        self._reported_signatures.signed -= signed
+        self._reported_signatures.verified -= verified
+
+    def report(self, now: Micros) -> Worked:
+        """Return the work since the last report. Work that is still to be done counts in the next."""
+        remaining_us = max(0, self._busy_until - now)
+        signed = self._signatures.signed - self._reported_signatures.signed
+        verified = self._signatures.verified - self._reported_signatures.verified
+        worked = Worked(self.office_id, self._last_report_at, self._busy_us - remaining_us, signed, verified)
+
+        self._last_report_at = now
+        self._busy_us = remaining_us
+        self._reported_signatures = copy(self._signatures)
+        return worked
+
+
+_ONLY_WORK: Final = (ProcessorWork(0),)
+"""For an input without effects, which the host would otherwise not ask about."""

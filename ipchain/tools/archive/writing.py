@@ -1,0 +1,126 @@
+"""Pack run folders into an archive. The same folders give the same bytes.
+
+Only the files that a run wrote are packed, each checked against its checksum. Notes and exports stay out.
+"""
+
+import hashlib
+import re
+import zipfile
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import count
+from pathlib import Path
+
+from msgspec import json
+
+from ipchain.errors import NothingToRun, UsageError
+from ipchain.foundation.folder_search import is_stored_run
+from ipchain.foundation.user_files import PROVENANCE, Output, open_output
+from ipchain.report.provenance import Provenance
+from ipchain.report.result_folder import DamagedRun, ResultFolder, read_chunks
+from ipchain.report.run_folder import read_scenario
+from ipchain.scenario.files import names_a_folder
+from ipchain.tools.archive.citation import Citation, format_bibtex, format_cff, format_readme, format_requirements
+from ipchain.tools.archive.manifest import FORMAT, MANIFEST, RUNS, Manifest, is_plain_path
+
+
+def find_run_folders(paths: Sequence[Path]) -> dict[str, Path]:
+    """Find the runs in or directly below these folders, by their names in an archive.
+
+    Raises UsageError and NothingToRun.
+    """
+    all_runs: list[Path] = []
+    for path in paths:
+        if not names_a_folder(path):
+            raise UsageError(f"there is no folder {path}; 'ipchain run' makes one below runs/")
+        runs = [path] if is_stored_run(path) else sorted(filter(_is_finished_run, path.iterdir()))
+        if not runs:
+            raise NothingToRun(f"there is no run in {path}; 'ipchain run' makes one below runs/")
+        all_runs += runs
+
+    folders: dict[str, Path] = {}
+    used_names: set[str] = set()
+    for folder in dict.fromkeys(run.resolve() for run in all_runs):
+        stem = re.sub(r"[^A-Za-z0-9_+]+", "-", folder.name)[:80].strip("-")
+        if not is_plain_path(stem):
+            stem = "run"
+        candidates = (stem if number == 1 else f"{stem}-{number}" for number in count(1))
+        name = next(candidate for candidate in candidates if candidate.lower() not in used_names)
+        used_names.add(name.lower())
+        folders[name] = folder
+    return folders
+
+
+def _is_finished_run(folder: Path) -> bool:
+    # Hidden folders are still being written.
+    return is_stored_run(folder) and not folder.name.startswith(".")
+
+
+def build_citation(folders: Mapping[str, Path], title: str = "", authors: Sequence[str] = ()) -> Citation:
+    """Build the citation, by default with the scenarios' titles and authors. Raises UsageError for a damaged folder."""
+    runs = {name: ResultFolder(folder).read_provenance(Provenance) for name, folder in folders.items()}
+    scenarios = [read_scenario(folder, name) for name, folder in folders.items()]
+    return Citation(
+        title.strip() or "; ".join(dict.fromkeys(scenario.title for scenario in scenarios)),
+        tuple(dict.fromkeys(authors or (name for scenario in scenarios for name in scenario.authors))),
+        runs,
+    )
+
+
+def write_archive(path: Path, folders: Mapping[str, Path], citation: Citation, *, force: bool = False) -> None:
+    """Write the archive atomically. Raises UsageError and ComputerError."""
+    formatters = {
+        "README.md": format_readme,
+        "CITATION.bib": format_bibtex,
+        "CITATION.cff": format_cff,
+        "requirements.txt": format_requirements,
+    }
+    output = Output(path, "another file with --out FILE", _is_run_archive)
+    with open_output(output, force=force) as file, zipfile.ZipFile(file, "w") as archive:
+        hashes = {
+            name: _add_file(archive, name, [format_text(citation).encode()]) for name, format_text in formatters.items()
+        }
+        for name, folder in folders.items():
+            hashes |= _add_run(archive, f"{RUNS}/{name}", folder, citation.runs[name].files_sha256)
+        manifest = Manifest(FORMAT, tuple(folders), hashes)
+        _add_file(archive, MANIFEST, [json.format(json.encode(manifest)), b"\n"])
+
+
+def _is_run_archive(path: Path) -> bool:
+    """Return whether this is an archive of runs to which nothing was added."""
+    try:
+        with zipfile.ZipFile(path) as archive:
+            return archive.namelist()[-1:] == [MANIFEST]
+    except (zipfile.BadZipFile, NotImplementedError, ValueError):
+        return False
+
+
+def _add_run(archive: zipfile.ZipFile, prefix: str, folder: Path, expected_hashes: Mapping[str, str]) -> dict[str, str]:
+    """Add a run's files below `prefix`, and return the SHA-256 of each by its path in the archive."""
+    hashes = {}
+    for file in sorted({*expected_hashes, PROVENANCE}):
+        path = folder / file
+        member_name = f"{prefix}/{file}"
+        if not (is_plain_path(member_name) and path.is_file() and path.resolve().is_relative_to(folder)):
+            raise DamagedRun(f"{folder} has no file {file} of its own; make the run again")
+
+        digest = _add_file(archive, member_name, read_chunks(path), path.stat().st_size)
+        if digest != expected_hashes.get(file, digest):
+            raise DamagedRun(f"{path} is not the file that the run wrote; 'ipchain run {folder}' writes it again")
+        hashes[member_name] = digest
+    return hashes
+
+
+def _add_file(archive: zipfile.ZipFile, name: str, chunks: Iterable[bytes], size_bytes: int = 0) -> str:
+    """Add a file without time or owner, and return its SHA-256. The size decides whether it needs ZIP64."""
+    member = zipfile.ZipInfo(name)
+    member.compress_type = zipfile.ZIP_DEFLATED
+    member.file_size = size_bytes
+    member.create_system = 3  # Unix
+    member.external_attr = 0o100644 << 16  # a regular file, rw-r--r--
+
+    digest = hashlib.sha256()
+    with archive.open(member, "w") as packed:
+        for chunk in chunks:
+            digest.update(chunk)
+            packed.write(chunk)
+    return digest.hexdigest()

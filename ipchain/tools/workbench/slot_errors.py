@@ -1,0 +1,136 @@
+"""Rewords a scenario's error for the workbench's form, which shows sentences with input fields ("slots"), not YAML.
+
+The loader's messages speak of keys and lines, and its suggestions quote YAML. Here a key becomes the label of its
+slot, and a suggestion that can only be followed in the YAML is dropped. The page maps the position to a slot.
+A message without a translation is replaced by the title of its error code.
+"""
+
+import re
+from typing import Final
+
+from msgspec import Struct
+
+from ipchain.foundation.vocabulary import TERMS
+from ipchain.problems import Problem
+from ipchain.scenario.describing.error_pages import load_error_pages
+from ipchain.sentences.catalogue import Language, find_template, get_template
+from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
+from ipchain.sentences.sentence import Section, Sentence, translate
+from ipchain.sentences.translation import translate_message
+
+_MAX_SUGGESTIONS: Final = 3
+_SENTENCE_ENDS: Final = ".?\N{IDEOGRAPHIC FULL STOP}\N{FULLWIDTH QUESTION MARK}"
+_QUOTED_KEY: Final = re.compile(r"'([a-z_]+)(?:'|: )")
+_REFERS_TO_YAML: Final = re.compile(
+    r"'[^']*(?:: |[{\[])|\blines? \d|--[a-z]|\bipchain [a-z]|YAML|\bfolder\b|\bids?\b|^Known here"
+)
+"""Matches a piece of YAML, a line, a flag, a command, a folder or ids, none of which the form shows."""
+
+say: Final = Section("workbench")
+
+
+class SlotError(Struct, frozen=True, rename="camel"):
+    """An error as the page shows it. `line` is 0 if it is in another file; the page offers to add the `keys`.
+
+    `message` and `suggestion` appear at the slot; `in_text` is the loader's wording, shown beside the YAML.
+    """
+
+    code: str
+    line: int
+    column: int
+    length: int
+    message: LocalizedText
+    suggestion: LocalizedText
+    in_text: LocalizedText
+    keys: tuple[str, ...]
+
+
+def build_slot_error(problem: Problem, file: str) -> SlotError:
+    """Reword a problem for the form. `file` is the path of the scenario being edited."""
+    suggestions = [text for text in (problem.note, *problem.advice) if text and not _REFERS_TO_YAML.search(text)]
+    is_of_another_row = problem.note.endswith(" there")
+    code_title = with_translations(load_error_pages()[problem.code].title)
+    return SlotError(
+        code=problem.code,
+        line=problem.line if problem.file == file else 0,
+        column=problem.column,
+        length=problem.length,
+        message=_word_for_slot(code_title, problem.message),
+        suggestion=_word_for_slot(say("check-marked"), *suggestions[:_MAX_SUGGESTIONS]),
+        in_text=translate_or_keep_english(code_title, problem.message, problem.note, *problem.advice),
+        keys=() if is_of_another_row else _list_quoted_keys(f"{problem.message} {problem.note}"),
+    )
+
+
+def _list_quoted_keys(message: str) -> tuple[str, ...]:
+    """List the ids that the quoted keys may stand for. The page knows the scope, and picks those of its row."""
+    ids = []
+    for key in _QUOTED_KEY.findall(message):
+        ids += [key, *(term.id for term in TERMS if term.name == key != term.id)]
+    return tuple(dict.fromkeys(ids))
+
+
+def build_error_without_slot(message: str) -> SlotError:
+    """Build the error for a mistake that has no position in the text, such as a wrong file name."""
+    text = translate_or_keep_english(say("not-played"), message)
+    return SlotError("", 0, 0, 0, text, LocalizedText(en=""), text, ())
+
+
+def translate_or_keep_english(fallback: Sentence | LocalizedText, *clauses: str) -> LocalizedText:
+    """Translate the clauses into sentences, keeping the English of any that has no translation.
+
+    If the first clause has no translation, `fallback` comes before it.
+    """
+
+    def write(language: Language) -> str:
+        translations = {clause: translate_message(clause, language) for clause in clauses if clause}
+        lead = "" if translations.get(clauses[0]) else translate(fallback, language)
+        texts = [
+            translation or say("in-english", text=clause).text(language) for clause, translation in translations.items()
+        ]
+        return _join_as_sentences(language, lead, *texts)
+
+    return in_every_language(write)
+
+
+def _word_for_slot(fallback: Sentence | LocalizedText, *clauses: str) -> LocalizedText:
+    """Return the clauses that have a translation, with labels in place of keys; `fallback` if none has."""
+
+    def write(language: Language) -> str:
+        if not clauses:
+            return ""
+        translations = (translate_message(clause, language) for clause in clauses)
+        texts = [_replace_keys_by_labels(translation, language) for translation in translations if translation]
+        if not texts:
+            texts = [translate(fallback, language)]
+        return _join_as_sentences(language, *texts)
+
+    return in_every_language(write)
+
+
+def _replace_keys_by_labels(message: str, language: Language) -> str:
+    def format_label(quoted_key: re.Match[str]) -> str:
+        key = quoted_key[1]
+        label = _find_label(key, language)
+        return say("label", text=label).text(language) if label else f"'{key.replace('_', ' ')}'"
+
+    return re.sub(r"(?:the keys? )?'([a-z_]+)'", format_label, message)
+
+
+def _find_label(key: str, language: Language) -> str | None:
+    """Find the label of a key that a message quotes. Messages quote names, while the labels are listed by id."""
+    rows = [key]
+    for term in TERMS:
+        if term.name == key:
+            rows += [f"{term.scope}.{term.id}", term.id]
+    labels = (find_template(language, section, row) for row in rows for section in ("word-slot", "workbench-names"))
+    return next(filter(None, labels), None)
+
+
+def _join_as_sentences(language: Language, *clauses: str) -> str:
+    full_stop = say("full-stop").text(language)
+    sentences = []
+    for clause in filter(None, clauses):
+        ending = "" if clause[-1] in _SENTENCE_ENDS else full_stop
+        sentences.append(clause[0].upper() + clause[1:] + ending)
+    return get_template(language, "language", "space").join(sentences)
