@@ -426,7 +426,7 @@ class Border:
             decision = self._judge(entry, packet, copied)
         reason = decision.ruling.reason if decision else ""
         right_id = packet.right
-        self._registers.rights_known_elsewhere.add(right_id)
+        self._registers.note_known_elsewhere(right_id)
 
         # A plain reply is appended before the entry is recorded. One that may carry record items is appended after.
         reply = Reply(len(end.outbox.items), packet.number, packet.digest, reason)

@@ -34,6 +34,25 @@ def list_family(right: Right, find_right: RightLookup) -> list[Right]:
     return list(family.values())
 
 
+def list_relatives(name: RightId, find_right: RightLookup) -> list[RightId]:
+    """List the stored rights that are shared together with this one: its parent, its basis and its divisions."""
+    right = find_right(name)
+    if right is None:
+        return []
+    sources = [right.divided_from]
+    if right.basis:
+        sources.append(right.basis.right)
+    if right.international:
+        sources.append(right.international.basic_right_id)
+
+    relatives = [source for source in sources if find_right(source)]
+    number = 2  # divisions are named NAME/2, NAME/3, and so on
+    while find_right(division := RightId(f"{name}/{number}")):
+        relatives.append(division)
+        number += 1
+    return relatives
+
+
 def has_designations_kept_by(office: OfficeId, right: Right) -> bool:
     """Return whether the office keeps the right's international registration, and not all designations were sold."""
     international = right.international

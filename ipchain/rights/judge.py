@@ -146,7 +146,7 @@ def _check_title_location(act_kind: ActKind, right: Right) -> str:
     """Return the reason code if the act needs a title that this ledger does not have, else "".
 
     A ledger that has sent the title away enters no dealing until it has the answer. Only the ledger with the title
-    enters a sale; for a shared record, `Registers` enforces that by comparing the right before and after the entry.
+    enters a sale; for a shared record, `SharedRecords` enforces that by comparing the right before and after it.
     """
     if right.title_place == "moving" and act_kind.is_dealing:
         return "title-in-transit"

@@ -24,7 +24,7 @@ from ipchain.rights.view import RightView
 
 
 class Ledger(Protocol):
-    """What this module needs of `Registers`."""
+    """What this module needs of `LegalQueries`."""
 
     def right(self, name: RightId) -> Right | None:
         """Return the right with this id, or None."""

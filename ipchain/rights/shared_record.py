@@ -79,6 +79,15 @@ class SharedRecord:
         self._last_position = 0
         self._has_copied_filing = False
 
+    def copy(self) -> "SharedRecord":
+        """Return a copy that can be written independently."""
+        duplicate = SharedRecord(self._here)
+        duplicate.items = self.items.copy()
+        duplicate._keys.update((sort, keys.copy()) for sort, keys in self._keys.items())
+        duplicate._last_position = self._last_position
+        duplicate._has_copied_filing = self._has_copied_filing
+        return duplicate
+
     def value(self, key: Key) -> Any:
         """Return the decoded content of an item, or None if there is none."""
         return self.items[key].content if key in self.items else None

@@ -1,0 +1,108 @@
+"""Selects the dealings that bear on a right: its own, its family's, and those that an office's law counts."""
+
+from collections.abc import Iterable, Sequence
+
+from ipchain.foundation.names import Digest, RightId
+from ipchain.rights import clauses
+from ipchain.rights.actions import OWNER_FIELD, Assign, Extend, Record
+from ipchain.rights.contract_requests import merge_requests
+from ipchain.rights.corrected_dealings import CorrectedDealings, apply_corrections
+from ipchain.rights.legal_profile import LegalProfile
+from ipchain.rights.overtaken_sales import list_claims_to_division
+from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.recorded_dealings import adopt_shared_recordals
+from ipchain.rights.replica.store import RegisterStore
+from ipchain.rights.right import Right
+from ipchain.rights.shared_notice import add_publication_days, counts_entries_as_notice
+from ipchain.rights.shared_recordal import accepts_shared_entries
+
+
+class DealingQueries:
+    """Reads the dealings in a store."""
+
+    __slots__ = ("_store",)
+
+    def __init__(self, store: RegisterStore) -> None:
+        self._store = store
+
+    def list_dealings(self, right: RightId) -> list[RecordedAct]:
+        """List the dealings in a right since the edition 2027-01, including refused ones."""
+        return [act for act in self.list_dealings_and_awards(right) if not act.is_award]
+
+    def list_dealings_and_awards(self, right: RightId) -> list[RecordedAct]:
+        """List the dealings in a right together with the upheld claims to its title."""
+        return [self._store.acts[index] for index in self._store.act_indexes.get(right, ())]
+
+    def list_family_dealings(self, name: RightId) -> list[RecordedAct]:
+        """List the dealings and awards in the right as it was filed and in all its divisions, in ledger order."""
+        return [self._store.acts[index] for index in self._store.list_family_indexes(name)]
+
+    def list_lineage_dealings(self, name: RightId) -> list[RecordedAct]:
+        """List the dealings in a right, after those in its parent up to the one that split it off."""
+        parent = self._store.rights[name].divided_from
+        inherited = self.list_lineage_dealings(parent) if parent in self._store.rights and parent < name else []
+        split = next((index for index, act in enumerate(inherited, 1) if act.divided_right == name), 0)
+        return inherited[:split] + self.list_dealings(name)
+
+    def correct_dealings(self, name: RightId) -> CorrectedDealings:
+        """Return the right's dealings as they stand after the corrections of its owners."""
+        right = self._store.rights[name]
+        if all(correction.field != OWNER_FIELD for correction in right.corrections):
+            return CorrectedDealings(self.list_dealings(name), {}, [])
+        return apply_corrections(right, self.list_lineage_dealings(name))
+
+    def list_dealings_to_rank(self, right: Right, corrected: CorrectedDealings) -> list[RecordedAct]:
+        """List the dealings that bear on a right's title, without those that a correction has set aside."""
+        acts = self._list_chain_of_dealings(right)
+        if not corrected.corrections:
+            return acts
+        standing_acts = {(act.entry, act.register): act for act in corrected.acts}
+        return [
+            standing_acts.get((act.entry, act.register), act)
+            for act in acts
+            if (act.entry, act.register) in standing_acts or isinstance(act.action, Record) or act.is_award
+        ]
+
+    def apply_shared_recordals(
+        self, acts: Sequence[RecordedAct], right: Right, profile: LegalProfile
+    ) -> Sequence[RecordedAct]:
+        """Return a right's dealings as this office's law sees them."""
+        linked_entries = self.find_linked_entries((act.action.right for act in acts), profile)
+        acts = merge_requests(add_publication_days(acts, profile, linked_entries), profile.office)
+        return adopt_shared_recordals(acts, right, profile, linked_entries)
+
+    def find_linked_entries(self, names: Iterable[RightId], profile: LegalProfile) -> set[Digest]:
+        """Find the dealings in these rights that were entered on a ledger of which this office is no member."""
+        if not accepts_shared_entries(profile) and not counts_entries_as_notice(profile):
+            return set()
+        members = self._store.law.neighbours.members_by_ledger
+        return {
+            item.content.entry
+            for name in self._store.shared_records.keys() & set(names)
+            for item in self._store.shared_records[name].items.values()
+            if item.item_type == "dealing" and profile.office not in members.get(item.writing_ledger, ())
+        }
+
+    def _list_chain_of_dealings(self, right: Right) -> list[RecordedAct]:
+        """List a right's dealings. Those of a division begin with its parent's, as far as they bear on its title."""
+        own_acts = self.list_dealings_and_awards(right.id)
+        parent = self._store.rights.get(right.divided_from) if right.id.startswith(f"{right.divided_from}/") else None
+        parent_acts = self._list_chain_of_dealings(parent) if parent else []
+        division_index = next((i for i, act in enumerate(parent_acts) if act.divided_right == right.id), None)
+        if division_index is None:
+            return own_acts
+
+        *earlier_acts, sale = parent_acts[: division_index + 1]
+        acts = [
+            act
+            for act in earlier_acts
+            if act.is_award or (isinstance(act.action, Assign | Extend | Record) and not act.refusal)
+        ]
+        acts.append(sale)
+        # Other offices record an assignment or award of some goods on the right from which these were split off.
+        if sale.is_award or (isinstance(sale.action, Assign) and not sale.action.territory):
+            acts += (act for act in parent_acts[division_index:] if isinstance(act.action, Record))
+        acts += own_acts
+        if self._store.law.has(clauses.CORRECTIONS_2027_04):
+            acts += list_claims_to_division(right, sale, parent_acts[division_index + 1 :])
+        return acts

@@ -1,0 +1,68 @@
+"""Finds rights by their words, for the examination of earlier marks and of claims of priority."""
+
+from collections.abc import Mapping, Sequence
+
+from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.rights.dealing import MOVE_TOGETHER
+from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
+from ipchain.rights.law import OfficeLaw
+from ipchain.rights.right import Right
+
+
+class SearchIndex:
+    """Indexes that are derived from the stored rights, under one law."""
+
+    __slots__ = ("_by_words_and_owner", "_rights", "marks")
+
+    def __init__(self, rights: Mapping[RightId, Right], laws: Mapping[OfficeId, OfficeLaw]) -> None:
+        self._rights = rights
+        self._by_words_and_owner: dict[tuple[str, PartyId], dict[RightId, None]] | None = None
+        """None until the first claim of priority needs it."""
+        self.marks = self._index_marks(laws)
+
+    def add(self, right: Right) -> None:
+        """Index a new or changed right."""
+        self.marks.add(right)
+        if self._by_words_and_owner is not None:
+            _index_by_words_and_owner(self._by_words_and_owner, right)
+
+    def change_law(self, laws: Mapping[OfficeId, OfficeLaw]) -> None:
+        """Index the marks again, because other offices may compare them now."""
+        self.marks = self._index_marks(laws)
+
+    def list_same_owner_filings(self, right: Right) -> Sequence[Right]:
+        """List the rights, in any register, that have the same words and an owner in common with this one."""
+        if self._by_words_and_owner is None:
+            self._by_words_and_owner = {}
+            for stored_right in self._rights.values():
+                _index_by_words_and_owner(self._by_words_and_owner, stored_right)
+
+        keys = _list_index_keys(right)
+        matches = []
+        for key in keys:
+            for name in self._by_words_and_owner.get(key, ()):
+                candidate = self._rights[name]
+                # The index also lists a right under its former words and owners.
+                if any(current_key in keys for current_key in _list_index_keys(candidate)):
+                    matches.append(candidate)
+        return matches
+
+    def _index_marks(self, laws: Mapping[OfficeId, OfficeLaw]) -> MarkIndex:
+        """Build the index of marks for the offices whose law compares marks."""
+        offices = {code for code, law in laws.items() if law.examines_earlier_marks or law.value(MOVE_TOGETHER)}
+        index = MarkIndex(offices, self._rights.get)
+        for right in self._rights.values():
+            index.add(right)
+        return index
+
+
+def _list_index_keys(right: Right) -> list[tuple[str, PartyId]]:
+    """Pair the right's normalised words with each of its owners in any register. One without words has no keys."""
+    words = normalise_mark(right.words)
+    titles = (right.title, *(title for _, title in right.other_titles))
+    return [(words, token.owner) for title in titles for token in title.tokens if words]
+
+
+def _index_by_words_and_owner(index: dict[tuple[str, PartyId], dict[RightId, None]], right: Right) -> None:
+    for key in _list_index_keys(right):
+        index.setdefault(key, {})[right.id] = None
