@@ -3,8 +3,8 @@
 import pytest
 from assumed_law import assume, check_story
 
-from ipchain.rights import register
 from ipchain.rights.legal_effect import COUNTS_AS_RECORDAL
+from ipchain.rights.replica import dealing_queries
 from ipchain.scenario.data import assumed_law
 from ipchain.scenario.data.assumed_law import Assumption
 from ipchain.tools.search.fuzz.campaign import play_alone
@@ -35,7 +35,7 @@ def drop_facts(merge_facts, fragment):
 
 
 def test_a_ranking_that_ignores_the_shared_entry_is_found(monkeypatch):
-    monkeypatch.setattr(register, "adopt_shared_recordals", lambda acts, *_: acts)
+    monkeypatch.setattr(dealing_queries, "adopt_shared_recordals", lambda acts, *_: acts)
 
     reform = [Assumption("all", COUNTS_AS_RECORDAL, "yes"), Assumption("all", "transfer.effect", "constitutive")]
     stories = (assume(draw_story_schedule(seed), reform)[0] for seed in range(50, 70))

@@ -308,7 +308,7 @@ def test_an_office_whose_registers_do_not_hear_of_a_suspension_is_caught(monkeyp
     def deaf(self, height, batch, decisions):
         made = apply(self, height, batch, decisions)
         if self in odd:
-            self.registers._suspended = ()
+            self.registers._store.suspended = ()
         return made
 
     odd = []

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading.legal_days import add_term
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import register
 from ipchain.rights.legal_profile import Term
+from ipchain.rights.replica import executor
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
 
@@ -53,13 +53,13 @@ def finding(act, day, law):
 def test_a_register_that_is_one_day_off_is_caught(act, after, law, monkeypatch):
     day = LAST_DAYS[act][LAWS.index(law)] + timedelta(days=after)
     assert finding(act, day, law) is Finding.HOLDS
-    honest, wrong = register.parse_entry, -1 if after else 1
+    honest, wrong = executor.parse_entry, -1 if after else 1
 
     def misread(entry):
         parsed = honest(entry)
         return replace(parsed, legal_date=parsed.legal_date + wrong * (parsed.reference == "asked"))
 
-    monkeypatch.setattr(register, "parse_entry", misread)
+    monkeypatch.setattr(executor, "parse_entry", misread)
     assert finding(act, day, law) is Finding.DOES_NOT_HOLD
 
 

@@ -10,7 +10,8 @@ from ipchain.analysis.checkers.second_reading import refusals, tracker
 from ipchain.analysis.checkers.second_reading.record import RecordBook
 from ipchain.analysis.checkers.second_reading.title import OneOwner
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import actions, dealing, register
+from ipchain.rights import actions, dealing
+from ipchain.rights.replica import judging
 from ipchain.rights.ruling import Refused
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.catalogue import parse_language
@@ -77,9 +78,9 @@ def ordered(verb, years):
 @pytest.mark.parametrize(("verb", "years"), [("freeze", 1), ("restore", 12)], ids=["it lives", "it has expired"])
 def test_the_refusal_of_a_court_s_order_is_judged(monkeypatch, verb, years):
     assert ordered(verb, years).finding is Finding.HOLDS
-    judge, wrong = register.judge, Refused("life-cycle")
+    judge, wrong = judging.judge, Refused("life-cycle")
     monkeypatch.setattr(
-        register, "judge", lambda act, case, *more: wrong if case.at.office == "QP" else judge(act, case, *more)
+        judging, "judge", lambda act, case, *more: wrong if case.at.office == "QP" else judge(act, case, *more)
     )
 
     assert ordered(verb, years).finding is Finding.DOES_NOT_HOLD

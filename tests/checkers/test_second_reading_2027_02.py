@@ -6,6 +6,7 @@ from msgspec.structs import replace
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.rights import clauses, register, restoration
 from ipchain.rights.law import KindLaw, OfficeLaw
+from ipchain.rights.replica import executor, rule_queries
 from ipchain.rights.right import Right
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
@@ -52,7 +53,7 @@ def unread(field):
         has_field = hasattr(parsed.action, field)
         return replace(parsed, action=replace(parsed.action, **{field: ()})) if has_field else parsed
 
-    return lambda patch: patch.setattr(register, "parse_entry", misread)
+    return lambda patch: patch.setattr(executor, "parse_entry", misread)
 
 
 CLAIM = "words: ALPHA, priority_of: m"
@@ -79,7 +80,8 @@ PLANTED = {
         filed("GB", "patent", "old"), "jump: 2 years", filed("DE", "patent"), filed("US", "patent", "n", CLAIM),
     ),
     "priority of one that replaces a claimed one": (
-        lambda patch: patch.setattr(register.Registers, "has_given_priority", lambda *_: False), "priority-not-first",
+        lambda patch: patch.setattr(rule_queries.RuleQueries, "has_given_priority", lambda *_: False),
+        "priority-not-first",
         filed("DE", "patent", "old"), filed("GB", "patent", "other", "words: BETA, priority_of: old"),
         act("refuse", "DE", right="old"), "jump: 1 month", filed("DE", "patent"), filed("US", "patent", "n", CLAIM),
     ),

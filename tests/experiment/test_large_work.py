@@ -14,10 +14,10 @@ from ipchain.office import footprint
 from ipchain.office.messages import SubmissionRecord
 from ipchain.report.data.interop import MAX_TABLE_OFFICES, build_interop_data
 from ipchain.report.data.run import collect_run_data
-from ipchain.rights import growing_lists, register, right
-from ipchain.rights.cached_execution import SharedActs
+from ipchain.rights import growing_lists, right
 from ipchain.rights.growing_lists import ListEncodingCache
-from ipchain.rights.register import Registers
+from ipchain.rights.replica import executor, store
+from ipchain.rights.replica.shared_acts import SharedActs
 from ipchain.scenario.checking.estimate import estimate_run_cost, estimate_work
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import load, parse
@@ -73,7 +73,7 @@ def test_the_estimate_counts_about_the_entries_and_messages_of_the_run(model):
 @pytest.mark.slow
 def test_the_page_executes_no_entry_of_a_load(monkeypatch):
     result = run(parsed(THREE + MIXED % "")[0])
-    executed = counted(monkeypatch, Registers, "execute")
+    executed = counted(monkeypatch, executor.Executor, "execute")
     assert collect_run_data(result).interop.records > 50
     assert not executed
 
@@ -140,7 +140,7 @@ def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
 def test_offices_that_agree_share_the_work_on_records_refusals_and_dealings(monkeypatch):
     codes = "[QM, QN, QO, QP, QQ, QR, QS, QT, QU, QV]"
     scenario, _ = parsed(f"offices: 10\nduration: 20 s\n{MIXED.replace('[EM, JP, US]', codes) % ', renew: 3'}")
-    encoded, sorted_acts = counted(monkeypatch, footprint, "size_bytes"), counted(monkeypatch, register, "ActsByOffice")
+    encoded, sorted_acts = counted(monkeypatch, footprint, "size_bytes"), counted(monkeypatch, store, "ActsByOffice")
     world = SimulatedWorld(scenario, keep_messages=True)
     world.run()
     is_own = [type(one) is SubmissionRecord for host in world.hosts.values() for one in host.records]

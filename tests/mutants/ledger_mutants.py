@@ -10,7 +10,7 @@ from ipchain.ledger.digest_set import DigestSet
 from ipchain.ledger.key_registry import KEY_REPLACED, KEY_REVOKED, KeyRegistry
 from ipchain.rights.lifecycle import PHASE, Event, Phase
 from ipchain.rights.parts import RegisterPart
-from ipchain.rights.register import UsedNumbers
+from ipchain.rights.replica.used_numbers import UsedNumbers
 from ipchain.rights.title import Title
 
 REGISTER = ("the-law-of-rights",)
@@ -38,7 +38,7 @@ def _lapsed_rights_are_sold(honest):
 
 def _forgets_old_numbers(honest):
     """After ten more, a number is free again."""
-    return lambda self, number: honest(self, number) or 1 <= number <= self._bounds[1] - 11
+    return lambda self, number: honest(self, number) and not 1 <= number <= self._bounds[1] - 11
 
 
 def _no_quorum_asked(honest):
@@ -60,7 +60,7 @@ MUTANTS = (
     Mutant("m98", "a quorum's proof counts for any block", "BNB bridge", PROOFS,
            put(proof, "proves", lambda shown, *_: shown is not None), judge="forgeries"),
     Mutant("m100", "an entry can be handed in again once its number is old", "textbook", REGISTER,
-           together(put(DigestSet, "_is_packed", lambda *_: False), around(UsedNumbers, "mark_used",
+           together(put(DigestSet, "_is_packed", lambda *_: False), around(UsedNumbers, "__contains__",
            _forgets_old_numbers)),
            judge="entries"),
 )  # fmt: skip

@@ -13,8 +13,9 @@ import ipchain
 from ipchain.errors import UsageError
 from ipchain.office import office
 from ipchain.office.new_day import needs_date_note
-from ipchain.rights import legal_effect, register
+from ipchain.rights import legal_effect
 from ipchain.rights.legal_profile import DatedBy
+from ipchain.rights.replica import judging
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.translation import translate_text
 from ipchain.tools.findings.check import MISSING_VALUE, check_findings, check_variations
@@ -216,7 +217,7 @@ def test_a_law_that_lets_every_office_accept_a_licence_of_wipo_contradicts_the_f
 
 @pytest.mark.slow
 def test_a_law_that_forgets_the_day_of_receipt_contradicts_the_finding(monkeypatch):
-    monkeypatch.setattr(register, "find_effective_date", lambda _parsed, _law, today: today)
+    monkeypatch.setattr(judging, "find_effective_date", lambda _parsed, _law, today: today)
     # No later entry moves the ledger's day in `priority-outage`, so the proposer must note it, as under such a law.
     monkeypatch.setattr(office, "needs_date_note", lambda entry, _, day: needs_date_note(entry, DatedBy("order"), day))
     wrong = contradicted(FINDINGS["dating-rule"])

@@ -9,7 +9,7 @@ from ipchain.foundation.trace import ContentsTried, RegisterShown, StepDecided
 from ipchain.office import disclosure
 from ipchain.rights import deposits
 from ipchain.rights.items import Deposited
-from ipchain.rights.register import Registers
+from ipchain.rights.replica import executor
 from ipchain.rights.ruling import AcceptedWithoutRight, Refused
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
@@ -142,17 +142,15 @@ faults: [{at: 5 s, partition: {isolate: JP}}]
 @pytest.mark.sampled(4)
 @pytest.mark.parametrize("reason", sorted(JUDGED_REASONS))
 def test_an_entry_that_is_taken_despite_this_reason_is_found(monkeypatch, reason):
-    judge = Registers._judge
+    judge = executor.judge_entry
 
     def lenient(*arguments):
-        parsed, office, ruling = judge(*arguments)
-        return (
-            parsed,
-            office,
-            AcceptedWithoutRight(()) if isinstance(ruling, Refused) and ruling.reason == reason else ruling,
-        )
+        judgement = judge(*arguments)
+        if isinstance(judgement.ruling, Refused) and judgement.ruling.reason == reason:
+            return replace(judgement, ruling=AcceptedWithoutRight(()))
+        return judgement
 
-    monkeypatch.setattr(Registers, "_judge", lenient)
+    monkeypatch.setattr(executor, "judge_entry", lenient)
     assert broken(played(STORY))["register-rules"] == "register-rules.deposit-taken"
 
 

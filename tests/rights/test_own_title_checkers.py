@@ -8,8 +8,9 @@ from rights_stories import act, decided, filed, named
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import EntryExecuted, OwnersShown
-from ipchain.rights import own_reading, own_register, own_views, register
+from ipchain.rights import own_reading, own_register, own_views
 from ipchain.rights.own_register import _Entry
+from ipchain.rights.replica import legal_queries
 from ipchain.rights.ruling import RuleContext
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
@@ -319,7 +320,7 @@ PLANTED_BUGS = {
         "register-rules",
     ),
     "all registers show the first title": (
-        around(register, "add_law_of_each_register", _show_first_title_everywhere),
+        around(legal_queries, "add_law_of_each_register", _show_first_title_everywhere),
         "one register",
         "register-rules",
     ),

@@ -4,7 +4,7 @@ import pytest
 from rights_stories import act, decided, filed, named, played
 
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import register
+from ipchain.rights.replica import judging
 from ipchain.simulator.facts.run_facts import RunFacts
 
 OFFICES = "{DE: {}, GB: {}, JP: {}, QP: {name: Court, role: court, near: DE}}"
@@ -163,13 +163,13 @@ def test_the_edition_2027_04_keeps_its_rulings():
 
 @pytest.mark.slow
 def test_the_oracle_finds_an_act_that_misses_its_division(monkeypatch):
-    monkeypatch.setattr(register, "find_concerned_right", lambda action, *_: action.right)
+    monkeypatch.setattr(judging, "find_concerned_right", lambda action, *_: action.right)
     run_story([*CLASS_SOLD, sell("b", "c", "part_of: [25]") + " => not-owner"], broken=["register-rules"])
 
 
 @pytest.mark.slow
 def test_the_oracle_finds_a_discharge_that_misses_a_division(monkeypatch):
-    monkeypatch.setattr(register, "apply_to_family", lambda ruling, *_: ruling)
+    monkeypatch.setattr(judging, "apply_to_family", lambda ruling, *_: ruling)
     steps = [act("pledge", "from: a, to: d"), *CLASS_SOLD, act("discharge", "by: d")]
     run_story(steps, ["at_end: {right: m/2, owner: b}"], broken=["register-rules"])
 

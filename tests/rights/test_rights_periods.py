@@ -15,6 +15,7 @@ from ipchain.rights import law, packed_store, right, routes
 from ipchain.rights.actions import Answer, Decide, Extend, HandOver, Oppose, Renew, Surrender
 from ipchain.rights.calendar import add_term
 from ipchain.rights.legal_profile import DatedBy, Term
+from ipchain.rights.replica.rule_queries import RuleQueries
 
 OPPOSITION = Oppose("mark", "umbra", "")
 RENEWAL = Renew("mark")
@@ -195,11 +196,10 @@ def test_a_priority_covers_only_the_classes_of_the_first_filing():
         nice_classes=(1, 29),
         basis=right.EarlierRightClaim("priority", "mark", TUESDAY, (29,)),
     )
-    new = replace(new, parts=harness.registers.get_filed_parts("US", new.kind, ""))
-    assert not harness.registers.has_earlier_mark(replace(new, nice_classes=(29,)), "US")
-    assert harness.registers.has_earlier_mark(
-        replace(new, parts=(replace(new.parts[0], filed_on=harness.today),)), "US"
-    )
+    queries = RuleQueries(harness.registers._store, harness.registers.today)
+    new = replace(new, parts=queries.get_filed_parts("US", new.kind, ""))
+    assert not queries.has_earlier_mark(replace(new, nice_classes=(29,)), "US")
+    assert queries.has_earlier_mark(replace(new, parts=(replace(new.parts[0], filed_on=harness.today),)), "US")
 
 
 @pytest.mark.parametrize(("day", "abroad"), [("2031-01-13", "cancelled"), ("2031-01-14", "registered")])

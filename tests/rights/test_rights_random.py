@@ -8,6 +8,7 @@ from ipchain.rights import packed_store as shelf
 from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register import Registers
+from ipchain.rights.replica.rule_queries import RuleQueries
 
 SEEDS = range(12)
 
@@ -40,12 +41,13 @@ def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypa
     for height, batch in enumerate(harness.batches, start=1):
         plain.apply(height, batch)
 
-    assert sum(isinstance(right, bytes) for right in packed._rights._rights.values()) > len(packed.list_right_ids()) - 3
+    stored_rights = packed._store.rights._rights.values()
+    assert sum(isinstance(right, bytes) for right in stored_rights) > len(packed.list_right_ids()) - 3
     assert packed.root == plain.root
     assert [packed.right(name) for name in packed.list_right_ids()] == [
         plain.right(name) for name in plain.list_right_ids()
     ]
-    assert list(packed._acts) == list(plain._acts)
+    assert packed.list_all_dealings() == plain.list_all_dealings()
     for office in OFFICES:
         assert packed.list_effects(office, harness.today) == plain.list_effects(office, harness.today)
 
@@ -83,7 +85,7 @@ class TestPlantedFaultsAreSeen:
 
     @pytest.mark.slow
     def test_numbers_given_twice(self, monkeypatch):
-        monkeypatch.setattr(Registers, "is_number_free", lambda *_: True)
+        monkeypatch.setattr(RuleQueries, "is_number_free", lambda *_: True)
         assert isinstance(caught_within(), AssertionError)
 
     def test_a_division_that_leaves_the_goods_with_both(self, monkeypatch):

@@ -3,13 +3,14 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.rights.register import UsedNumbers
+from ipchain.rights.replica.used_numbers import UsedNumbers
 
 
 @given(st.lists(st.integers(-3, 12), max_size=40))
 def test_the_ranges_answer_like_a_set_and_are_as_few_as_possible(numbers):
     used, seen = UsedNumbers(), set()
     for number in numbers:
-        assert used.mark_used(number) == (number not in seen)
+        assert (number in used) == (number in seen)
+        used.mark_used(number)
         seen.add(number)
     assert len(used._bounds) == 2 * sum(number - 1 not in seen for number in seen)

@@ -5,7 +5,7 @@ import pytest
 import ipchain
 from ipchain.office.office import Office
 from ipchain.rights.actions import Assign
-from ipchain.rights.register import Registers
+from ipchain.rights.replica import executor
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.tools.search.shrinking.shrink import shrink
@@ -36,21 +36,21 @@ def find_agreement(result, check_id="same-ledger"):
 @pytest.fixture
 def diverging_replica(monkeypatch):
     """Make the replica of GB, a follower, refuse every assignment."""
-    faulty_registers = []
-    original_init, original_judge = Office.__init__, Registers._judge
+    faulty_stores = []
+    original_init, original_judge = Office.__init__, executor.judge_entry
 
     def init(self, config):
         original_init(self, config)
         if config.me == "GB":
-            faulty_registers.append(self.registers)
+            faulty_stores.append(self.registers._store)
 
-    def judge(self, parsed, position, refusal):
-        if self in faulty_registers and isinstance(parsed.action, Assign):
+    def judge(store, parsed, position, today, refusal):
+        if store in faulty_stores and isinstance(parsed.action, Assign):
             refusal = "not-owner"
-        return original_judge(self, parsed, position, refusal)
+        return original_judge(store, parsed, position, today, refusal)
 
     monkeypatch.setattr(Office, "__init__", init)
-    monkeypatch.setattr(Registers, "_judge", judge)
+    monkeypatch.setattr(executor, "judge_entry", judge)
 
 
 @pytest.mark.usefixtures("diverging_replica")

@@ -28,7 +28,7 @@ from ipchain.rights.view import EntryAt
 class Draft:
     """A delta in the making. It reads its own changes, and leaves the store as it is."""
 
-    __slots__ = ("backdated_to", "delta", "law", "store")
+    __slots__ = ("backdated_to", "delta", "effective_on", "law", "store", "today")
 
     def __init__(self, store: RegisterStore, delta: Delta | None = None, backdated_to: date | None = None) -> None:
         """Begin or continue a delta. `backdated_to` is the day from which the act counts, if that is before `today`."""
@@ -36,16 +36,8 @@ class Draft:
         self.delta = delta or Delta()
         self.law = self.delta.law or store.law
         self.backdated_to = backdated_to
-
-    @property
-    def today(self) -> date:
-        """The ledger's legal date after the entry."""
-        return self.delta.today or self.store.today
-
-    @property
-    def effective_on(self) -> date:
-        """The day from which the act counts."""
-        return self.backdated_to or self.today
+        self.today = self.delta.today or store.today
+        self.effective_on = backdated_to or self.today
 
     # ---- rights ---------------------------------------------------------------------------------
 
@@ -75,7 +67,8 @@ class Draft:
                 self._index_designations(right)
             if right.cross_ledger is not None and right.cross_ledger.is_record_shared and reference is not None:
                 self._share_changes(previous, right, reference)
-            if right.international is not None or self._get_dependants(right.id):
+            has_dependants = right.id in self.store.dependants or right.id in self.delta.dependants
+            if right.international is not None or has_dependants:
                 self._update_dependants(right)
 
     def _index_designations(self, right: Right) -> None:

@@ -15,7 +15,7 @@ from ipchain.foundation.names import Digest, Height, OfficeId, RightId
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights import clauses
-from ipchain.rights.calendar import LAST_DAY, is_ordinal
+from ipchain.rights.calendar import is_ordinal
 from ipchain.rights.duties import update_lapse_dates
 from ipchain.rights.entry_reader import ParsedEntry, parse_entry
 from ipchain.rights.growing_lists import ListEncodingCache
@@ -34,28 +34,29 @@ from ipchain.rights.view import EntryAt
 
 
 class Executor:
-    """Computes the delta of each entry, and hands it to the store."""
+    """Computes the delta of each entry, and hands it to the store. `max_legal_date` caps the dates of entries."""
 
-    __slots__ = ("_list_encoder", "_shared_records", "_store", "max_legal_date")
+    __slots__ = ("_list_encoder", "_shared_records", "_store")
 
     def __init__(self, store: RegisterStore) -> None:
         self._store = store
         self._shared_records = SharedRecords(store)
         self._list_encoder = ListEncodingCache()
-        self.max_legal_date = LAST_DAY.toordinal()
-        """The upper bound of entry dates (`calendar.latest_day`). The caller sets it for each block."""
 
-    def execute_block(self, height: Height, batch: Batch, first: int) -> Sequence[Receipt]:
+    def execute_block(self, height: Height, batch: Batch, first: int, max_legal_date: int) -> Sequence[Receipt]:
         """Execute the batch's entries from the index `first` on, in order, and return a receipt for each."""
-        return [self.execute(height, index, entry).receipt for index, entry in enumerate(batch.entries[first:], first)]
+        return [
+            self.execute(height, index, entry, max_legal_date).receipt
+            for index, entry in enumerate(batch.entries[first:], first)
+        ]
 
-    def execute(self, height: Height, index: int, entry: SignedTransaction) -> Execution:
+    def execute(self, height: Height, index: int, entry: SignedTransaction, max_legal_date: int) -> Execution:
         """Judge an entry and apply its delta."""
-        execution = self.judge(height, index, entry)
+        execution = self.judge(height, index, entry, max_legal_date)
         self._store.apply(execution.delta)
         return execution
 
-    def judge(self, height: Height, index: int, entry: SignedTransaction) -> Execution:
+    def judge(self, height: Height, index: int, entry: SignedTransaction, max_legal_date: int) -> Execution:
         """Compute an entry's receipt and delta, without changing the store."""
         if entry.digest in self._store.executed_entries:
             return Execution(self.build_repeat_receipt(entry), Delta())
@@ -63,13 +64,13 @@ class Executor:
         parsed = parse_entry(entry)
         position = EntryAt(height, index, parsed.entry, parsed.signer)
         delta = Delta(entries=(parsed.entry,))
-        refusal = self._open_envelope(delta, parsed)
+        refusal = self._open_envelope(delta, parsed, max_legal_date)
         judgement = self._reach_judgement(parsed, position, delta.today or self._store.today, refusal)
 
         draft = Draft(self._store, delta, judgement.queries.backdated_to)
         receipt, written_rights = enter_ruling(draft, judgement.parsed, judgement.office, judgement.ruling)
         self._extend_root(draft, position, receipt, written_rights)
-        index_entry(draft, judgement, position, receipt, written_rights, self.max_legal_date)
+        index_entry(draft, judgement, position, receipt, written_rights, max_legal_date)
         if draft.effective_on.toordinal() != parsed.legal_date:
             receipt = replace(receipt, effective_on=draft.effective_on)
         return Execution(receipt, delta)
@@ -114,24 +115,24 @@ class Executor:
         self._store.apply(draft.delta)
         return receipt
 
-    def execute_date_entry(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
+    def execute_date_entry(self, height: Height, index: int, entry: SignedTransaction, max_legal_date: int) -> Receipt:
         """Execute an entry that only advances the legal date and has no number. An older edition cannot read it."""
         store = self._store
         parsed = parse_entry(entry)
         is_readable = store.law.has(clauses.LEDGER_DAY) and is_ordinal(parsed.legal_date)
         if not is_readable or entry.digest in store.executed_entries or store.check_office(parsed.signer):
-            return self.execute(height, index, entry).receipt
+            return self.execute(height, index, entry, max_legal_date).receipt
 
-        store.apply(Delta(today=max(store.today, cap_date(parsed, self.max_legal_date)), entries=(entry.digest,)))
+        store.apply(Delta(today=max(store.today, cap_date(parsed, max_legal_date)), entries=(entry.digest,)))
         position = EntryAt(height, index, entry.digest, parsed.signer)
         return self.close_entry(position, entry, parsed.right, parsed.signer, None)
 
-    def open_entry(self, entry: SignedTransaction) -> str:
+    def open_entry(self, entry: SignedTransaction, max_legal_date: int) -> str:
         """Begin a cross-ledger entry, which `close_entry` ends. Return "repeated", a reason code, or "" on success."""
         if entry.digest in self._store.executed_entries:
             return "repeated"
         delta = Delta(entries=(entry.digest,))
-        refusal = self._open_envelope(delta, parse_entry(entry))
+        refusal = self._open_envelope(delta, parse_entry(entry), max_legal_date)
         self._store.apply(delta)
         return refusal
 
@@ -166,7 +167,7 @@ class Executor:
 
     # ---- the steps of an execution --------------------------------------------------------------
 
-    def _open_envelope(self, delta: Delta, parsed: ParsedEntry) -> str:
+    def _open_envelope(self, delta: Delta, parsed: ParsedEntry, max_legal_date: int) -> str:
         """Check office, number and date, use up the number, advance `today`. Return a reason code, or "" if valid."""
         if not parsed.signer:
             return "unreadable"
@@ -177,7 +178,7 @@ class Executor:
         if not is_ordinal(parsed.legal_date):
             return "date-impossible"
         # Legal time is monotone: an office whose calendar is behind acts on the latest date of the ledger.
-        delta.today = max(self._store.today, cap_date(parsed, self.max_legal_date))
+        delta.today = max(self._store.today, cap_date(parsed, max_legal_date))
         return ""
 
     def _consume_number(self, delta: Delta, office: OfficeId, number: int) -> str:

@@ -81,7 +81,15 @@ class RegisterStore:
         elif delta.entries:
             self._write_entries(delta)
         if delta.rights:
-            self._write_rights(delta)
+            self.rights.update(delta.rights)
+        if (
+            delta.title_changed_at
+            or delta.dependants
+            or delta.searchable_rights
+            or delta.right_numbers
+            or delta.awaiting
+        ):
+            self._index_rights(delta)
         if delta.dealings or delta.replaces_dealings:
             self._write_dealings(delta)
         if delta.confidential_entries or delta.deposits or delta.refused_deposit:
@@ -115,8 +123,7 @@ class RegisterStore:
                 self.entry_numbers[office] = self.entry_numbers[office].copy()
             self.entry_numbers[office].mark_used(number)
 
-    def _write_rights(self, delta: Delta) -> None:
-        self.rights.update(delta.rights)
+    def _index_rights(self, delta: Delta) -> None:
         self.title_changed_at |= delta.title_changed_at
         self.dependants |= delta.dependants
         for right in delta.searchable_rights:

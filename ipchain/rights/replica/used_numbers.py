@@ -21,15 +21,15 @@ class UsedNumbers:
         duplicate._bounds += self._bounds
         return duplicate
 
-    def mark_used(self, number: int) -> bool:
-        """Mark a number as used. Return False if it already was. Any integer is allowed."""
+    def mark_used(self, number: int) -> None:
+        """Mark a number as used. Any integer is allowed."""
         bounds = self._bounds
         if bounds and bounds[-1] == number:  # the common case: it continues the last range
             bounds[-1] += 1
-            return True
+            return
         index = bisect_right(bounds, number)
         if index % 2:  # it lies within a range
-            return False
+            return
 
         # Add the range [number, number + 1), and merge it with the ranges that it touches.
         if index < len(bounds) and bounds[index] == number + 1:
@@ -40,4 +40,3 @@ class UsedNumbers:
             del bounds[index - 1]
         else:
             bounds.insert(index, number)
-        return True
