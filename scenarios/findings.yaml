@@ -1216,7 +1216,7 @@ findings:
         - {label: Largest office decides, cells: ["{lead}", "{lead_even}"]}
         - {label: Unanimity, cells: ["{unanimity}", "{unanimity_even}"]}
     runs:
-      # The bounds enclose the exact values, which tests/metrics/test_success_share.py derives.
+      # The bounds enclose the exact values, which tests/analysis/metrics/test_success_share.py derives.
       - run: who-gains
         where: {governance: majority, voters: 80}
         seeds: 1-5

@@ -7,8 +7,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
 
-from site_sources import DOCS, ROOT, write_sources
-from source_views import write_view
+from docs._tools.site_sources import DOCS, ROOT, write_sources
+from docs._tools.source_views import write_view
 
 SITE: Final = ROOT / "dist" / "site"
 WORKBENCH: Final = ROOT / "dist" / "workbench"

@@ -8,9 +8,9 @@ from typing import Any, Final
 
 from cyclopts import App, Parameter
 from cyclopts.help import HelpEntry, HelpPanel
-from markdown_text import escape, format_code_list, format_fence, format_page, format_table
 from rich.console import Console, ConsoleOptions
 
+from docs._tools.markdown_text import escape, format_code_list, format_fence, format_page, format_table
 from ipchain.cli.app import VERBS, build_app
 from ipchain.cli.help_panels import hide_other_spellings
 from ipchain.cli.node_run import FAILPOINT_VARIABLE

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from itertools import groupby, pairwise
 from typing import Final
 
-from markdown_text import escape, format_fence, format_page, format_table
-
+from docs._tools.markdown_text import escape, format_fence, format_page, format_table
 from ipchain.cli.exit_codes import Exit
 from ipchain.scenario.checking.warning_codes import STRICT_CODES
 from ipchain.scenario.describing.error_pages import ErrorPage, load_error_pages

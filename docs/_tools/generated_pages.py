@@ -4,13 +4,12 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Final
 
-from commands_page import format_commands_page
-from errors_page import format_errors_page
-from glossary_page import format_glossary_page
-from ids_table import format_results_page
-from metrics_page import format_metrics_page
-from modes_page import format_modes_page
-
+from docs._tools.commands_page import format_commands_page
+from docs._tools.errors_page import format_errors_page
+from docs._tools.glossary_page import format_glossary_page
+from docs._tools.ids_table import format_results_page
+from docs._tools.metrics_page import format_metrics_page
+from docs._tools.modes_page import format_modes_page
 from ipchain.scenario.describing.reference import format_reference
 
 REFERENCE: Final = Path(__file__).resolve().parents[1] / "reference"

@@ -2,8 +2,7 @@
 
 from typing import Final
 
-from markdown_text import escape, format_code_list, format_page, format_table
-
+from docs._tools.markdown_text import escape, format_code_list, format_page, format_table
 from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.sentences.glossary import GlossaryEntry, load_glossary

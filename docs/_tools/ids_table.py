@@ -4,8 +4,7 @@ import re
 from pathlib import Path
 from typing import Final
 
-from markdown_text import format_table
-
+from docs._tools.markdown_text import format_table
 from ipchain.foundation.vocabulary import TERMS, to_name
 
 _RESULTS_PAGE: Final = Path(__file__).resolve().parents[1] / "reference" / "results.md"

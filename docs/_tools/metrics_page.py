@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 from typing import Final
 
-from markdown_text import escape, format_code_list, format_page, format_table
-
+from docs._tools.markdown_text import escape, format_code_list, format_page, format_table
 from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS, Metric
 from ipchain.sentences.sentence import Section

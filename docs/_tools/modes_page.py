@@ -3,8 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Final, get_args
 
-from markdown_text import format_code_list, format_page, format_table
-
+from docs._tools.markdown_text import format_code_list, format_page, format_table
 from ipchain.scenario.modes.table import FLAG_FEATURES, SCENARIO_FEATURES, Cell, Feature, Mode, Refused
 
 _MODES: Final = get_args(Mode)

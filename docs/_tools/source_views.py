@@ -14,7 +14,8 @@ from pygments import highlight
 from pygments.formatters import HtmlFormatter
 from pygments.lexer import Lexer
 from pygments.lexers import TextLexer, find_lexer_class_for_filename
-from site_sources import ROOT, locate_on_site
+
+from docs._tools.site_sources import ROOT, locate_on_site
 
 _MAX_SHOWN_BYTES: Final = 200_000
 _PAGE: Final = """\

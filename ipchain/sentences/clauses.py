@@ -19,7 +19,7 @@ question_clause: Final = Section("ask")
 """Questions, and the words for the values of their answers."""
 
 legal_clause: Final = Section("law")
-"""The clauses that make a legal claim. `tests/answers/legal_model.py` must have a check for each."""
+"""The clauses that make a legal claim. `tests/support/answers/legal_model.py` must have a check for each."""
 
 _EVENT_CLAUSE_PREFIXES: Final = ("priority-", "law-priority", "asked-", "deposit-")
 """The key prefixes of legal clauses about a past event. All others describe the last day of the run."""

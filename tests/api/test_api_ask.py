@@ -3,11 +3,11 @@
 from datetime import date
 
 import pytest
-from shared_runs import played
-from wording import pattern, wording
 
 import ipchain
 from ipchain.errors import UsageError
+from tests.support.api.shared_runs import played
+from tests.support.wording.sentences import pattern, wording
 
 
 @pytest.mark.slow

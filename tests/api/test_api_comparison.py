@@ -3,7 +3,6 @@
 import asyncio
 
 import pytest
-from shared_runs import TWO, compared, two
 
 import ipchain
 from ipchain.api.errors import NoSuchName
@@ -12,6 +11,7 @@ from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.simulator.comparisons import comparison as experiment
 from ipchain.simulator.comparisons.finished_runs import RunCache
 from ipchain.simulator.comparisons.workers import WorkerPool
+from tests.support.api.shared_runs import TWO, compared, two
 
 CELLS = ("raft+equal", "raft+weighted", "pbft+equal", "pbft+weighted")
 

@@ -6,13 +6,13 @@ import sys
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from shared_runs import played
 
 from ipchain.api.errors import NoSuchName
 from ipchain.api.table import Table
 from ipchain.errors import ComputerError
 from ipchain.report import tables
 from ipchain.report.tables import Column
+from tests.support.api.shared_runs import played
 
 COLUMNS = (
     Column("name", "text", "a text"),

@@ -4,9 +4,9 @@ import asyncio
 from concurrent.futures import Future
 
 import pytest
-from shared_runs import small
 
 import ipchain
+from tests.support.api.shared_runs import small
 
 
 @pytest.mark.slow

@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from shared_runs import played
 
 from ipchain.api.errors import NoSuchName
 from ipchain.api.moment import Moment
@@ -18,6 +17,7 @@ from ipchain.foundation.trace import (
     RegisterShown,
 )
 from ipchain.office.state import SharedExecutions
+from tests.support.api.shared_runs import played
 
 SCENARIOS = [
     "cable-cut",

@@ -1,11 +1,11 @@
 """The Python interface in a real Jupyter kernel: the document, cell by cell, and the calls users were promised."""
 
 import re
-from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).resolve().parents[2]
+from tests.support.paths import ROOT
+
 DOCUMENT = ROOT / "docs" / "guides" / "python.md"
 BLOCK = re.compile(r"^```(python|yaml)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 

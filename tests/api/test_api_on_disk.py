@@ -5,13 +5,13 @@ import shutil
 from datetime import UTC, datetime
 
 import pytest
-from shared_runs import SMALL, compared, small
 
 import ipchain
 from ipchain.errors import UsageError
 from ipchain.report.comparison.folder import save_comparison
 from ipchain.report.provenance import Invocation
 from ipchain.report.run_folder import DamagedRun
+from tests.support.api.shared_runs import SMALL, compared, small
 
 
 @pytest.fixture(scope="module")

@@ -5,9 +5,9 @@ import subprocess
 import sys
 
 import pytest
-from shared_runs import played
 
 import ipchain
+from tests.support.api.shared_runs import played
 
 
 def test_the_package_offers_these_names_and_no_more():

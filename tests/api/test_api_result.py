@@ -8,8 +8,6 @@ from html import unescape
 from html.parser import HTMLParser
 
 import pytest
-from shared_runs import SMALL, played, small
-from wording import wording
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
@@ -21,6 +19,8 @@ from ipchain.report.run_folder import read_run
 from ipchain.report.run_tables import build_saved_run_tables
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.simulator import runner
+from tests.support.api.shared_runs import SMALL, played, small
+from tests.support.wording.sentences import wording
 
 NOT_TESTED = SMALL + "  - id: fast\n    limit: {metric: decision_time, stat: max, below: 1 s}\n"
 
@@ -465,7 +465,7 @@ def test_progress_is_shown_or_told(tmp_path, capsys):
 
 
 def test_a_scenario_that_compares_is_sent_to_compare(tmp_path):
-    from shared_runs import two
+    from tests.support.api.shared_runs import two
 
     with pytest.raises(UsageError, match="compares several cells"):
         ipchain.run(two(tmp_path))

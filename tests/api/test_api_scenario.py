@@ -1,11 +1,11 @@
 """A scenario is immutable; `set` changes a copy as `--set` does."""
 
 import pytest
-from shared_runs import TWO, small, two
 
 import ipchain
 from ipchain.errors import UsageError
 from ipchain.problems import ScenarioError
+from tests.support.api.shared_runs import TWO, small, two
 
 
 def test_a_scenario_tells_itself():

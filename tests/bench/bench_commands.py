@@ -1,9 +1,9 @@
 """What people wait for, beside another commit: checks, a comparison, and long runs. `make bench-all` prints it.
 
-    python tests/bench/bench_commands.py                     # all parts; an hour, most of it the other commit's
-    python tests/bench/bench_commands.py --quick             # one round, 2 seeds of the comparison, up to 100 minutes
-    python tests/bench/bench_commands.py --parts check,long  # of: check, comparison, long
-    python tests/bench/bench_commands.py --parts long --long-rounds 1 --against none
+    python -m tests.bench.bench_commands                     # all parts; an hour, most of it the other commit's
+    python -m tests.bench.bench_commands --quick             # one round, 2 seeds of the comparison, up to 100 minutes
+    python -m tests.bench.bench_commands --parts check,long  # of: check, comparison, long
+    python -m tests.bench.bench_commands --parts long --long-rounds 1 --against none
 
 Every command is a process of its own, with its bytecode and templates compiled before. The sides take turns, so that
 other work on the computer meets both. Figures are medians; processor time includes the workers. A MB is a
@@ -19,7 +19,7 @@ import statistics
 from collections.abc import Sequence
 from pathlib import Path
 
-from sides import FIRST_RELEASE, PHASES_FILE, ROOT, Cost, Side, open_sides
+from tests.bench.sides import FIRST_RELEASE, PHASES_FILE, ROOT, Cost, Side, open_sides
 
 PARTS = ("check", "comparison", "long")
 

@@ -1,6 +1,6 @@
 """Compare the processor time of a cut of three days with that of a cut of a minute. The aim is a ratio of at most 2.
 
-    python tests/bench/bench_dates.py
+    python -m tests.bench.bench_dates
 
 A filing waits at the office that is cut off. Each figure is the least of five runs, with loading and the answer.
 """

@@ -1,7 +1,7 @@
 """Compare the CPU time of the demo and of a comparison with that of earlier releases. `make bench-all` prints it.
 
-    python tests/bench/bench_demo.py            # medians of 5 rounds
-    python tests/bench/bench_demo.py --quick    # one round
+    python -m tests.bench.bench_demo            # medians of 5 rounds
+    python -m tests.bench.bench_demo --quick    # one round
 
 Each command is a process with compiled bytecode. The sides take turns in short slices, and the ratio is the median of
 the ratios within each round. The exit code is 1 if a ratio is above its limit.
@@ -13,7 +13,7 @@ import sys
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from sides import LAST_RELEASE, Side, open_sides, run_commands_in_slices
+from tests.bench.sides import LAST_RELEASE, Side, open_sides, run_commands_in_slices
 
 DEMO = ("run", "tour", "--signatures", "ed25519")
 COMPARISON = ("run", "raft-and-pbft", "--seeds", "1-3", "--jobs", "1")

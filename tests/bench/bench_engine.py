@@ -1,10 +1,10 @@
 """How fast the simulator decides under each model, beside another commit in the same run. `make bench-all` prints it.
 
-    python tests/bench/bench_engine.py           # six models, 4 to 128 offices, against release 0.1.0; some minutes
-    python tests/bench/bench_engine.py --quick   # the same table from one short round each
-    python tests/bench/bench_engine.py --models hotstuff --sizes 16          # one line
-    python tests/bench/bench_engine.py --against HEAD~1                      # a commit, or a folder with `ipchain/`
-    python tests/bench/bench_engine.py --part shares --models pbft --sizes 4
+    python -m tests.bench.bench_engine           # six models, 4 to 128 offices, against release 0.1.0; some minutes
+    python -m tests.bench.bench_engine --quick   # the same table from one short round each
+    python -m tests.bench.bench_engine --models hotstuff --sizes 16          # one line
+    python -m tests.bench.bench_engine --against HEAD~1                      # a commit, or a folder with `ipchain/`
+    python -m tests.bench.bench_engine --part shares --models pbft --sizes 4
 
 Each side is a process that runs this file on its own `ipchain`. Both decide the same filings, one in each block,
 through the real offices: consensus, ledger, register, every guarantee checked, every message in the trace digest.
@@ -35,12 +35,12 @@ from types import FrameType
 from ipchain.experiment.runner import Result, run
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.trace import BlockCommitted, Requested, Sent
-from sides import FIRST_RELEASE, ROOT, checkout
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
+from tests.bench.sides import FIRST_RELEASE, ROOT, checkout
 
 try:
     from ipchain.experiment import generated_scenarios

@@ -1,7 +1,7 @@
 """The estimate of `ipchain check` beside what real runs take. Exits with 1 if a figure is off by more than 3 times.
 
-python tests/bench/bench_estimate.py              # about two minutes; Linux
-python tests/bench/bench_estimate.py --work       # also what the estimate counts, to set its prices again
+python -m tests.bench.bench_estimate              # about two minutes; Linux
+python -m tests.bench.bench_estimate --work       # also what the estimate counts, to set its prices again
 """
 
 import os

@@ -1,6 +1,6 @@
 """Final filings a second over HTTP and over the control socket, and the time of a read among few and many rights.
 
-    python tests/bench/bench_gateway.py --clients 32 160 --filings 2000 --rounds 5 --rights 100000 --block-ms 20
+    python -m tests.bench.bench_gateway --clients 32 160 --filings 2000 --rounds 5 --rights 100000 --block-ms 20
 
 Three Raft offices. The two ways take turns in one run, and each client waits until its filing is final.
 So few clients measure how many blocks a filing waits for, and many how much work it takes.
@@ -12,19 +12,15 @@ import asyncio
 import json
 import re
 import statistics
-import sys
 import tempfile
 import time
 from datetime import UTC, datetime
 from itertools import count, islice
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[1] / "node"))
-
-from gateway_harness import API, TOKEN, gateway_of
-from node_network import mark, open_network
-
 from ipchain.node.control_client import RequestRefused
+from tests.support.node.gateway_harness import API, TOKEN, gateway_of
+from tests.support.node.node_network import mark, open_network
 
 OFFICES = ("AU", "EM", "RU")
 DAY = datetime.now(UTC).date()

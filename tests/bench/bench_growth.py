@@ -1,7 +1,7 @@
 """Ten times the size must take at most twelve times the processor time. Exits with 1 if a case takes more.
 
-    python tests/bench/bench_growth.py                   # all cases; about four minutes
-    python tests/bench/bench_growth.py licences page
+    python -m tests.bench.bench_growth                   # all cases; about four minutes
+    python -m tests.bench.bench_growth licences page
 
 A case is timed from the loaded scenario to its written folder. `page` times only the page and its data, and
 `designations` extensions as in the Madrid System. The two sizes take turns, and the least time counts. `restarts` is

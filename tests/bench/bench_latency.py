@@ -1,6 +1,6 @@
 """Simulated commit latencies of healthy networks, beside another commit. Exits with 1 if one differs by over 2 %.
 
-    python tests/bench/bench_latency.py [--against COMMIT_OR_FOLDER]
+    python -m tests.bench.bench_latency [--against COMMIT_OR_FOLDER]
 
 Four offices file for 10 s. Times are simulated, so they do not depend on the machine.
 """
@@ -10,7 +10,7 @@ import json
 import statistics
 import sys
 
-from sides import LAST_RELEASE, open_sides, run_in_slices
+from tests.bench.sides import LAST_RELEASE, open_sides, run_in_slices
 
 TOLERANCE = 0.02
 RATES = {

@@ -1,6 +1,6 @@
 """Processor time, memory and disk of a part of `year-of-madrid`, with its report.
 
-python tests/bench/bench_madrid.py 0.1     a tenth of the year
+python -m tests.bench.bench_madrid 0.1     a tenth of the year
 """
 
 import argparse

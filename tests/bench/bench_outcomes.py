@@ -1,7 +1,7 @@
 """The processor time that the outcome metrics and `disagreement_time` add to a run. The aim is at most 5 %.
 
-    python tests/bench/bench_outcomes.py                   # all cases; about two minutes
-    python tests/bench/bench_outcomes.py tour down-load
+    python -m tests.bench.bench_outcomes                   # all cases; about two minutes
+    python -m tests.bench.bench_outcomes tour down-load
 
 A case is timed from the loaded scenario to its written folder. The time inside the five metrics is divided by the rest
 of the same run, which is steadier than comparing two runs. The round with the median ratio counts.
@@ -16,7 +16,6 @@ from functools import partial, wraps
 from pathlib import Path
 
 import pytest
-from bench_madrid import list_overrides
 from ipchain.experiment import runner
 from ipchain.metrics import interoperability, table
 from ipchain.metrics.outcomes import Outcomes
@@ -28,6 +27,7 @@ from ipchain.report.provenance import Stopwatch
 from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
+from tests.bench.bench_madrid import list_overrides
 
 PARTS = ("final effects", "outcomes", "disagreement", "statistics", "report")
 OFFICE_DOWN = (

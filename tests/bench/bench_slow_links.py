@@ -1,7 +1,7 @@
 """Measure how well each model uses slow links, in simulated time.
 
-    python tests/bench/bench_slow_links.py
-    python tests/bench/bench_slow_links.py --models raft pbft --kbits 250 --limit uplink
+    python -m tests.bench.bench_slow_links
+    python -m tests.bench.bench_slow_links --models raft pbft --kbits 250 --limit uplink
 
 Burst: one of four offices files 200 entries of 20 KB within a second. The time until every office has committed them is
 set against the least time that the busiest link needs. That least time comes from the same run without a bandwidth

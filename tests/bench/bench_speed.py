@@ -1,9 +1,9 @@
 """Instructions and processor time of typical work, beside another commit in the same run. `make bench` prints it.
 
-    python tests/bench/bench_speed.py                    # against the last release; about four minutes
-    python tests/bench/bench_speed.py --against HEAD~1   # a commit, or a folder with `ipchain/`
-    python tests/bench/bench_speed.py --only tiny,madrid --rounds 5
-    python tests/bench/bench_speed.py --quick            # one round, and no instruction counts
+    python -m tests.bench.bench_speed                    # against the last release; about four minutes
+    python -m tests.bench.bench_speed --against HEAD~1   # a commit, or a folder with `ipchain/`
+    python -m tests.bench.bench_speed --only tiny,madrid --rounds 5
+    python -m tests.bench.bench_speed --quick            # one round, and no instruction counts
 
 Timing noise hides a slow rise in cost, and instruction counts show it. Valgrind's cachegrind counts them, but is about
 50 times slower than a plain run, so whole commands are only timed. The sides take turns in short slices. Times are
@@ -21,10 +21,9 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
-import bench_madrid
-import short_workloads
-from short_workloads import FUZZ, WORKLOADS
-from sides import LAST_RELEASE, Side, open_sides, run_in_slices
+from tests.bench import bench_madrid, short_workloads
+from tests.bench.short_workloads import FUZZ, WORKLOADS
+from tests.bench.sides import LAST_RELEASE, Side, open_sides, run_in_slices
 
 COMMANDS = {
     "cable-cut": ("`ipchain run cable-cut`", ("run", "cable-cut")),

@@ -1,8 +1,8 @@
 """How many commands a second our offices enter, beside PySyncObj and etcd in the same run. `make throughput`
 
-    python tests/bench/bench_throughput.py --quick           a smoke of some seconds
-    python tests/bench/bench_throughput.py --only mqtt etcd  systems whose name holds one of these words
-    python tests/bench/bench_throughput.py --kills 15        nothing but the time without a leader
+    python -m tests.bench.bench_throughput --quick           a smoke of some seconds
+    python -m tests.bench.bench_throughput --only mqtt etcd  systems whose name holds one of these words
+    python -m tests.bench.bench_throughput --kills 15        nothing but the time without a leader
 
 Every system gets commands of 300 bytes from one client that has so many under way at any time, and each command is
 answered when it is entered for good. Systems are started anew for every round, and rounds are interleaved: a shared
@@ -19,11 +19,10 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from other_systems import etcd, missing_etcd, missing_pysyncobj, pysyncobj
-from own_offices import in_one_process, over_broker
-
 from ipchain.errors import ComputerError
 from ipchain.node.broker.program import find_program
+from tests.bench.other_systems import etcd, missing_etcd, missing_pysyncobj, pysyncobj
+from tests.bench.own_offices import in_one_process, over_broker
 
 WINDOWS = (1, 64, 1000)
 ROUNDS = 5

@@ -1,12 +1,12 @@
 """Compare the processor time of a vote of three months with that of three minutes. The aim is a ratio of at most 2.
 
-    python tests/bench/bench_votes.py
+    python -m tests.bench.bench_votes
 
 One office votes, so the motion lapses at its deadline. Each figure is the least of five runs, with loading and the
 answer.
 """
 
-from bench_dates import measure_seconds
+from tests.bench.bench_dates import measure_seconds
 
 STORY = """\
 ipchain: 1

@@ -15,9 +15,9 @@ from importlib.util import find_spec
 from itertools import count
 from pathlib import Path
 
-from closed_loop import Measured
-from etcd_client import PUT, STATUS, asked, connected, fields, put
-from own_offices import COMMAND_BYTES, PATIENCE_S, closed
+from tests.bench.closed_loop import Measured
+from tests.bench.etcd_client import PUT, STATUS, asked, connected, fields, put
+from tests.bench.own_offices import COMMAND_BYTES, PATIENCE_S, closed
 
 KEY_BYTES = 10
 VALUE = bytes(COMMAND_BYTES - KEY_BYTES)

@@ -17,7 +17,6 @@ from itertools import count
 from pathlib import Path
 from unittest.mock import patch
 
-from closed_loop import ClosedLoop
 from ipchain.experiment.generated_scenarios import build_uniform_network, generate_scenario
 from ipchain.names import MILLISECOND, SECOND, PartyId, RightId
 from ipchain.random_streams import RandomStream
@@ -48,6 +47,7 @@ from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.office.office import Office
 from ipchain.rights.actions import Register, encode_action
+from tests.bench.closed_loop import ClosedLoop
 
 NETWORK = "bench"
 OFFICES = ("QM", "QN", "QP", "QR", "QS")

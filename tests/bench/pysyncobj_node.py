@@ -1,6 +1,6 @@
 """One node of PySyncObj as a program, for `bench_throughput`: its own address, then its partners'.
 
-    python tests/bench/pysyncobj_node.py default|tuned leads|follows SELF PARTNER...
+    python -m tests.bench.pysyncobj_node default|tuned leads|follows SELF PARTNER...
 
 The node that leads reads a window and seconds from its input, one measurement a line, and answers with JSON.
 """
@@ -10,8 +10,9 @@ import sys
 import threading
 import time
 
-from closed_loop import ClosedLoop
 from pysyncobj import SyncObj, SyncObjConf, replicated
+
+from tests.bench.closed_loop import ClosedLoop
 
 TUNED = {
     # Entries leave at most this often; the default of 0.1 s is what limits a small window.

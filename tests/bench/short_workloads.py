@@ -58,8 +58,9 @@ def prepare_tiny_runs(*, reads_metrics):
 
 
 def prepare_decisions(model):
-    from bench_engine import build_busy_scenario
     from ipchain.experiment.runner import run
+
+    from tests.bench.bench_engine import build_busy_scenario
 
     return partial(run, build_busy_scenario(model, 4, DECISIONS, DECISIONS), measured=False)
 

@@ -3,10 +3,9 @@
 import subprocess
 import sys
 
-import bench_outcomes
-import bench_speed
 import pytest
-import short_workloads
+
+from tests.bench import bench_outcomes, bench_speed, short_workloads
 
 
 @pytest.mark.slow

@@ -3,8 +3,9 @@
 from collections import deque
 
 import pytest
-from closed_loop import FEWEST, ClosedLoop
-from etcd_client import fields, put
+
+from tests.bench.closed_loop import FEWEST, ClosedLoop
+from tests.bench.etcd_client import fields, put
 
 
 @pytest.mark.parametrize("window", [1, 7, 64])

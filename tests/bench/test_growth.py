@@ -4,9 +4,9 @@ import sys
 from collections import Counter
 
 import pytest
-from bench_growth import loaded, seconds
 
 from ipchain.scenario import switches
+from tests.bench.bench_growth import loaded, seconds
 
 pytestmark = pytest.mark.slow
 

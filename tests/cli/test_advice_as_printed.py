@@ -11,14 +11,14 @@ import time
 from datetime import timedelta
 
 import pytest
-from commands import HEALTHY, ipchain, write
-from forked_command import Forked
-from node_network import PATIENCE_S
-from printed_advice import advised
 
 from ipchain.node.broker import certificates, process
 from ipchain.node.broker.expiry import RENEWAL_ADVICE
 from ipchain.node.local_network.state import read_state
+from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.node.forked_command import Forked
+from tests.support.node.node_network import PATIENCE_S
+from tests.support.node.printed_advice import advised
 
 pytestmark = pytest.mark.slow
 

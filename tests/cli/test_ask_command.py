@@ -6,14 +6,14 @@ import shlex
 import shutil
 
 import pytest
-from commands import HEALTHY, ipchain, write
-from releases import RELEASED, unpack
-from wording import mentions, pattern, wording
 
 import ipchain as api
 from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.sentences.visible_text import encode_json_file
+from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.released.releases import RELEASED, unpack
+from tests.support.wording.sentences import mentions, pattern, wording
 
 STORY = """\
 ipchain: 1

@@ -1,7 +1,8 @@
 """Mistakes of users: one sentence, the right exit code, never a traceback."""
 
 import pytest
-from commands import HEALTHY, ipchain, process, write
+
+from tests.support.cli.commands import HEALTHY, ipchain, process, write
 
 MISTAKES = [
     ("rnu", 2, "did you mean 'run'?"),

@@ -5,9 +5,6 @@ import shutil
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from commands import HEALTHY, ipchain, write
-from tools import require
-from wording import mentions
 
 from ipchain.node.broker import certificates
 from ipchain.node.broker.address import Credentials
@@ -15,6 +12,9 @@ from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
 from ipchain.node.broker.expiry import read_expiry
 from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.local_network.state import read_state
+from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.requirements import require
+from tests.support.wording.sentences import mentions
 
 EM = "network/offices/EM/credentials"
 NO_START = ("--no-start", "--port", "18883")

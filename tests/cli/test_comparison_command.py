@@ -16,13 +16,13 @@ from xml.etree import ElementTree as ET
 import jsonschema
 import msgspec
 import pytest
-from commands import HEALTHY, environment, ipchain, write
-from wording import mentions, wording
 
 from ipchain import compare
 from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.sentences.models import describe_fault_tolerance
+from tests.support.cli.commands import HEALTHY, environment, ipchain, write
+from tests.support.wording.sentences import mentions, wording
 
 COMPARED = """\
 ipchain: 1

@@ -8,7 +8,6 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from commands import BROKEN, ipchain
 
 import ipchain as api
 from ipchain.cli import consortium
@@ -22,6 +21,8 @@ from ipchain.report.certificate_files import is_earlier_keys_file
 from ipchain.scenario.driver.known_keys import export_initial_keys
 from ipchain.scenario.loader import load
 from ipchain.tools.search.fuzz import command as fuzz
+from tests.support.cli.commands import BROKEN, ipchain
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 
@@ -37,8 +38,8 @@ COMPARISON = f"""{FILING}variants: {{consensus: {{raft: {{model: raft}}, hub: {{
 compare: {{axes: {{consensus: [raft, hub]}}, seeds: 1-2, metrics: [time_to_final.max]}}
 """
 REGISTER = "Number,Mark,Owner,Filing date,Status\n1,LAMP,Ann,2020-01-15,Registered\n"
-RELEASED = Path(__file__).parents[1] / "released"
-DISCLOSURES = Path(__file__).parents[1] / "interop/disclosures"
+RELEASED = ROOT / "tests/released"
+DISCLOSURES = ROOT / "tests/interop/disclosures"
 
 
 @pytest.fixture

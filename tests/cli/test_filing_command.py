@@ -3,14 +3,14 @@
 import json
 
 import pytest
-from commands import HEALTHY, ipchain, write
-from wording import mentions, wording
 
 from ipchain.cli import filing
 from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
 from ipchain.rights.actions import Assign, Decide, License, Register, Renew
 from ipchain.rights.register_files import st96
+from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.wording.sentences import mentions, wording
 
 
 @pytest.fixture

@@ -7,9 +7,9 @@ import shlex
 import jsonschema
 import pytest
 import yaml
-from commands import ipchain
 
 from ipchain.scenario.files import list_shipped_scenarios
+from tests.support.cli.commands import ipchain
 
 FIRST = "demo/my-question.ipchain.yaml"
 

@@ -3,7 +3,8 @@
 import re
 
 import pytest
-from commands import BROKEN, HEALTHY, UNTESTED, ipchain, write
+
+from tests.support.cli.commands import BROKEN, HEALTHY, UNTESTED, ipchain, write
 
 
 @pytest.mark.slow

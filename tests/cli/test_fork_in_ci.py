@@ -3,10 +3,10 @@
 from xml.etree import ElementTree as ET
 
 import pytest
-from commands import BROKEN, HEALTHY, WRONG, ipchain, write
-from wording import wording
 
 from ipchain.report.alerts import CheckResult, warn_of_unexpected_failure
+from tests.support.cli.commands import BROKEN, HEALTHY, WRONG, ipchain, write
+from tests.support.wording.sentences import wording
 
 NOTHING_TESTED = wording("terminal.alert-nothing-tested")
 NO_EXPECTATION = """\

@@ -7,12 +7,13 @@ import shutil
 from pathlib import Path
 
 import pytest
-from commands import ipchain
-from releases import RELEASED, unpack
-from wording import mentions
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine, load
+from tests.support.cli.commands import ipchain
+from tests.support.paths import ROOT
+from tests.support.released.releases import RELEASED, unpack
+from tests.support.wording.sentences import mentions
 
 HEAD = "ipchain: 1\ntitle: An import\nduration: 8 s\n"
 ASK = HEAD + (
@@ -24,7 +25,7 @@ NAMED = "{files: 1-past-expiry.csv, named: [AR-9900001]}"
 
 @pytest.fixture(autouse=True)
 def _in_folder_with_registers(tmp_path, monkeypatch):
-    shutil.copytree(Path(__file__).parent / "found_registers", tmp_path, dirs_exist_ok=True)
+    shutil.copytree(ROOT / "tests/cli/register_files", tmp_path, dirs_exist_ok=True)
     monkeypatch.chdir(tmp_path)
 
 

@@ -4,10 +4,10 @@ import json
 from fractions import Fraction
 
 import pytest
-from commands import ipchain
 
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.data.standards import load_standards
+from tests.support.cli.commands import ipchain
 
 COMPLETE = load_standards().table.complete.value
 

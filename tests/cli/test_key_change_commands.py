@@ -5,9 +5,6 @@ from base64 import urlsafe_b64encode
 from shutil import copytree, rmtree
 
 import pytest
-from commands import HEALTHY, ipchain
-from printed_advice import advised
-from wording import mentions
 
 from ipchain.errors import InvariantViolation
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
@@ -28,6 +25,9 @@ from ipchain.node.keys.event_keys import create_event_key, load_event_keys
 from ipchain.node.keys.key_file import MIN_COST, derive_public_key
 from ipchain.node.keys.key_store import change_passphrase, open_key
 from ipchain.scenario.loader import parse
+from tests.support.cli.commands import HEALTHY, ipchain
+from tests.support.node.printed_advice import advised
+from tests.support.wording.sentences import mentions
 
 SECRET = "correct horse battery staple"
 OFFICES = ("AU", "EM", "RU")

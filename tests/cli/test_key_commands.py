@@ -4,10 +4,10 @@ import os
 from types import SimpleNamespace
 
 import pytest
-from commands import ipchain
-from wording import mentions
 
 from ipchain.node.keys.key_file import MIN_COST
+from tests.support.cli.commands import ipchain
+from tests.support.wording.sentences import mentions
 
 SECRET = "correct horse battery staple"
 

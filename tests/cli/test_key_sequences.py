@@ -1,8 +1,9 @@
 """Sequences of key procedures at real offices: each must also work after any other."""
 
 import pytest
-from key_sequences import OFFICES, PROCEDURES, Operator, draw_sequence
-from node_network import open_network
+
+from tests.support.cli.key_sequences import OFFICES, PROCEDURES, Operator, draw_sequence
+from tests.support.node.node_network import open_network
 
 MODELS = ("raft", "pbft", "tendermint")
 SEEDS = range(12)

@@ -6,8 +6,9 @@ import subprocess
 import sys
 
 import pytest
-from commands import HEALTHY, environment, ipchain, write
-from wording import mentions, wording
+
+from tests.support.cli.commands import HEALTHY, environment, ipchain, write
+from tests.support.wording.sentences import mentions, wording
 
 LIVE = ("run", "healthy.ipchain.yaml", "--transport", "memory")
 

@@ -13,12 +13,12 @@ import sys
 from contextlib import contextmanager, suppress
 
 import pytest
-from commands import HEALTHY, environment, ipchain, write
 
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys.cards import fingerprint
 from ipchain.scenario.driver.office_keys import derive_public_key
 from ipchain.scenario.loader import load
+from tests.support.cli.commands import HEALTHY, environment, ipchain, write
 
 fcntl = pytest.importorskip("fcntl")
 termios = pytest.importorskip("termios")

@@ -8,11 +8,11 @@ from pathlib import Path
 from xml.etree.ElementTree import parse
 
 import pytest
-from commands import HEALTHY, ipchain, process, write
 
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.scenario.loader import load
+from tests.support.cli.commands import HEALTHY, ipchain, process, write
 
 INPUTS = Path(__file__).with_name("inputs")
 TEXT = "dépôt商标𠮷"

@@ -5,10 +5,10 @@ import json
 from contextlib import contextmanager
 
 import pytest
-from commands import ipchain
-from node_network import open_network, until
 
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion
+from tests.support.cli.commands import ipchain
+from tests.support.node.node_network import open_network, until
 
 pytestmark = pytest.mark.slow
 

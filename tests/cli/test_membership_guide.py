@@ -18,10 +18,6 @@ from functools import partial
 from itertools import count
 
 import pytest
-from commands import ipchain
-from forked_command import Forked
-from node_network import PATIENCE_S, mark, until
-from test_operators_guide import ROOT, TYPED, GuideNetwork, wait_for
 
 from ipchain.foundation.encoding import decode
 from ipchain.governance.motions import AdmitOffice, ExpelOffice, Motion
@@ -30,6 +26,11 @@ from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.control_client import connect
 from ipchain.node.keys.key_file import MIN_COST
 from ipchain.rights.actions import decode_action
+from tests.support.cli.commands import ipchain
+from tests.support.cli.guide_network import TYPED, GuideNetwork, wait_for
+from tests.support.node.forked_command import Forked
+from tests.support.node.node_network import PATIENCE_S, mark, until
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 

@@ -3,13 +3,13 @@
 import json
 
 import pytest
-from commands import ipchain as command
-from commands import write
 
 import ipchain
 from ipchain.cli.app import build_app
 from ipchain.foundation.plugins.plugin import list_entry_points
 from ipchain.foundation.vocabulary import TERMS
+from tests.support.cli.commands import ipchain as command
+from tests.support.cli.commands import write
 
 pytestmark = pytest.mark.slow
 

@@ -3,7 +3,6 @@
 import json
 
 import pytest
-from ids import find_ids
 
 from ipchain.cli.app import VERBS, main
 from ipchain.errors import UsageError
@@ -12,6 +11,7 @@ from ipchain.scenario.describing.explain import explain
 from ipchain.scenario.describing.lexicon import build_lexicon, load_alarm_entries
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.catalogue import LANGUAGES, load_section
+from tests.support.wording.ids import find_ids
 
 pytestmark = pytest.mark.slow
 

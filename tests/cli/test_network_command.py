@@ -12,9 +12,6 @@ from contextlib import suppress
 from itertools import count
 
 import pytest
-from commands import HEALTHY, ipchain, write
-from tools import require
-from wording import mentions
 
 from ipchain.identity.secret import Secret
 from ipchain.node.broker import process
@@ -26,6 +23,9 @@ from ipchain.node.keys.key_file import MIN_COST
 from ipchain.node.local_network.state import BROKER, read_state
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.scenario.loader import load
+from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.requirements import require
+from tests.support.wording.sentences import mentions
 
 CALLS = count()
 

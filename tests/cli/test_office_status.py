@@ -9,12 +9,12 @@ import time
 from datetime import timedelta
 
 import pytest
-from commands import HEALTHY, ipchain, write
-from tools import require
 
 from ipchain.cli import filing, law, node_export, running_office, showing, vouching
 from ipchain.node.local_network.state import read_state
 from ipchain.node.presence import mark_present
+from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.requirements import require
 
 CONFINED_OFFICE = """
 import os, sys

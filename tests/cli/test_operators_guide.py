@@ -10,27 +10,22 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
 from pathlib import Path
 
 import pytest
 import yaml
-from commands import ipchain
-from forked_command import Forked
-from tools import require
 
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.broker.program import PREFERENCE_VARIABLE
 from ipchain.node.keys.key_file import MIN_COST
+from tests.support.cli.commands import ipchain
+from tests.support.cli.guide_network import GUIDE, OFFICES, TYPED, GuideNetwork, wait_for
+from tests.support.paths import ROOT
+from tests.support.requirements import require
 
 pytestmark = pytest.mark.slow
 
-ROOT = Path(__file__).parents[2]
 NODES = ROOT / "nodes"
-PAGES = (ROOT / "docs" / "operate" / "setup.md", ROOT / "docs" / "operate" / "backup-and-recovery.md")
-GUIDE = "\n".join(page.read_text(encoding="utf-8") for page in PAGES)
-TYPED = re.findall(r"^\$ ipchain (.*)$", GUIDE, re.MULTILINE)
-OFFICES = ("AU", "EM", "RU")
 
 
 def started_by(unit):
@@ -63,12 +58,6 @@ def start(tmp_path):
         process.kill()
         process.wait()
         log.close()
-
-
-def wait_for(words, process, log):
-    while words not in (said := log.read_text(encoding="utf-8")):
-        assert process.poll() is None, said
-        time.sleep(0.02)
 
 
 def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another(tmp_path):
@@ -176,51 +165,12 @@ def read_console_lines(heading):
     return re.findall(r"^\$ (.*)$", section, re.MULTILINE)
 
 
-class GuideNetwork:
-    """The guide's three offices, with encrypted keys, each in its own folder below one home folder."""
-
-    def __init__(self, home, port):
-        self.home, self.port = home, port
-        self.processes = {}
-
-    def split(self, line, office="EM"):
-        line = line.removeprefix("ipchain ").replace("broker.example", "localhost").replace("8883", str(self.port))
-        if not line.startswith("consortium"):
-            line = line.replace("EM", office)
-        return shlex.split(line.replace("~", str(self.home)))
-
-    def type(self, line, office=None, code=0):
-        result = ipchain(*self.split(line, office or "EM"), cwd=self.home / (office or ""))
-        assert result.code == code, (line, result)
-        return result
-
-    def start_offices(self, line):
-        for office in OFFICES:
-            with (self.home / f"{office}.log").open("wb") as log:
-                words = self.split(line, office)
-                self.processes[office] = Forked(*words, cwd=self.home / office, stdout=log, stderr=log)
-        for office, process in self.processes.items():
-            wait_for('"reason": "begun"', process, self.home / f"{office}.log")
-
-    def kill_offices(self):
-        for process in self.processes.values():
-            process.kill()
-            process.wait()
-
-    def distribute_consortium_file(self):
-        for office in OFFICES:
-            shutil.copy(self.home / "consortium.yaml", self.home / office)
-
-    def file(self, office, right):
-        return self.type(f"node file EM register right={right} kind=trade-mark owner=ann --folder .", office)
-
-
 @pytest.mark.parametrize("protocol", ["raft", pytest.param("pbft", marks=pytest.mark.broad)])
 def test_the_guide_restores_a_network_that_has_lost_every_store(protocol, tmp_path, monkeypatch):
     monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
     monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
     offices = (*OFFICES, "JP") if protocol == "pbft" else OFFICES
-    monkeypatch.setattr(f"{__name__}.OFFICES", offices)
+    monkeypatch.setattr("tests.support.cli.guide_network.OFFICES", offices)
     keygen, _, up, first_start, _, _, _, backup = TYPED[3:11]
     steps = [line for line in read_console_lines("Restore the network") if line.startswith("ipchain")]
     compare, rotate, record, restore = steps

@@ -5,17 +5,17 @@ import json
 import shutil
 import tarfile
 from contextlib import contextmanager
-from pathlib import Path
 
 import pytest
-from commands import HEALTHY, ipchain, read_reproduction, write
-from wording import mentions, pattern, wording
 
 import ipchain as api
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.rights.register_files.records import UnreadableRegister
 from ipchain.scenario.completing import holdings
 from ipchain.version import VERSION, is_earlier_release
+from tests.support.cli.commands import HEALTHY, ipchain, read_reproduction, write
+from tests.support.paths import ROOT
+from tests.support.wording.sentences import mentions, pattern, wording
 
 SALE = """\
 ipchain: 1
@@ -280,7 +280,7 @@ def test_a_comparison_is_reproduced_by_the_verdicts_of_its_cells(tmp_path):
 
 
 def test_advice_for_which_this_version_would_ask_other_trials_outlives_a_changed_trace(tmp_path):
-    with tarfile.open(Path(__file__).parents[1] / "released/02b1c81b/samples.tar.xz") as samples:
+    with tarfile.open(ROOT / "tests/released/02b1c81b/samples.tar.xz") as samples:
         samples.extraction_filter = lambda member, _: member
         samples.extractall(tmp_path)
 

@@ -7,13 +7,13 @@ import sys
 import time
 
 import pytest
-from commands import environment, write
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.scenario.loader import load_all_cells
 from ipchain.simulator.runner import run
+from tests.support.cli.commands import environment, write
 
 FILING = """
 ipchain: 1

@@ -6,10 +6,7 @@ import re
 
 import msgspec
 import pytest
-from commands import ipchain as run_command
-from commands import write
 from msgspec.structs import replace
-from wording import mentions, pattern, wording
 
 import ipchain
 from ipchain.foundation.vocabulary import TERMS
@@ -20,6 +17,9 @@ from ipchain.report.summary import Summary
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import LANGUAGES, load_catalogue, load_section
 from ipchain.sentences.localized import in_every_language
+from tests.support.cli.commands import ipchain as run_command
+from tests.support.cli.commands import write
+from tests.support.wording.sentences import mentions, pattern, wording
 
 UNAMBIGUOUS_IDS = {term.id for term in TERMS if re.search("[_-]", term.id)} - {term.name for term in TERMS}
 FORMER_WORDS = (*UNAMBIGUOUS_IDS, "consensus.model", "DOES NOT HOLD", "NOT HELD")

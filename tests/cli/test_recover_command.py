@@ -4,9 +4,6 @@ import shutil
 from contextlib import closing
 
 import pytest
-from commands import ipchain
-from releases import NEWEST, RELEASED, unpack
-from wording import mentions
 
 from ipchain.node.keys import read_consortium
 from ipchain.node.storage import tables
@@ -15,6 +12,9 @@ from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import inspect_store
 from ipchain.node.storage.sqlite import SqliteDatabase
 from ipchain.office.messages import BlockRecord
+from tests.support.cli.commands import ipchain
+from tests.support.released.releases import NEWEST, RELEASED, unpack
+from tests.support.wording.sentences import mentions
 
 pytestmark = pytest.mark.slow
 

@@ -8,12 +8,12 @@ import zipfile
 from functools import partial
 
 import pytest
-from commands import HEALTHY, WRONG, ipchain, write
-from releases import RELEASED, unpack
 
 from ipchain.scenario.loader import load
 from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
 from ipchain.simulator.live.in_process.world import InProcessWorld
+from tests.support.cli.commands import HEALTHY, WRONG, ipchain, write
+from tests.support.released.releases import RELEASED, unpack
 
 NEEDS = "title: Three offices\nfilings: {JP: 1000, KR: 1000, GB: 1000}\n"
 COMPARISON = """\

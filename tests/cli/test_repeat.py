@@ -4,11 +4,11 @@ import json
 import shutil
 
 import pytest
-from commands import HEALTHY, ipchain, write
-from wording import wording
 
 from ipchain import load_runs
 from ipchain.consensus.pbft import committee
+from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.wording.sentences import wording
 
 DELAYS = "from,to,one_way_ms\nEM,RU,20\nEM,AU,140\nRU,AU,120\n"
 MEASURED = "ipchain: 1\nextends: base.ipchain.yaml\nnetwork: {profile: measured, delays: delays.csv}\n"

@@ -11,14 +11,25 @@ from pathlib import Path
 from xml.etree import ElementTree as ET
 
 import pytest
-from commands import BROKEN, HEALTHY, LONG, UNTESTED, WISH, WRONG, environment, ipchain, process, write
-from tools import needs_linux, require
-from wording import mentions, pattern, wording
 
 from ipchain.cli.play import run_and_save
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.report.markdown import DIFFERENCES
 from ipchain.simulator.virtual.world import SimulatedWorld
+from tests.support.cli.commands import (
+    BROKEN,
+    HEALTHY,
+    LONG,
+    UNTESTED,
+    WISH,
+    WRONG,
+    environment,
+    ipchain,
+    process,
+    write,
+)
+from tests.support.requirements import needs_linux, require
+from tests.support.wording.sentences import mentions, pattern, wording
 
 LINE = BROKEN.splitlines().index("    limit:") + 1
 """Where the expectation stands that does not hold."""

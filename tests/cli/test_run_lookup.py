@@ -3,11 +3,11 @@
 import shutil
 
 import pytest
-from commands import HEALTHY, ipchain, write
 
 import ipchain as package
 from ipchain.errors import UsageError
 from ipchain.report.run_lookup import find_run_folder, resolve_run_name
+from tests.support.cli.commands import HEALTHY, ipchain, write
 
 pytestmark = pytest.mark.slow
 

@@ -1,7 +1,6 @@
 """`ipchain run` prints the warnings of `ipchain check` that bear on the result, once, and keeps its exit code."""
 
 import json
-from pathlib import Path
 
 import pytest
 
@@ -9,8 +8,9 @@ from ipchain.cli.app import main
 from ipchain.scenario.checking.warning_codes import BEARS_ON_RESULT
 from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.simulator.plan import RunSelection, plan_runs
+from tests.support.paths import ROOT
 
-SCENARIOS = Path(__file__).parents[2] / "scenarios"
+SCENARIOS = ROOT / "scenarios"
 
 HEALTHY = """
 ipchain: 1

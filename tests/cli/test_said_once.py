@@ -3,12 +3,12 @@
 import json
 
 import pytest
-from commands import ipchain as run_command
-from wording import as_sentence, capitalize, pattern, wording
 
 import ipchain
 from ipchain.report.answers.layout import lay_out_answer
 from ipchain.tools.workbench.calls import Workbench
+from tests.support.cli.commands import ipchain as run_command
+from tests.support.wording.sentences import as_sentence, capitalize, pattern, wording
 
 pytestmark = pytest.mark.slow
 

@@ -7,19 +7,18 @@ import signal
 import subprocess
 import sys
 import time
-from pathlib import Path
 
 import pytest
-from commands import ipchain
-from gateway_harness import RunningGateway, gateway_of, mark_named
-from node_network import PATIENCE_S, open_network
 
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.control_client import ControlClient
+from tests.support.cli.commands import ipchain
+from tests.support.node.gateway_harness import RunningGateway, gateway_of, mark_named
+from tests.support.node.node_network import PATIENCE_S, open_network
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 
-ROOT = Path(__file__).parents[2]
 
 IN_TERMINAL = """
 import fcntl, os, signal, sys, termios

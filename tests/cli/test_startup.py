@@ -7,12 +7,12 @@ import subprocess
 import sys
 
 import pytest
-from commands import HEALTHY, environment, ipchain, process, write
-from tools import require
 
 import ipchain as package
 from ipchain.cli import run_options
 from ipchain.cli.app import VERBS
+from tests.support.cli.commands import HEALTHY, environment, ipchain, process, write
+from tests.support.requirements import require
 
 HEAVY = (
     "cyclopts",

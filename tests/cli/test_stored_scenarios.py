@@ -7,11 +7,11 @@ import re
 import zipfile
 
 import pytest
-from commands import ipchain, write
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load, resume_expectations
+from tests.support.cli.commands import ipchain, write
 
 SECRET = "Launch in May zq7"
 HEAD = "ipchain: 1\ntitle: A sale\noffices: [EM, GB, JP, US]\nparties: [Ann, Bob]\n"

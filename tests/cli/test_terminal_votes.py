@@ -3,8 +3,9 @@
 import json
 
 import pytest
-from commands import ipchain as run_command
-from wording import capitalize, mentions, wording
+
+from tests.support.cli.commands import ipchain as run_command
+from tests.support.wording.sentences import capitalize, mentions, wording
 
 pytestmark = pytest.mark.slow
 

@@ -6,9 +6,10 @@ import shlex
 from dataclasses import dataclass, field
 
 import pytest
-from commands import ipchain, process
-from documents import FENCE
-from house import ROOT
+
+from tests.support.cli.commands import ipchain, process
+from tests.support.paths import ROOT
+from tests.support.repository.documents import FENCE
 
 TUTORIAL = ROOT / "docs" / "tutorial"
 CHAPTERS = ("first-scenario", "inject-faults", "real-nodes", "measure", "raft-and-pbft", "ci")

@@ -4,13 +4,13 @@ import json
 import re
 
 import pytest
-from commands import ipchain
-from wording import pattern
 
 import ipchain as api
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
+from tests.support.cli.commands import ipchain
+from tests.support.wording.sentences import pattern
 
 NOTE = pattern("answer.entitlement-unknown")
 SALE = """\

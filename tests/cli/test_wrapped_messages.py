@@ -4,14 +4,14 @@ import io
 import json
 
 import pytest
-from commands import BROKEN, HEALTHY, ipchain, write
-from wording import wording
 
 from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.problems import Position, Problem, Source, render, wrap_by_columns
 from ipchain.report import progress
 from ipchain.report.document.terminal import count_columns
 from ipchain.simulator.runner import Progress
+from tests.support.cli.commands import BROKEN, HEALTHY, ipchain, write
+from tests.support.wording.sentences import wording
 
 
 def test_an_error_is_wrapped_between_words(tmp_path):

@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 import pytest
-from timed_cluster import MS, TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
+from tests.support.consensus.timed_cluster import MS, TimedCluster
 
 LATE = 120_000 * MS
 

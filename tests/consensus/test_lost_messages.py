@@ -5,11 +5,11 @@ links and for some time, reveals a message that is sent only once.
 """
 
 import pytest
-from timed_cluster import TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.tools.search.fuzz.tuning import count_tolerated_outages, draw_protocol_settings, draw_timing
+from tests.support.consensus.timed_cluster import TimedCluster
 
 TIMEOUTS = 60
 """The limit in leader timeouts. Most schedules need two after healing; the slowest of thousands needed eleven."""

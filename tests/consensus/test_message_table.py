@@ -3,10 +3,10 @@
 from collections import Counter
 
 import pytest
-from timed_cluster import MS, TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.message_table import MembersRef, field_of, signed, with_field
+from tests.support.consensus.timed_cluster import MS, TimedCluster
 
 
 def heard(model):

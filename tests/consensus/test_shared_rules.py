@@ -3,7 +3,6 @@
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from stepped_cluster import Ledger
 
 from ipchain.consensus.anti_entropy import PAGE, next_status, page
 from ipchain.consensus.backoff import TimeoutStep, next_step
@@ -12,6 +11,7 @@ from ipchain.consensus.core import CancelTimer, Observe, SetTimer
 from ipchain.consensus.safety_kernel import drop_effects_after_halt
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.foundation.trace import OfficeHalted
+from tests.support.consensus.stepped_cluster import Ledger
 
 
 def test_half_way_through_a_wait_an_office_asks_once_and_at_its_end_it_gives_up():

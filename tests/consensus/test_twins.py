@@ -1,7 +1,8 @@
 """A twinned office neither forks nor stops a Byzantine fault-tolerant protocol."""
 
 import pytest
-from twins import Fork, drawn_twins
+
+from tests.support.consensus.twins import Fork, drawn_twins
 
 BEARS_A_LIAR = [("pbft", {}), ("hotstuff", {}), ("hotstuff", {"variant": "two-chain"}), ("tendermint", {})]
 

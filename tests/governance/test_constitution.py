@@ -1,7 +1,6 @@
 from fractions import Fraction
 
 import pytest
-from small_games import offices
 
 from ipchain.foundation.names import SECOND, OfficeId
 from ipchain.governance.constitution import (
@@ -29,6 +28,7 @@ from ipchain.governance.errors import (
     QuotaUnreachable,
     UnknownKeyword,
 )
+from tests.support.governance.small_games import offices
 
 A, B, C = THREE = offices(3)
 STRANGER = OfficeId("ZZ")

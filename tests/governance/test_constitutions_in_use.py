@@ -7,7 +7,6 @@ from math import comb, sqrt
 from random import Random
 
 import pytest
-from wording import pattern, with_grounds
 
 import ipchain
 from ipchain.analysis.checkers.governance import ballot_count
@@ -25,6 +24,7 @@ from ipchain.scenario.describing.vote_forecast import forecast_votes, summarise_
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator.runner import run
+from tests.support.wording.sentences import pattern, with_grounds
 
 
 def written(tmp_path, text):

@@ -1,4 +1,4 @@
-"""The fit of two constitutions. `tests/campaign/constitution_fits.py` holds it against enumeration."""
+"""The fit of two constitutions. `tests/campaigns/constitution_fits.py` holds it against enumeration."""
 
 from fractions import Fraction
 

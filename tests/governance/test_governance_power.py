@@ -5,19 +5,6 @@ from math import comb
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from planting import planted
-from small_games import (
-    blocking_sets,
-    by_size,
-    games,
-    meets,
-    minimal,
-    offices,
-    shapley_shubik,
-    swings,
-    weighted,
-    winning_sets,
-)
 
 from ipchain.foundation.names import OfficeId
 from ipchain.governance import coalitions as enumeration
@@ -42,6 +29,19 @@ from ipchain.governance.power import (
     compute_power_over_turns,
     compute_vote_power_gap,
     count_coalitions,
+)
+from tests.support.governance.planting import planted
+from tests.support.governance.small_games import (
+    blocking_sets,
+    by_size,
+    games,
+    meets,
+    minimal,
+    offices,
+    shapley_shubik,
+    swings,
+    weighted,
+    winning_sets,
 )
 
 F = Fraction

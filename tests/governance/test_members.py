@@ -4,7 +4,6 @@ from dataclasses import replace
 from fractions import Fraction
 
 import pytest
-from test_council import EQUAL, A, B, C, D, Ledger
 
 from ipchain.foundation.names import SECOND, OfficeId
 from ipchain.governance.amendment import amend_constitution
@@ -19,6 +18,7 @@ from ipchain.governance.constitution import (
 from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import DuplicateName, GovernanceError
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion, ReadmitOffice, SuspendOffice
+from tests.support.governance.council_ledger import EQUAL, A, B, C, D, Ledger
 
 THREE = (A, B, C)
 GUESTS = (D,)

@@ -5,7 +5,6 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
-from test_council import EQUAL, FOUR, A, B, C, D, Ledger, kinds
 
 from ipchain.foundation.names import DAY, HOUR, SECOND
 from ipchain.foundation.voting_days import VotingDays
@@ -29,6 +28,7 @@ from ipchain.governance.motions import (
     encode_governance_act,
 )
 from ipchain.governance.periods import MEAN_MONTH_US, NO_DATES, LedgerCalendar
+from tests.support.governance.council_ledger import EQUAL, FOUR, A, B, C, D, Ledger, kinds
 
 CALENDAR = LedgerCalendar.starting_on(date(2027, 1, 1))
 DAY_S = DAY // SECOND

@@ -4,8 +4,6 @@ from itertools import product
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from planting import planted
-from small_games import offices
 
 from ipchain.foundation.names import OfficeId
 from ipchain.governance import electorate as electorate_module
@@ -29,6 +27,8 @@ from ipchain.governance.tally import (
     tally,
     tally_ballots,
 )
+from tests.support.governance.planting import planted
+from tests.support.governance.small_games import offices
 
 F = Fraction
 SEVEN = tuple(map(OfficeId, ("QM", "QN", "QP", "QR", "QS", "QT", "QX")))

@@ -5,7 +5,6 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec.structs import astuple
-from planting import planted
 
 from ipchain.errors import InvariantViolation
 from ipchain.foundation.encoding import decode, encode
@@ -51,6 +50,7 @@ from ipchain.governance.voting_record import (
     propose,
 )
 from ipchain.sentences.reasons import VOTE_REASONS
+from tests.support.governance.planting import planted
 
 F = Fraction
 SEVEN = tuple(map(OfficeId, ("QM", "QN", "QP", "QR", "QS", "QT", "QX")))

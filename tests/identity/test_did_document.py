@@ -2,11 +2,21 @@
 
 import pytest
 from nacl.signing import VerifyKey
-from test_key_history import CONSENSUS, EVENT, FIRST, READING, RECOVERY, after, public, revocation, rotation
 
 from ipchain.errors import InvariantViolation
 from ipchain.identity.did import format_did, parse_did, resolve
 from ipchain.identity.key_history import apply_key_change
+from tests.support.identity.key_changes import (
+    CONSENSUS,
+    EVENT,
+    FIRST,
+    READING,
+    RECOVERY,
+    after,
+    public,
+    revocation,
+    rotation,
+)
 
 
 def keys_in(resolution):

@@ -7,13 +7,13 @@ import logging
 import pickle
 
 import pytest
-from signed_purposes import purposes_in_the_tree
 
 from ipchain.errors import InvariantViolation
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.identity.office_signer import MembersVerifier, OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KEY_MANAGEMENT_PURPOSES, ROLE_OF_PURPOSE, KeyRole, get_key_role
 from ipchain.identity.secret import Secret
+from tests.support.identity.signed_purposes import purposes_in_the_tree
 
 NETWORK = "pacific"
 SEEDS = {"EM": (b"c" * 32, b"e" * 32), "AU": (b"C" * 32, b"E" * 32)}

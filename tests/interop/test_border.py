@@ -1,28 +1,6 @@
 """The border between two ledgers: what is believed, what is answered, and what survives a restart."""
 
 import pytest
-from linked_ledgers import (
-    CODES,
-    E1,
-    E2,
-    EAST,
-    EXPIRES_US,
-    W1,
-    W2,
-    W3,
-    W4,
-    WEST,
-    Ledger,
-    carry,
-    cross,
-    extension,
-    filing,
-    join,
-    pair,
-    proof_of,
-    recognition,
-    sale,
-)
 from msgspec.structs import replace
 
 from ipchain.foundation.encoding import encode
@@ -49,6 +27,28 @@ from ipchain.interop.proofs import SignatureCollector, build_submission
 from ipchain.ledger import merkle
 from ipchain.office.queries import LinkQuery, ProofQuery
 from ipchain.office.state import decode_request, encode_request
+from tests.support.interop.linked_ledgers import (
+    CODES,
+    E1,
+    E2,
+    EAST,
+    EXPIRES_US,
+    W1,
+    W2,
+    W3,
+    W4,
+    WEST,
+    Ledger,
+    carry,
+    cross,
+    extension,
+    filing,
+    join,
+    pair,
+    proof_of,
+    recognition,
+    sale,
+)
 
 HEARTBEAT = SendPacket("bridge", "heartbeat")
 NEWCOMER = CODES[8]

@@ -2,10 +2,22 @@
 
 from dataclasses import replace as with_values
 from datetime import timedelta
-from pathlib import Path
 
 import pytest
-from linked_ledgers import (
+from msgspec.structs import replace
+
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import EntryExecuted, PacketSettled
+from ipchain.governance.motions import Upgrade
+from ipchain.interop.link import format_release_version
+from ipchain.interop.packets import ReleasePacket, SendPacket
+from ipchain.interop.proofs import build_submission
+from ipchain.ledger import merkle
+from ipchain.rights import packed_store
+from ipchain.rights.actions import Extend, Freeze, Surrender, Unfreeze
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.reasons import LINK_REASONS
+from tests.support.interop.linked_ledgers import (
     CODES,
     E1,
     E2,
@@ -31,19 +43,7 @@ from linked_ledgers import (
     recognition,
     sale,
 )
-from msgspec.structs import replace
-
-from ipchain.foundation.encoding import encode
-from ipchain.foundation.trace import EntryExecuted, PacketSettled
-from ipchain.governance.motions import Upgrade
-from ipchain.interop.link import format_release_version
-from ipchain.interop.packets import ReleasePacket, SendPacket
-from ipchain.interop.proofs import build_submission
-from ipchain.ledger import merkle
-from ipchain.rights import packed_store
-from ipchain.rights.actions import Extend, Freeze, Surrender, Unfreeze
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.reasons import LINK_REASONS
+from tests.support.paths import ROOT
 
 COURT = E4
 FREEZE, UNFREEZE = Freeze("mark", "", "disputed"), Unfreeze("mark", "", "settled")
@@ -315,9 +315,8 @@ class TestPlantedFaults:
 
 
 def test_every_reason_of_links_and_courts_is_provoked_by_a_test():
-    files = (
-        file for folder in ("interop", "ecosystem") for file in Path(__file__).parent.with_name(folder).glob("*.py")
-    )
+    folders = ("interop", "simulator/linked_ledgers", "support/interop")
+    files = (file for folder in folders for file in ROOT.glob(f"tests/{folder}/*.py"))
     tests = "".join(file.read_text(encoding="utf-8") for file in files)
 
     assert [code for code in LINK_REASONS if f'"{code}"' not in tests] == []

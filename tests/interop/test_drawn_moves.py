@@ -3,7 +3,6 @@
 from itertools import combinations
 
 import pytest
-from linked_ledgers import CODES, EXPIRES_US, Ledger, broken, extension, filing, join, move, proof_of, sale
 
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.foundation.trace import EntryExecuted, PacketSent, PacketSettled, PacketTaken
@@ -13,6 +12,18 @@ from ipchain.interop.inbox import Inbox
 from ipchain.interop.proofs import build_submission
 from ipchain.rights import crossing, judge
 from ipchain.rights.actions import Freeze, Unfreeze
+from tests.support.interop.linked_ledgers import (
+    CODES,
+    EXPIRES_US,
+    Ledger,
+    broken,
+    extension,
+    filing,
+    join,
+    move,
+    proof_of,
+    sale,
+)
 
 pytestmark = pytest.mark.slow
 

@@ -4,7 +4,6 @@ from dataclasses import replace
 from fractions import Fraction
 
 import pytest
-from linked_ledgers import E1, E4, EAST, W1, W2, W3, W4, WEST, Ledger, carry, cross, filing, join
 
 from ipchain.foundation.names import SECOND
 from ipchain.governance.constitution import KINDS, LeadOffice, Weighted
@@ -22,6 +21,7 @@ from ipchain.governance.motions import (
 )
 from ipchain.interop.link import format_signers_version
 from ipchain.interop.packets import SendPacket
+from tests.support.interop.linked_ledgers import E1, E4, EAST, W1, W2, W3, W4, WEST, Ledger, carry, cross, filing, join
 
 SHARED = W4
 

@@ -1,13 +1,27 @@
 """The hash time lock moves a title in four entries, and has the holes that theory names."""
 
 import pytest
-from linked_ledgers import E1, E2, EXPIRES_US, W1, W2, broken, carry, cross, extension, filing, move, pair, sale
 from msgspec.structs import replace
 
 from ipchain.foundation.encoding import digest
 from ipchain.foundation.trace import PacketSettled, PacketTaken
 from ipchain.interop.packets import LockTitle, OpenLock
 from ipchain.rights.actions import Freeze
+from tests.support.interop.linked_ledgers import (
+    E1,
+    E2,
+    EXPIRES_US,
+    W1,
+    W2,
+    broken,
+    carry,
+    cross,
+    extension,
+    filing,
+    move,
+    pair,
+    sale,
+)
 
 SECRET = b"known to the owner alone"
 LOCKED_MOVE = replace(move(), hashlock=digest(SECRET))

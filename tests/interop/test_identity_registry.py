@@ -4,7 +4,6 @@ from dataclasses import replace
 from itertools import pairwise, permutations
 
 import pytest
-from linked_ledgers import E1, EAST, W1, W2, W3, W4, WEST, Ledger, carry, filing, join
 
 from ipchain.foundation.encoding import size_bytes
 from ipchain.foundation.names import MINUTE
@@ -19,6 +18,7 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.interop.border import MAX_PACKET_BYTES
 from ipchain.interop.packets import Handover, Packet, SendPacket
+from tests.support.interop.linked_ledgers import E1, EAST, W1, W2, W3, W4, WEST, Ledger, carry, filing, join
 
 SHARED = W4
 

@@ -8,7 +8,6 @@ from types import SimpleNamespace
 from unittest.mock import patch
 
 import pytest
-from linked_ledgers import DAY, EAST, PROFILES, Ledger, carry, filing, join, proof_of
 from msgspec.structs import replace
 
 import ipchain
@@ -42,11 +41,12 @@ from ipchain.scenario.driver.known_keys import export_known_keys
 from ipchain.scenario.loader import parse
 from ipchain.tools.gateway.certificates import describe_certificate
 from ipchain.tools.workbench.calls import Workbench
+from tests.support.interop.linked_ledgers import DAY, EAST, PROFILES, Ledger, carry, filing, join, proof_of
+from tests.support.paths import ROOT
 
 NETWORK = "pilot"
 OFFICES = ("AU", "EM", "JP")
 SCENARIO = "ipchain: 1\ntitle: Pilot\noffices: [AU, EM, JP]\nduration: 1 s\nconsensus: {model: raft}\n"
-ROOT = Path(__file__).parents[2]
 SAMPLES = Path(__file__).with_name("disclosures")
 
 pytestmark = pytest.mark.slow

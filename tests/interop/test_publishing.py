@@ -3,7 +3,21 @@
 from datetime import date
 
 import pytest
-from linked_ledgers import (
+from msgspec.structs import replace
+
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.governance.motions import Upgrade
+from ipchain.interop.link import format_signers_version
+from ipchain.interop.packets import SendPacket
+from ipchain.interop.proofs import build_submission
+from ipchain.ledger.merkle import MerkleLog
+from ipchain.rights import actions
+from ipchain.rights.law import build_office_laws
+from ipchain.rights.neighbours import SHAREABLE_GROUPS, Neighbours
+from ipchain.rights.record_items import LIST_TYPES, TITLE, FilingItem, decode_items, encode_items
+from ipchain.rights.right import Right
+from tests.support.interop.linked_ledgers import (
     E1,
     E2,
     EAST,
@@ -20,20 +34,6 @@ from linked_ledgers import (
     proof_of,
     sale,
 )
-from msgspec.structs import replace
-
-from ipchain.foundation.encoding import encode
-from ipchain.foundation.random_streams import RandomStream
-from ipchain.governance.motions import Upgrade
-from ipchain.interop.link import format_signers_version
-from ipchain.interop.packets import SendPacket
-from ipchain.interop.proofs import build_submission
-from ipchain.ledger.merkle import MerkleLog
-from ipchain.rights import actions
-from ipchain.rights.law import build_office_laws
-from ipchain.rights.neighbours import SHAREABLE_GROUPS, Neighbours
-from ipchain.rights.record_items import LIST_TYPES, TITLE, FilingItem, decode_items, encode_items
-from ipchain.rights.right import Right
 
 SEATS = {"west": WEST, "east": EAST}
 LAW = {code: replace(profile, since_2027=True) for code, profile in PROFILES.items()}

@@ -2,12 +2,12 @@
 
 import pytest
 from msgspec.structs import replace
-from sample_blocks import batch, chain_of, entry
 
 from ipchain.foundation.encoding import decode, encode
 from ipchain.ledger.block import GENESIS, Batch, Block, compute_batch_digest
 from ipchain.ledger.merkle import compute_merkle_root
 from ipchain.ledger.transaction import SignedTransaction
+from tests.support.ledger.sample_blocks import batch, chain_of, entry
 
 
 def test_a_batch_is_named_by_proposer_moment_and_the_root_of_its_entries():

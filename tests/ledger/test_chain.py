@@ -2,11 +2,11 @@
 
 import pytest
 from msgspec.structs import replace
-from sample_blocks import Counter, batch, chain_of, entry, extend
 
 from ipchain.errors import ForkDetected, InvariantViolation
 from ipchain.ledger.block import GENESIS, Batch, Block
 from ipchain.ledger.chain import Chain, replay
+from tests.support.ledger.sample_blocks import Counter, batch, chain_of, entry, extend
 
 
 def test_blocks_are_linked_by_name_from_the_beginning_on():

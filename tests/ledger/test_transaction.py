@@ -1,12 +1,12 @@
 """Signed transactions: signature and digest cover the body."""
 
 import pytest
-from sample_blocks import IDEAL, entry
 
 from ipchain.errors import EncodingError
 from ipchain.foundation.encoding import digest, encode
 from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.transaction import PURPOSE, SignedTransaction, Transaction, is_signed_as_claimed
+from tests.support.ledger.sample_blocks import IDEAL, entry
 
 
 def test_an_entry_is_named_by_its_body_not_by_its_signature():

@@ -12,9 +12,6 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from mutant import around, does_nothing, edited, everywhere, put
-from registry import BY_ID
-from wrong_steps import changed, copied, kind_of, wrong_effects
 
 from ipchain.consensus import audit
 from ipchain.consensus.audit.audited_core import AUDITORS, AuditedCore
@@ -31,6 +28,9 @@ from ipchain.scenario.sections.faults import DiskFault, Fault
 from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.campaign import play
 from ipchain.tools.search.fuzz.schedule import draw_history_schedule, draw_schedule
+from tests.support.mutants.mutant import around, does_nothing, edited, everywhere, put
+from tests.support.mutants.registry import BY_ID
+from tests.support.mutants.wrong_steps import changed, copied, kind_of, wrong_effects
 
 MOST_SEEDS = 40
 

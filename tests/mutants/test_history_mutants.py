@@ -1,13 +1,13 @@
 """Each history of draw 3 reaches its situation, raises no alarm, and shows the mistakes that need it."""
 
 import pytest
-from fresh_mutants import BY_ID
-from history_mutants import MOST_SEEDS, MUTANTS, first_finding
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.tools.search.fuzz.campaign import play, schedule_of
 from ipchain.tools.search.fuzz.schedule import draw_history_schedule, draw_schedule, maybe_draw_history_schedule
+from tests.support.mutants.first_try_mutants import BY_ID
+from tests.support.mutants.history_mutants import MOST_SEEDS, MUTANTS, first_finding
 
 LOST_DISK = "an office loses its disk and catches up under the same leader"
 

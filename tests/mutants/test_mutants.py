@@ -4,19 +4,19 @@ import json
 import subprocess
 import sys
 from importlib import import_module
-from pathlib import Path
 
-import kill_table
-import law_mutants
 import pytest
-import settings_mutants
-from harnesses import HARNESSES
-from judges import JUDGES, hunted, shown
-from kill_table import HARMLESS, LISTS, RECORD, totals
-from mutant import Mutant, edited
-from registry import ALL, BY_ID, CONTROLS, REPORTED, REPORTED_2
 
-PAGE = Path(__file__).parents[2] / "docs" / "project" / "fuzzer-internals.md"
+from tests.campaigns import kill_table
+from tests.campaigns.kill_table import HARMLESS, LISTS, RECORD, totals
+from tests.support.mutants import law_mutants, settings_mutants
+from tests.support.mutants.harnesses import HARNESSES
+from tests.support.mutants.judges import JUDGES, hunted, shown
+from tests.support.mutants.mutant import Mutant, edited
+from tests.support.mutants.registry import ALL, BY_ID, CONTROLS, REPORTED, REPORTED_2
+from tests.support.paths import ROOT
+
+PAGE = ROOT / "docs/project/fuzzer-internals.md"
 
 QUICKLY_FOUND = (
     "R31", "R30", "R33", "m33", "m39", "m48", "m60", "m61", "H20", "m73", "m84", "m88", "m93", "m95", "m96", "m97",
@@ -45,7 +45,7 @@ def test_the_search_finds_every_mutant_within_a_thousand_schedules(start, part, 
     options = ("--only", ",".join(ids), "--no-ablation", "--jobs", "1", "--record", record, *start)
 
     search = subprocess.run(
-        (sys.executable, kill_table.__file__, *options), capture_output=True, text=True, check=False
+        (sys.executable, "-m", kill_table.__name__, *options), capture_output=True, text=True, check=False
     )
 
     assert search.returncode == 0, search.stdout + search.stderr
@@ -74,10 +74,10 @@ def test_where_nothing_is_planted_no_judge_sees_anything(judge, seed):
 
 
 def list_mutants():
-    """Find them in the modules of this folder, so that a new list cannot be forgotten."""
+    """Find them in their modules, so that a new list cannot be forgotten."""
     mutants = list(BY_ID.values())
-    for file in sorted(Path(__file__).parent.glob("*_mutants*.py")):
-        for value in vars(import_module(file.stem)).values():
+    for file in sorted(ROOT.glob("tests/support/mutants/*_mutants.py")):
+        for value in vars(import_module(f"tests.support.mutants.{file.stem}")).values():
             if isinstance(value, tuple):
                 mutants += [mutant for mutant in value if isinstance(mutant, Mutant)]
     return list({mutant.plant: mutant for mutant in mutants}.values())

@@ -7,15 +7,15 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
-from key_commands import files
-from node_network import open_network, until
-from releases import RELEASED, unpack
 
 from ipchain.cli.app import main
 from ipchain.node.storage.offline_reader import read_stored_records
 from ipchain.node.storage.opening import create_store
 from ipchain.office.messages import BlockRecord
 from ipchain.office.recovery.record_chain import StoreIdentity
+from tests.support.node.key_commands import files
+from tests.support.node.node_network import open_network, until
+from tests.support.released.releases import RELEASED, unpack
 
 RELEASES = sorted(archive.parent.name for archive in RELEASED.glob("*/samples.tar.xz"))
 JP = Path("pbft/offices/JP")

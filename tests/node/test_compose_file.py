@@ -7,7 +7,8 @@ from contextlib import contextmanager
 
 import pytest
 import yaml
-from house import ROOT
+
+from tests.support.paths import ROOT
 
 SERVICES = yaml.safe_load((ROOT / "nodes/compose.yaml").read_text(encoding="utf-8").replace("$$", "$"))["services"]
 OFFICE = SERVICES["office"]

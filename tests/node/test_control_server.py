@@ -9,7 +9,6 @@ from types import SimpleNamespace
 
 import pytest
 from msgspec import msgpack, structs
-from node_network import mark, open_network, until
 
 from ipchain.foundation.trace import BlockCommitted, EntryExecuted, OfficeStarted
 from ipchain.node.clock import RunClock
@@ -37,6 +36,7 @@ from ipchain.office.queries import UNKNOWN_RIGHT, CertificateCheck, CertificateQ
 from ipchain.office.state import encode_request
 from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.driver.office_clock import ClockError
+from tests.support.node.node_network import mark, open_network, until
 
 DAY = datetime.now(UTC).date()
 

@@ -1,7 +1,5 @@
 """Deposits are guarded like the ledger: checked at start, while running and at backup, and whole again after repair."""
 
-import asyncio
-import re
 import shlex
 import shutil
 import sqlite3
@@ -10,11 +8,7 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
-from node_network import open_network, until
-from storage_cases import IDENTITY, LIMITS
-from test_erasure import having
 
-from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
 from ipchain.foundation.encoding import encode
 from ipchain.identity.confidential import DepositContents, Opening
@@ -22,7 +16,6 @@ from ipchain.node import deposit_checks
 from ipchain.node.deposit_checks import DepositChecks
 from ipchain.node.node import Node
 from ipchain.node.presence import format_data_option
-from ipchain.node.status_page import describe_health_problem
 from ipchain.node.storage import vault
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import create_store, open_store, restore_store
@@ -31,8 +24,10 @@ from ipchain.node.storage.vault import FolderVault
 from ipchain.office.queries import ContentsQuery
 from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
 from ipchain.office.recovery.record_kinds import StoredRecord
-
-TEXT, CODE = "Glasur für AAAA", "code-7A3F"
+from tests.support.node.deposit_desk import CODE, TEXT
+from tests.support.node.node_network import until
+from tests.support.node.searching import having
+from tests.support.node.storage_cases import IDENTITY, LIMITS
 
 
 def replacing(old, new):
@@ -50,56 +45,9 @@ DAMAGE = {
 }
 
 
-class Desk:
-    """A clerk's commands at the offices of a network."""
-
-    def __init__(self, network, capsys):
-        self.network, self.capsys = network, capsys
-
-    async def run(self, *words):
-        code = await asyncio.to_thread(main, list(map(str, words)))
-        return code, "".join(self.capsys.readouterr())
-
-    async def at(self, office, words, code=Exit.SUCCESS):
-        found, said = await self.run(*shlex.split(words), "--data", self.network.data(office))
-        assert found == code, said
-        return said
-
-    async def follow(self, advice, verb, file):
-        """Run the advised command as printed."""
-        (command,) = re.findall(rf"'ipchain (contents {verb} [^']*)'", advice)
-        return await self.run(*shlex.split(re.sub(r"\b(FILE|BACKUP)\b", file, command)))
-
-    async def health(self, office):
-        async with self.network.client(office) as client:
-
-            async def has_begun():
-                status = await client.standing()
-                return describe_health_problem(status) == status.deposits
-
-            await until(has_begun)
-            return describe_health_problem(await client.standing())
-
-    async def deposit(self, options=f"--code {CODE}"):
-        await self.health("EM")
-        await self.at("EM", f"contents deposit EM recipe recipe.txt --by ann --out ann.json {options}")
-
-    def file(self, office):
-        (file,) = self.network.data(office).glob("contents.*")
-        return file
-
-
 @pytest.fixture
 def secured():
     return False
-
-
-@pytest.fixture
-def desk(request, secured, tmp_path, capsys, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / "recipe.txt").write_text(TEXT, encoding="utf-8")
-    with open_network(tmp_path, getattr(request, "param", ("EM",)), law="2027-01", secured=secured) as network:
-        yield Desk(network, capsys)
 
 
 @pytest.mark.slow

@@ -5,10 +5,7 @@ import json
 from datetime import UTC, datetime
 
 import pytest
-from key_fixtures import consortium_in
 from msgspec.structs import replace as changed
-from node_network import mark, open_network, until
-from wording import mentions
 
 from ipchain.cli.app import main
 from ipchain.cli.contents import _UNREADABLE_REASONS, _VERIFICATION_RESULTS
@@ -23,6 +20,9 @@ from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import RightQuery
 from ipchain.office.state import encode_request
 from ipchain.rights.confidential_action import find_confidential_contents
+from tests.support.node.key_fixtures import consortium_in
+from tests.support.node.node_network import mark, open_network, until
+from tests.support.wording.sentences import mentions
 
 TEXT = "Royalty: 4 % of net sales"
 DAY = datetime.now(UTC).date()

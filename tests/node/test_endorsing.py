@@ -5,8 +5,6 @@ from contextlib import AsyncExitStack
 from datetime import date
 
 import pytest
-from key_commands import rotate
-from node_network import mark, open_network, until
 
 from ipchain.foundation.names import DAY
 from ipchain.governance.motions import Ballot, Motion, Upgrade
@@ -18,6 +16,8 @@ from ipchain.node.keys import open_signer
 from ipchain.node.keys.event_keys import load_event_keys
 from ipchain.office.confidential_request import confidential_request
 from ipchain.office.state import as_endorsed
+from tests.support.node.key_commands import rotate
+from tests.support.node.node_network import mark, open_network, until
 
 OFFICES = ("AU", "EM", "RU")
 TODAY = date(2026, 3, 2)

@@ -5,7 +5,6 @@ from contextlib import AsyncExitStack
 from datetime import UTC, datetime
 
 import pytest
-from node_network import mark, open_network, until
 
 from ipchain.cli.network import _describe_health
 from ipchain.consensus.evidence import Evidence, Heard, proven
@@ -23,6 +22,7 @@ from ipchain.node.wire.node_messages import PeerReport
 from ipchain.office import equivocation_detector
 from ipchain.office.equivocation_detector import Notes
 from ipchain.rights.clauses import EDITION_2027_04, EDITIONS
+from tests.support.node.node_network import mark, open_network, until
 
 pytestmark = [pytest.mark.asyncio, pytest.mark.slow]
 

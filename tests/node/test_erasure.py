@@ -8,8 +8,6 @@ import shutil
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from node_network import PATIENCE_S, mark, open_network, until
-from storage_cases import IDENTITY, LIMITS
 
 from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
@@ -27,16 +25,13 @@ from ipchain.office.recovery.diagnosis import StoreRefused
 from ipchain.office.recovery.record_kinds import StoredRecord
 from ipchain.rights.actions import Deposit
 from ipchain.rights.legal_profile import Term
+from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
+from tests.support.node.searching import having
+from tests.support.node.storage_cases import IDENTITY, LIMITS
 
 TEXT = "Fire the glaze twice, at 1,240 degrees. " * 40
 CODE = "code-7A3F-canary"
 OFFICES = ("AU", "EM", "RU")
-
-
-def having(folder, *needles):
-    """The files below a folder that contain one of these byte strings."""
-    files = (path for path in folder.rglob("*") if path.is_file())
-    return {str(path.relative_to(folder)) for path in files if any(one in path.read_bytes() for one in needles)}
 
 
 @pytest.mark.slow

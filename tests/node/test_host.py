@@ -3,13 +3,13 @@
 import asyncio
 
 import pytest
-from host_harness import HostHarness, ScriptedOffice, kept_then_said, played, wait_us
 
 from ipchain.consensus.block_timing import BATCH
 from ipchain.consensus.core import Broadcast, CancelTimer, Observe, Persist, Send, SetTimer
 from ipchain.node.host import Submitted
 from ipchain.node.reported_transfers import ReportedTransfers, TransferState
 from ipchain.office.timer_holding import TimerHolder
+from tests.support.node.host_harness import HostHarness, ScriptedOffice, kept_then_said, played, wait_us
 
 
 def test_a_word_leaves_when_the_records_above_it_are_durable_and_in_its_order():

@@ -4,11 +4,11 @@ import asyncio
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from node_network import mark, open_network, until
 
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.control_messages import Happened, unpacked
+from tests.support.node.node_network import mark, open_network, until
 
 pytestmark = pytest.mark.slow
 

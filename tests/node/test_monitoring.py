@@ -7,10 +7,10 @@ from contextlib import AsyncExitStack
 from datetime import UTC, datetime
 
 import pytest
-from node_network import mark, open_network, until
 
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.storage.backup_file import inspect_backup
+from tests.support.node.node_network import mark, open_network, until
 
 pytestmark = pytest.mark.slow
 

@@ -4,11 +4,11 @@ import asyncio
 import shutil
 
 import pytest
-from key_commands import files, typed
-from node_network import PATIENCE_S, open_network, until
-from wording import mentions
 
 from ipchain.node.control_client import connect
+from tests.support.node.key_commands import files, typed
+from tests.support.node.node_network import PATIENCE_S, open_network, until
+from tests.support.wording.sentences import mentions
 
 pytestmark = pytest.mark.slow
 

@@ -4,13 +4,13 @@ import asyncio
 import shlex
 
 import pytest
-from certified_at_offices import OFFICES, filed_everywhere, play
-from key_commands import rotate, typed
-from node_network import open_network
 
 import ipchain
 from ipchain.interop.consortium_keys import check_certificate_file, parse_keys_file
 from ipchain.node import certifying
+from tests.support.node.certified_at_offices import OFFICES, filed_everywhere, play
+from tests.support.node.key_commands import rotate, typed
+from tests.support.node.node_network import open_network
 
 
 @pytest.fixture(scope="module")

@@ -3,9 +3,10 @@
 import json
 
 import pytest
-from key_commands import files, rotate, typed
-from node_network import open_network
-from wording import mentions
+
+from tests.support.node.key_commands import files, rotate, typed
+from tests.support.node.node_network import open_network
+from tests.support.wording.sentences import mentions
 
 pytestmark = pytest.mark.slow
 

@@ -4,12 +4,12 @@ import asyncio
 from datetime import UTC, datetime
 
 import pytest
-from node_network import mark, open_network, until
 
 from ipchain.cli import node_run as command
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.storage.errors import StorageFull, StorageStopped
 from ipchain.node.storage.store import Store
+from tests.support.node.node_network import mark, open_network, until
 
 DAY = datetime.now(UTC).date()
 

@@ -5,9 +5,6 @@ import json
 from datetime import UTC, datetime
 
 import pytest
-from key_commands import files, rotate, typed
-from node_network import NETWORK, PATIENCE_S, mark, open_network, until
-from wording import mentions
 
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.key_history import REASONS
@@ -20,6 +17,9 @@ from ipchain.node.keys.key_store import open_key
 from ipchain.node.status_page import _KEYLESS, describe_health_problem
 from ipchain.office.confidential_request import confidential_request
 from ipchain.office.queries import ContentsQuery
+from tests.support.node.key_commands import files, rotate, typed
+from tests.support.node.node_network import NETWORK, PATIENCE_S, mark, open_network, until
+from tests.support.wording.sentences import mentions
 
 pytestmark = pytest.mark.slow
 

@@ -3,12 +3,13 @@
 import os
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
-from node_network import PATIENCE_S
 
-CAMPAIGN = Path(__file__).parents[1] / "campaign" / "failpoints.py"
+from tests.support.node.node_network import PATIENCE_S
+from tests.support.paths import ROOT
+
+CAMPAIGN = ROOT / "tests/campaigns/failpoints.py"
 PLACES = ("before-keep-SubmissionRecord", "after-keep-LogRecord", "after-answer")
 
 

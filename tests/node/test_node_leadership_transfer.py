@@ -4,11 +4,11 @@ import asyncio
 import signal
 
 import pytest
-from node_network import open_network, until
 
 from ipchain.consensus.core import CoreStatus
 from ipchain.consensus.raft.messages import StandNow
 from ipchain.node.node import build_leadership_transfer
+from tests.support.node.node_network import open_network, until
 
 pytestmark = pytest.mark.slow
 

@@ -3,9 +3,8 @@
 import asyncio
 from datetime import UTC, datetime
 
-from node_network import PATIENCE_S, mark, open_network, until
-
 from ipchain.office.queries import RightQuery
+from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
 
 DAY = datetime.now(UTC).date()
 MARKS = range(1, 12)

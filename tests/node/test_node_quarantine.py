@@ -6,14 +6,14 @@ from contextlib import AsyncExitStack
 from datetime import UTC, datetime
 
 import pytest
-from node_network import mark, open_network, until
-from wording import mentions
 
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.control_messages import Spoke
 from ipchain.node.quarantine import NON_BINDING_MESSAGES
 from ipchain.node.storage.witness import SLOT_BYTES, SLOTS
+from tests.support.node.node_network import mark, open_network, until
+from tests.support.wording.sentences import mentions
 
 pytestmark = pytest.mark.slow
 

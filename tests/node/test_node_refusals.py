@@ -4,8 +4,6 @@ import shutil
 from types import SimpleNamespace
 
 import pytest
-from node_network import NETWORK, NodeNetwork, open_network, scenario_of
-from wording import mentions
 
 from ipchain.cli.app import main
 from ipchain.cli.node_run import FAILPOINT_VARIABLE
@@ -14,6 +12,8 @@ from ipchain.node.first_store import create_first_store
 from ipchain.node.instances import InstanceNumbers
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.office.recovery.record_chain import StoreIdentity
+from tests.support.node.node_network import NETWORK, NodeNetwork, open_network, scenario_of
+from tests.support.wording.sentences import mentions
 
 
 @pytest.fixture(scope="module")

@@ -6,7 +6,6 @@ import json
 from datetime import UTC, datetime
 
 import pytest
-from node_network import NETWORK, mark, open_network, until
 
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
@@ -14,6 +13,7 @@ from ipchain.node.keys import renew_consortium
 from ipchain.node.keys.key_file import derive_public_key
 from ipchain.node.keys.key_store import create_next_key, open_key
 from ipchain.office.queries import RightQuery
+from tests.support.node.node_network import NETWORK, mark, open_network, until
 
 DAY = datetime.now(UTC).date()
 

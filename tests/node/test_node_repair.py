@@ -7,12 +7,12 @@ from contextlib import AsyncExitStack, closing
 from datetime import UTC, datetime
 
 import pytest
-from node_network import mark, open_network, until
 
 from ipchain.node.control_client import OfficeGone
 from ipchain.office import history as catchup
 from ipchain.office.queries import CertificateQuery, RightQuery
 from ipchain.office.recovery.record_chain import KIND_CODES
+from tests.support.node.node_network import mark, open_network, until
 
 pytestmark = pytest.mark.slow
 

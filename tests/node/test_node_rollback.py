@@ -7,13 +7,13 @@ from contextlib import AsyncExitStack, suppress
 from datetime import UTC, datetime
 
 import pytest
-from node_network import PATIENCE_S, mark, open_network, until
 
 from ipchain.node import instances
 from ipchain.node.control_client import OfficeGone
 from ipchain.node.wire.sealing import next_instance
 from ipchain.office.queries import RightQuery
 from ipchain.office.recovery import restart
+from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
 
 pytestmark = pytest.mark.slow
 

@@ -9,8 +9,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import pytest
-from house import ROOT
-from tools import require
 
 from ipchain.errors import ComputerError, require_posix
 from ipchain.node import control_messages
@@ -18,6 +16,8 @@ from ipchain.node.broker import process
 from ipchain.node.control_messages import short_address
 from ipchain.node.control_server import ControlServer
 from ipchain.simulator.live.processes.fork_client import ForkedProcess
+from tests.support.paths import ROOT
+from tests.support.requirements import require
 
 LONG_NAME = "x" * 120
 

@@ -1,8 +1,6 @@
 """Files that people pass on are read in every usual encoding."""
 
 import pytest
-from node_network import NETWORK, scenario_of
-from test_deposit_checks import TEXT, desk  # noqa: F401 - a fixture
 
 from ipchain.cli.contents import _read_text_file
 from ipchain.cli.exit_codes import Exit
@@ -14,6 +12,8 @@ from ipchain.node.keys import build_consortium, key_file, make_keys, read_consor
 from ipchain.node.keys.cards import CARD_FILE, read_card
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.keys.passphrase import read_passphrase_file
+from tests.support.node.deposit_desk import TEXT
+from tests.support.node.node_network import NETWORK, scenario_of
 
 UNICODE = {
     "utf-8 with mark": lambda text: text.encode("utf-8-sig"),
@@ -81,7 +81,7 @@ def test_a_passphrase_from_a_file_with_a_mark_can_also_be_typed(tmp_path, how):
 @pytest.mark.slow
 @pytest.mark.asyncio
 @pytest.mark.parametrize("secured", [True])
-async def test_an_office_runs_with_keys_and_credentials_in_utf_16_and_takes_proofs_in_any_encoding(desk):  # noqa: F811
+async def test_an_office_runs_with_keys_and_credentials_in_utf_16_and_takes_proofs_in_any_encoding(desk):
     folder, credentials = desk.network.folder, desk.network.broker.tls_for("EM").folder
     expiry = read_expiry(credentials)
     for path in (*(folder / "keys" / "EM").glob("*.json"), *credentials.glob("*.pem"), folder / "recipe.txt"):

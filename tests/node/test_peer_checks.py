@@ -9,8 +9,6 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from msgspec.structs import replace as changed
-from node_network import PATIENCE_S, mark, open_network, until
-from wording import mentions
 
 from ipchain.cli.law import law
 from ipchain.consensus.catalogue import MODELS
@@ -32,6 +30,8 @@ from ipchain.rights.clauses import EDITION_2027_03, EDITIONS, NEWEST_EDITION
 from ipchain.scenario.data.law_editions import UnknownEdition
 from ipchain.scenario.loader import load_text, to_scenario_text
 from ipchain.version import VERSION
+from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
+from tests.support.wording.sentences import mentions
 
 pytestmark = pytest.mark.asyncio
 

@@ -5,8 +5,6 @@ from contextlib import AsyncExitStack, chdir
 from datetime import UTC, datetime
 
 import pytest
-from node_network import NETWORK, mark, open_network, until
-from printed_advice import advised
 
 from ipchain.cli import key_changes
 from ipchain.cli.app import main
@@ -18,6 +16,8 @@ from ipchain.node.keys import open_signer, read_consortium, renew_consortium, wr
 from ipchain.node.keys.event_keys import load_event_keys
 from ipchain.node.keys.key_file import derive_public_key
 from ipchain.node.keys.key_store import create_next_key, open_key
+from tests.support.node.node_network import NETWORK, mark, open_network, until
+from tests.support.node.printed_advice import advised
 
 DAY = datetime.now(UTC).date()
 

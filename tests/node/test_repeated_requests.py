@@ -4,13 +4,13 @@ import asyncio
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from node_network import mark, open_network
 
 from ipchain.cli.app import main
 from ipchain.office.confidential_request import confidential_request, deposit_request
 from ipchain.office.state import ReadBarrier
 from ipchain.rights.actions import Deposit, Erase
 from ipchain.rights.legal_profile import Term
+from tests.support.node.node_network import mark, open_network
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio]
 

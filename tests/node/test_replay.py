@@ -8,7 +8,6 @@ from datetime import UTC, datetime
 from functools import partial
 
 import pytest
-from node_network import mark, open_network, until
 
 from ipchain.cli.app import main
 from ipchain.node.recording import SUFFIX
@@ -17,6 +16,7 @@ from ipchain.scenario.driver import office_setup as furnishing
 from ipchain.scenario.loader import load
 from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
 from ipchain.simulator.live.in_process.world import InProcessWorld
+from tests.support.node.node_network import mark, open_network, until
 
 DAY = datetime.now(UTC).date()
 OFFICES = {"raft": ("AU", "EM", "RU"), "pbft": ("AU", "EM", "JP", "RU")}

@@ -5,27 +5,26 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import date
 
 import pytest
-from gateway_harness import BEARER, gateway_of
 from msgspec.structs import replace
-from node_network import PATIENCE_S, mark, open_network, until
-from wording import wording
 
 from ipchain.interop.certificate import NOT_PROVEN, OTHER_LEDGER, issue_certificate
-from ipchain.ledger.block import Batch
 from ipchain.node import endorsing
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.keys import open_signer
 from ipchain.node.status_page import collect_node_metrics, format_prometheus
 from ipchain.office.confidential_request import confidential_request
-from ipchain.office.mempool import Mempool
 from ipchain.office.queries import CertificateCheck, VoucherQuery
 from ipchain.report.page.story import classify_outcome
 from ipchain.rights.actions import Assign, Processed, encode_action
+from tests.support.node.gateway_harness import BEARER, gateway_of
+from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
+from tests.support.wording.sentences import wording
+
+TODAY = date(2026, 3, 2)
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio]
 
 OFFICES = ("AU", "EM", "RU")
-TODAY = date(2026, 3, 2)
 
 
 def sale(seller, buyer, right="mark-1"):
@@ -93,21 +92,6 @@ async def test_a_request_that_is_never_accepted_blocks_no_other(tmp_path, monkey
             await filing
         assert refusal.value.reason == "not-endorsed"
         assert (await successor).is_in
-
-
-@pytest.fixture
-def censored(monkeypatch):
-    """The references that every leader leaves out of its batches."""
-    references = {"first"}
-    next_batch = Mempool.next_batch
-
-    def propose(mempool, now, limit):
-        batch = next_batch(mempool, now, limit)
-        entries = batch and tuple(entry for entry in batch.entries if entry.content.reference not in references)
-        return Batch(batch.proposer, batch.proposed_at, entries) if entries else None
-
-    monkeypatch.setattr(Mempool, "next_batch", propose)
-    return references
 
 
 async def file_until_skipped(client):

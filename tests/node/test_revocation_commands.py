@@ -4,9 +4,6 @@ import asyncio
 from types import SimpleNamespace
 
 import pytest
-from key_commands import files, rotate, typed
-from node_network import PATIENCE_S, open_network, until
-from wording import mentions
 
 from ipchain.cli.key_changes import KeyChangeWatcher, _submit, _wait_for_outcome
 from ipchain.errors import UsageError
@@ -16,6 +13,9 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.interop.consortium_keys import parse_keys_file
 from ipchain.node.control_messages import RequestAccepted
 from ipchain.node.keys import read_consortium
+from tests.support.node.key_commands import files, rotate, typed
+from tests.support.node.node_network import PATIENCE_S, open_network, until
+from tests.support.wording.sentences import mentions
 
 OFFICES = ("AU", "EM", "RU", "JP", "KR")
 MEMBERS = OFFICES[:3]

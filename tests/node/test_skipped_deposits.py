@@ -1,18 +1,20 @@
 """A skipped deposit cannot be disclosed until it is executed, and stays pending in a backup."""
 
 import shutil
+from datetime import date
 
 import pytest
-from node_network import PATIENCE_S, mark, open_network, until
-from test_deposit_checks import Desk
-from test_request_order import TODAY, censored  # noqa: F401 - a fixture
 
 from ipchain.cli.exit_codes import Exit
+from tests.support.node.deposit_desk import Desk
+from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
+
+TODAY = date(2026, 3, 2)
 
 pytestmark = [pytest.mark.slow, pytest.mark.broad, pytest.mark.asyncio]
 
 
-async def test_a_deposit_is_proven_only_once_it_is_executed(tmp_path, capsys, monkeypatch, censored):  # noqa: F811
+async def test_a_deposit_is_proven_only_once_it_is_executed(tmp_path, capsys, monkeypatch, censored):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "recipe.txt").write_text("glaze")
     deposit = "contents deposit EM recipe recipe.txt --by ann --out ann.json"

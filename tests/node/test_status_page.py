@@ -6,10 +6,8 @@ import socket
 import urllib.error
 import urllib.request
 from contextlib import suppress
-from pathlib import Path
 
 import pytest
-from node_network import open_network, until
 
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.node import log as log_module
@@ -17,8 +15,8 @@ from ipchain.node.clock import RunClock
 from ipchain.node.log import MAX_LINES_PER_REASON, RATE_LIMIT_INTERVAL_S, REASONS, Log
 from ipchain.node.status_page import PrometheusMetric, StatusPage, format_prometheus
 from ipchain.scenario.driver.gc_pause import gc_paused
-
-ROOT = Path(__file__).parents[2]
+from tests.support.node.node_network import open_network, until
+from tests.support.paths import ROOT
 
 
 def head(first, host="localhost:9"):

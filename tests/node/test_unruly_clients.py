@@ -11,10 +11,7 @@ from datetime import UTC, date, datetime
 from types import SimpleNamespace
 
 import pytest
-from forked_command import Forked
 from msgspec import Struct
-from node_network import PATIENCE_S, mark, open_network, until
-from tools import needs_linux
 
 from ipchain.cli.app import main
 from ipchain.foundation.trace import OfficeStarted
@@ -40,6 +37,9 @@ from ipchain.office.confidential_request import deposit_request
 from ipchain.office.queries import ContentsQuery
 from ipchain.rights.actions import Deposit, Erase
 from ipchain.rights.legal_profile import Term
+from tests.support.node.forked_command import Forked
+from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
+from tests.support.requirements import needs_linux
 
 DAY = datetime.now(UTC).date()
 pytestmark = pytest.mark.asyncio

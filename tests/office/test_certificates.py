@@ -4,7 +4,6 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
-from forged_proofs import believed
 from msgspec.structs import replace
 
 from ipchain.consensus.pbft.settings import PbftSettings
@@ -36,6 +35,7 @@ from ipchain.simulator.generated_scenarios import (
     generate_scenario,
 )
 from ipchain.simulator.virtual.world import SimulatedWorld
+from tests.support.office.forged_proofs import believed
 
 DAY = date(2026, 1, 1)
 SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}

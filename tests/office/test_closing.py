@@ -2,10 +2,7 @@
 
 from datetime import date
 
-import office_harness
 import pytest
-from office_harness import DAY, OFFICES, A, B, C, OfficeHarness, batch, extension, filing, of_kind
-from test_revoking_members import read_law
 
 from ipchain.consensus.core import NOTHING, Observe, Persist, SetTimer
 from ipchain.foundation.names import HOUR, SECOND
@@ -18,6 +15,20 @@ from ipchain.office.messages import SubmissionRecord
 from ipchain.office.obligations import CLOSE_TURN_US
 from ipchain.office.office import CLOSE_TIMER, REVIEW_TIMER
 from ipchain.office.state import encode_request
+from tests.support.office import office_harness
+from tests.support.office.office_harness import (
+    DAY,
+    OFFICES,
+    A,
+    B,
+    C,
+    OfficeHarness,
+    batch,
+    extension,
+    filing,
+    of_kind,
+    read_law,
+)
 
 OUT = Motion("out", SuspendOffice(C), 20 * SECOND)
 TIMER = CLOSE_TIMER + "out"

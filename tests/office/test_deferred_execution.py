@@ -3,11 +3,11 @@
 from functools import partial
 
 import pytest
-from office_harness import DAY, A, B, OfficeHarness, batch, filing, of_kind
 
 from ipchain.consensus.core import Broadcast, CancelTimer, Commit, Persist, Send, SetTimer
 from ipchain.office.deferred_execution import EXECUTE_TIMER, DeferredExecutionOffice
 from ipchain.office.messages import BlockRecord, Relay
+from tests.support.office.office_harness import DAY, A, B, OfficeHarness, batch, filing, of_kind
 
 PROMISE, ANSWER = Persist(Relay(())), Send(B, Relay(()))
 

@@ -2,11 +2,10 @@
 
 from types import SimpleNamespace
 
-from office_harness import A, B, OfficeHarness, filing
-
 from ipchain.governance.settings import LedgerSettings
 from ipchain.node.endorsing import PeerEndorsementCollector
 from ipchain.office.state import as_endorsed
+from tests.support.office.office_harness import A, B, OfficeHarness, filing
 
 
 def test_a_filing_waits_for_an_earlier_one_whose_endorsement_is_late():

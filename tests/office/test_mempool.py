@@ -1,7 +1,6 @@
 """Admission, order, duplicates; nothing is lost when a leader falls."""
 
 import pytest
-from office_harness import A, B, OfficeHarness, batch, filing
 
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.mempool import (
@@ -15,6 +14,7 @@ from ipchain.office.mempool import (
     UNREADABLE,
     Mempool,
 )
+from tests.support.office.office_harness import A, B, OfficeHarness, batch, filing
 
 
 @pytest.fixture

@@ -1,7 +1,6 @@
 """One office with a scripted core: persistence before messages, obligations, recovery."""
 
 import pytest
-from office_harness import DAY, OFFICES, PROFILES, A, B, C, OfficeHarness, batch, extension, filing, of_kind
 
 from ipchain.consensus.core import NOTHING, Broadcast, Commit, Observe, Persist, Send, SetTimer
 from ipchain.errors import EncodingError, InvariantViolation
@@ -17,6 +16,19 @@ from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER
 from ipchain.rights.actions import Answer, decode_action
 from ipchain.rights.register import Registers
 from ipchain.rights.ruling import Refused
+from tests.support.office.office_harness import (
+    DAY,
+    OFFICES,
+    PROFILES,
+    A,
+    B,
+    C,
+    OfficeHarness,
+    batch,
+    extension,
+    filing,
+    of_kind,
+)
 
 
 @pytest.fixture

@@ -3,7 +3,6 @@
 from functools import partial
 
 import pytest
-from office_harness import OFFICES, A, B, C, OfficeHarness, batch, filing
 
 from ipchain.consensus.core import Persist
 from ipchain.errors import InvariantViolation
@@ -13,6 +12,7 @@ from ipchain.identity.roster import Member, Membership
 from ipchain.interop.certificate import ISSUER_UNKNOWN, issue_certificate
 from ipchain.office.epochs import Epochs
 from ipchain.office.messages import BlockRecord
+from tests.support.office.office_harness import OFFICES, A, B, C, OfficeHarness, batch, filing
 
 ALL = Membership(tuple(Member(office) for office in OFFICES))
 IN_TWO = partial(int.__add__, 2)

@@ -1,7 +1,6 @@
 """When an office sends its entries: the window for new ones, and the reminders."""
 
 import pytest
-from office_harness import DAY, B, OfficeHarness, batch, filing, of_kind
 
 from ipchain.consensus.core import Broadcast, Persist, SetTimer
 from ipchain.foundation.encoding import size_bytes
@@ -13,6 +12,7 @@ from ipchain.office.messages import Relay
 from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER, WINDOW_TIMER
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
+from tests.support.office.office_harness import DAY, B, OfficeHarness, batch, filing, of_kind
 
 WINDOW_US = 50_000
 

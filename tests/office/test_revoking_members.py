@@ -2,10 +2,7 @@
 
 from itertools import count
 
-import office_harness
 import pytest
-from office_harness import DAY, OFFICES, A, B, C, filing, of_kind
-from test_changing_keys import KeyHarness, observed, revocation, rotation
 
 from ipchain.consensus.core import Persist
 from ipchain.foundation.trace import AdmissionRefused
@@ -15,15 +12,11 @@ from ipchain.identity.key_changes import to_signed_change
 from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys.changes import state_members
-from ipchain.office.state import AdoptedLaw
-from ipchain.scenario.data.law_editions import load_profiles_under
+from tests.support.office import office_harness
+from tests.support.office.key_harness import KeyHarness, observed, revocation, rotation
+from tests.support.office.office_harness import DAY, OFFICES, A, B, C, filing, of_kind, read_law
 
 WITH_OBSERVER = Constitution((A, B), observers=(C,))
-
-
-def read_law(law):
-    profiles = load_profiles_under(law, ("QM", "QN", "QP")).values()
-    return AdoptedLaw(dict(zip(OFFICES, profiles, strict=True)), None)
 
 
 class Ledger(KeyHarness):

@@ -3,7 +3,6 @@
 from types import SimpleNamespace
 
 import pytest
-from office_harness import DAY, OfficeHarness, batch, filing
 
 from ipchain.consensus.hub.messages import Held
 from ipchain.consensus.raft.messages import AppendEntries, Entry, Heartbeat
@@ -13,6 +12,7 @@ from ipchain.office import send_queue
 from ipchain.office.messages import Relay
 from ipchain.office.send_queue import SendQueue, Traffic, may_overtake, prepare_outgoing
 from ipchain.office.timer_holding import MAX_HOLD_US, MAX_TRANSFERS_WITHOUT_COMMIT, TimerHolder
+from tests.support.office.office_harness import DAY, OfficeHarness, batch, filing
 
 NO_LIMIT = 1 << 30
 

@@ -1,7 +1,6 @@
 """Registers and council over one ledger: one root, one count of numbers, and who may not write."""
 
 import pytest
-from office_harness import DAY, OFFICES, PROFILES, A, B, C, batch, filing
 
 from ipchain.foundation.names import SECOND
 from ipchain.governance.constitution import Constitution
@@ -14,6 +13,7 @@ from ipchain.office.history import DecidedBlocks
 from ipchain.office.state import MOTION_KIND, ReplicatedState, SharedExecutions, encode_request
 from ipchain.office.used_references import FIRST_RESERVED_NUMBER
 from ipchain.rights.register import Registers
+from tests.support.office.office_harness import DAY, OFFICES, PROFILES, A, B, C, batch, filing
 
 IDEAL = IdealSignatures("state")
 OUT = Motion("out", SuspendOffice(C), 10 * SECOND)

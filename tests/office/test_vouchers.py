@@ -2,11 +2,9 @@
 
 import json
 from functools import cache
-from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from sold_twice import MODELS, SCENARIO, TOLERATE_LIARS, certified, played, scenario_of
 
 import ipchain
 from ipchain.foundation.trace import CertificateChecked, CertificateIssued
@@ -17,10 +15,12 @@ from ipchain.node.control_messages import decode_certificate
 from ipchain.office import queries
 from ipchain.office.office import Office
 from ipchain.scenario.driver.office_setup import build_office_configs, build_signers_and_verifier
+from tests.support.office.sold_twice import MODELS, SCENARIO, TOLERATE_LIARS, certified, played, scenario_of
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 
-RELEASED = json.loads((Path(__file__).parents[1] / "released/e59e4f6/certificates.json").read_bytes())
+RELEASED = json.loads((ROOT / "tests/released/e59e4f6/certificates.json").read_bytes())
 CERTIFY = """\
   - {id: paper, at: 4 s, certify: {right: mark, at_office: EM}}
   - {id: check, verify: {certificate_of: paper, at_office: AU}}

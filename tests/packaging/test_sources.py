@@ -7,9 +7,11 @@ import tomllib
 from pathlib import Path
 
 import pytest
-from house import ROOT, repository_files
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
+
+from tests.support.paths import ROOT
+from tests.support.repository.files import repository_files
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
 LOCK = (ROOT / "requirements-lock.txt").read_text(encoding="utf-8")

@@ -32,19 +32,15 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest import mock
 
-import draws
-import exit_codes
-import pickled
-import public_names
-import public_types
 from ipchain.workbench.calls import Workbench
-from manual_names import describe_documented_types, read_manual
-from releases import LAWS, RELEASED, find_scenarios, pack, unpack
 
 from ipchain.cli.app import main
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
 from ipchain.version import PACKAGE
+from tests.support.released import draws, exit_codes, pickled, public_names, public_types
+from tests.support.released.manual_names import describe_documented_types, read_manual
+from tests.support.released.releases import LAWS, RELEASED, find_scenarios, pack, unpack
 
 CHECKOUT = PACKAGE.parent
 LEFT_OUT = (
@@ -302,7 +298,7 @@ def write_office_file():
 
 
 def write_bridge():
-    shutil.copy(CHECKOUT / "tests/plugins/bridge_child.py", ".")
+    shutil.copy(CHECKOUT / "tests/support/plugins/bridge_child.py", ".")
     Path("version_1.py").write_text(BRIDGE_PROGRAM)
     Path("own.py").write_text(BRIDGE_PLUGIN)
     Path("bridge.ipchain.yaml").write_text(BRIDGE_SCENARIO)

@@ -11,9 +11,9 @@ from tempfile import TemporaryDirectory
 
 import msgspec
 from ipchain.experiment.runner import run
-from releases import LAWS, RELEASED, SUFFIX, find_scenarios, pack, select_runs, unpack_scenarios
 
 from ipchain.scenario.loader import load
+from tests.support.released.releases import LAWS, RELEASED, SUFFIX, find_scenarios, pack, select_runs, unpack_scenarios
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 FAULT_SCHEDULES = dict.fromkeys(MODELS, 3)

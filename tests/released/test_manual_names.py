@@ -1,11 +1,11 @@
 """The next release pins a new Python name only if the manual documents it."""
 
 import pytest
-from manual_names import describe_documented_types, find_documented_names, read_manual
-from public_names import describe_documented_surface
 
 from ipchain.api.table import Table
 from ipchain.node import control_client
+from tests.support.released.manual_names import describe_documented_types, find_documented_names, read_manual
+from tests.support.released.public_names import describe_documented_surface
 
 TABLE_ENTRY = ".. autoclass:: ipchain.api.table.Table\n"
 

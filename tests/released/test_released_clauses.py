@@ -4,11 +4,11 @@ from contextlib import contextmanager
 
 import pytest
 from msgspec.structs import force_setattr
-from outcomes import describe_outcome, read_snapshot
-from releases import LAWS
-from stored_ledgers import find_divergences
 
 from ipchain.rights import clauses
+from tests.support.released.outcomes import describe_outcome, read_snapshot
+from tests.support.released.releases import LAWS
+from tests.support.released.stored_ledgers import find_divergences
 
 CLAUSES = {clause.name: clause for clause in vars(clauses).values() if isinstance(clause, clauses.Clause)}
 

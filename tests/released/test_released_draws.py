@@ -5,12 +5,12 @@ import lzma
 import re
 
 import pytest
-from draws import DRAWS, generate, list_schedules
-from releases import RELEASED
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
+from tests.support.released.draws import DRAWS, generate, list_schedules
+from tests.support.released.releases import RELEASED
 
 
 @pytest.fixture(scope="module")

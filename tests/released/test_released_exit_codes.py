@@ -6,10 +6,10 @@ Users' files name no edition, so they meet the newest law, and every new warning
 from functools import cache
 
 import pytest
-from exit_codes import read_exit_codes, run_strictly
-from releases import LAWS, NEWEST, RELEASED, SUFFIX, unpack
 
 from ipchain.scenario.checking import advice
+from tests.support.released.exit_codes import read_exit_codes, run_strictly
+from tests.support.released.releases import LAWS, NEWEST, RELEASED, SUFFIX, unpack
 
 COMPARISON = "scenarios/comparisons/larger-signatures"
 SAMPLE = (

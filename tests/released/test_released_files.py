@@ -10,7 +10,6 @@ from pathlib import Path
 
 import pytest
 from ipchain.workbench.calls import Workbench
-from releases import LAWS, NEWEST, RELEASED, state_law, unpack
 
 import ipchain
 from ipchain.cli.app import main
@@ -30,6 +29,7 @@ from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.testing import lock
 from ipchain.version import VERSION
+from tests.support.released.releases import LAWS, NEWEST, RELEASED, state_law, unpack
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("EM", "JP", "PL", "US")

@@ -2,10 +2,10 @@
 
 import pytest
 from ipchain.random_streams import RandomStream
-from releases import LAWS, RELEASED, unpack
-from stored_ledgers import ReleasedScenario, find_divergences
 
 from ipchain.rights.actions import PROCESSED_PREFIX
+from tests.support.released.releases import LAWS, RELEASED, unpack
+from tests.support.released.stored_ledgers import ReleasedScenario, find_divergences
 
 
 def select_stored(scenarios, every):

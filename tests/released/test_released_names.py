@@ -2,15 +2,15 @@
 
 from contextlib import suppress
 
-import public_names
 import pytest
 from ipchain.gateway.routes import ROUTES
-from public_types import accepts_old_calls
-from releases import LAWS
 
 from ipchain.rights.law import build_office_laws
 from ipchain.rights.register import Registers
 from ipchain.scenario.data.law_editions import load_profiles_under
+from tests.support.released import public_names
+from tests.support.released.public_types import accepts_old_calls
+from tests.support.released.releases import LAWS
 
 NEVER_ACCEPTED = {
     "scenario.measure": {"windows"},

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 from ipchain.names import MILLISECOND, SECOND
-from releases import LAWS, NEWEST, RELEASED, unpack
 
 from ipchain.cli.app import main
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import KIB, RaftSettings
 from ipchain.node.keys import read_consortium
 from ipchain.scenario.loader import load
+from tests.support.released.releases import LAWS, NEWEST, RELEASED, unpack
 
 LATER_DEFAULTS = {
     "pbft": (PbftSettings, {"view_change_timeout_us": 9 * SECOND, "block_size": 70}),

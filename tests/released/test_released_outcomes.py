@@ -6,8 +6,9 @@ CI runs samples of the older releases. With `--rewrite`, `git diff` shows what c
 from difflib import unified_diff
 
 import pytest
-from outcomes import REWRITE, describe_outcome, read_snapshot, write_snapshot
-from releases import LAWS, NEWEST
+
+from tests.support.released.outcomes import REWRITE, describe_outcome, read_snapshot, write_snapshot
+from tests.support.released.releases import LAWS, NEWEST
 
 NOT_RUN = ("drawn/", "scenarios/large/")
 """Generated schedules belong to the stored ledgers, and a large scenario takes minutes."""

@@ -5,9 +5,10 @@ import lzma
 import pickle
 from base64 import b64decode
 
-import pickled
 import pytest
-from releases import LAWS, RELEASED
+
+from tests.support.released import pickled
+from tests.support.released.releases import LAWS, RELEASED
 
 NOT_LOADED = {("e59e4f6", "scenario")}
 """Its parts were dataclasses, and pickle cannot fill a struct that way. The Upgrading page says so."""

@@ -4,9 +4,9 @@ import tarfile
 
 import pytest
 import yaml
-from releases import LAWS, RELEASED, SUFFIX
 
 from ipchain.sentences.translation import load_translations
+from tests.support.released.releases import LAWS, RELEASED, SUFFIX
 
 SINCE_0_4 = [release for release, law in LAWS.items() if law >= "2027-03"]
 

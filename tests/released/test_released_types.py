@@ -12,8 +12,6 @@ import pytest
 from ipchain.diagram.model import Diagram
 from ipchain.experiment.runner import Result
 from ipchain.structs import AcceptsReleasedKeywords, Renamed
-from public_types import CONSTRUCTOR, accepts_old_calls, describe_members, read_types
-from releases import LAWS, NEWEST
 
 import ipchain
 from ipchain import extend
@@ -25,6 +23,8 @@ from ipchain.rights.crossing import LicenceTerms
 from ipchain.rights.extracts import RegisterExtract
 from ipchain.rights.legal_effect import CitedFact
 from ipchain.rights.licences import Licence
+from tests.support.released.public_types import CONSTRUCTOR, accepts_old_calls, describe_members, read_types
+from tests.support.released.releases import LAWS, NEWEST
 
 LOST_BEFORE_0_1 = [
     "ipchain.consensus.core:Core.sieve is gone",

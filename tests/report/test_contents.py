@@ -5,11 +5,8 @@ import os
 import subprocess
 import sys
 from itertools import pairwise
-from pathlib import Path
 
 import pytest
-from results import MAKING, NASTY, result, scenario
-from tools import require
 
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.foundation.encoding import decode
@@ -17,6 +14,8 @@ from ipchain.foundation.user_files import PROVENANCE
 from ipchain.ledger.transaction import Transaction
 from ipchain.report.run_files import write_run_folder
 from ipchain.simulator.runner import run
+from tests.support.report.results import MAKING, NASTY, result, scenario
+from tests.support.requirements import require
 
 
 def files(folder):
@@ -56,16 +55,13 @@ def test_two_runs_leave_equal_bytes_in_every_file_but_one(tmp_path):
 @pytest.mark.slow
 def test_equal_bytes_also_come_from_other_processes_with_other_hash_seeds(tmp_path):
     script = (
-        "import sys; sys.path.insert(0, sys.argv[2]); from pathlib import Path; from results import *\n"
+        "import sys; from pathlib import Path; from tests.support.report.results import *\n"
         "from ipchain.report.run_files import write_run_folder\n"
         "write_run_folder(result(), Path(sys.argv[1]), MAKING, keep_trace=True)"
     )
-    here = str(Path(__file__).parent)
     for seed in ("1", "2"):
         environment = os.environ | {"PYTHONHASHSEED": seed}
-        subprocess.run(
-            [sys.executable, "-c", script, str(tmp_path / seed), here], env=environment, timeout=60, check=True
-        )
+        subprocess.run([sys.executable, "-c", script, str(tmp_path / seed)], env=environment, timeout=60, check=True)
     first, second = files(tmp_path / "1/story-7"), files(tmp_path / "2/story-7")
     assert {name for name in first if first[name] != second[name]} <= {PROVENANCE}
 

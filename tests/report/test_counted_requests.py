@@ -3,13 +3,13 @@
 import json
 
 import pytest
-from wording import capitalize, pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
 from ipchain.report.measures import describe_measures
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.wording.sentences import capitalize, pattern, wording
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,6 @@ from functools import cache
 from html import unescape
 
 import pytest
-from wording import as_sentence, pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -16,6 +15,7 @@ from ipchain.sentences.amounts import format_readable_time
 from ipchain.sentences.clauses import round_duration
 from ipchain.simulator.runner import run
 from ipchain.tools.workbench.calls import Workbench
+from tests.support.wording.sentences import as_sentence, pattern, wording
 
 STORY = """\
 ipchain: 1

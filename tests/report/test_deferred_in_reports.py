@@ -1,11 +1,11 @@
 """A report says which offices still hold or park entries at the end of the run."""
 
 import pytest
-from wording import wording
 
 import ipchain
 from ipchain.foundation.trace import DeferredShown
 from ipchain.office.office import Office
+from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
 

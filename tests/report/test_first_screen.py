@@ -6,8 +6,6 @@ from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from results import summary
-from wording import as_sentence, wording
 
 import ipchain
 from ipchain.report.answers.model import Cause
@@ -21,6 +19,8 @@ from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import make_literal_clause
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.report.results import summary
+from tests.support.wording.sentences import as_sentence, wording
 
 
 def ask_wording(key, **facts):

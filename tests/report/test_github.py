@@ -1,8 +1,8 @@
 import pytest
-from results import NASTY, check, summary
 
 from ipchain.errors import ComputerError
 from ipchain.report.github import append_job_summary, is_github_actions, list_annotations
+from tests.support.report.results import NASTY, check, summary
 
 
 def test_every_check_that_needs_attention_is_annotated_at_its_line():

@@ -1,8 +1,7 @@
 from xml.etree import ElementTree as ET
 
-from results import EVERY_KIND, NASTY, check, summary
-
 from ipchain.report.junit import JUnitSuite, format_junit
+from tests.support.report.results import EVERY_KIND, NASTY, check, summary
 
 
 def read(*suites):

@@ -1,8 +1,5 @@
 from fractions import Fraction
 
-from results import EVERY_KIND, NASTY, check, summary
-from wording import wording
-
 from ipchain.report.markdown import (
     EARLY_END_MESSAGES,
     describe_check_counts,
@@ -15,6 +12,8 @@ from ipchain.sentences.amounts import format_metric_value
 from ipchain.sentences.models import describe_model_caution
 from ipchain.sentences.moments import format_terminal_metric
 from ipchain.sentences.reasons import REGISTER_REASONS
+from tests.support.report.results import EVERY_KIND, NASTY, check, summary
+from tests.support.wording.sentences import wording
 
 
 def test_the_verdict_comes_first_and_the_way_to_repeat_last():

@@ -1,13 +1,13 @@
 """The three lines that sum up a run: consensus, interoperability and governance."""
 
 import pytest
-from wording import wording
 
 import ipchain
 from ipchain.foundation.names import SECOND
 from ipchain.report.measures import describe_measures
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.wording.sentences import wording
 
 IDLE = "ipchain: 1\ntitle: Idle\noffices: [EM, GB, JP, US]\nconsensus: hub\nduration: 3 s\n"
 MOTIONS = """\

@@ -1,7 +1,6 @@
 """A run's measures as tiles: what is marked, what is never 0, and that they follow the terminal's clauses."""
 
 import pytest
-from wording import wording
 
 import ipchain
 from ipchain.report.measure_tiles import build_measure_tiles
@@ -9,6 +8,7 @@ from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import load_section
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
 

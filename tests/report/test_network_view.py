@@ -6,14 +6,23 @@ from html import unescape
 import msgspec
 import pytest
 from msgspec.structs import replace
-from network_cases import TEXTS, run_case, run_scenario, write_scenario
-from page_reader import PAPER, PHONE, Reading, opened_browser, read_page, scenario_of, serious_findings, text_of
-from wording import capitalize, wording
 
 from ipchain.report.data.phases import MAX_DIAGRAMS
 from ipchain.report.data.run import RunData
 from ipchain.report.page.network_view import render_network_view
 from ipchain.report.page.render import render_run_page
+from tests.support.report.network_cases import TEXTS, run_case, run_scenario, write_scenario
+from tests.support.report.page_reader import (
+    PAPER,
+    PHONE,
+    Reading,
+    opened_browser,
+    read_page,
+    scenario_of,
+    serious_findings,
+    text_of,
+)
+from tests.support.wording.sentences import capitalize, wording
 
 pytestmark = pytest.mark.slow
 

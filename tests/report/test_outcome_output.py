@@ -11,7 +11,6 @@ from functools import cache
 from html import unescape
 
 import pytest
-from wording import any_pattern
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
@@ -30,6 +29,7 @@ from ipchain.scenario.loader import parse
 from ipchain.sentences.amounts import Amount
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.wording.sentences import any_pattern
 
 HEAD = "ipchain: 1\ntitle: Sale\nduration: 20 s\nparties: [Ann, Bob]\n"
 

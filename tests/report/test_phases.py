@@ -2,16 +2,12 @@
 
 import re
 from functools import cache
-from pathlib import Path
 from xml.etree import ElementTree as ET
 
 import msgspec
 import pytest
 from markupsafe import Markup
 from msgspec.structs import replace
-from page_reader import PHONE, Reading, opened_browser, scenario_of, serious_findings
-from phase_oracle import TraceFacts, find_disagreements
-from wording import pattern, wording
 
 import ipchain
 from ipchain.foundation.trace import journal
@@ -27,6 +23,10 @@ from ipchain.report.page.writer import SectionLocalizer
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.schedule import draw_schedule
+from tests.support.paths import ROOT
+from tests.support.report.page_reader import PHONE, Reading, opened_browser, scenario_of, serious_findings
+from tests.support.report.phase_oracle import TraceFacts, find_disagreements
+from tests.support.wording.sentences import pattern, wording
 
 PROTOCOLS = ("pbft", "raft", "tendermint", "hotstuff", "authority", "hub")
 ENGLISH = Localizer("en")
@@ -117,7 +117,7 @@ def test_under_load_the_votes_for_other_blocks_are_left_out():
 
 @pytest.mark.slow
 def test_a_plugin_gets_the_messages_of_a_time_window(tmp_path):
-    plugin = Path(__file__).parents[2] / "examples" / "qbft" / "qbft.py"
+    plugin = ROOT / "examples/qbft/qbft.py"
     (tmp_path / "qbft.py").write_bytes(plugin.read_bytes())
     path = tmp_path / "own.ipchain.yaml"
     path.write_text(

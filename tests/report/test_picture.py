@@ -9,10 +9,6 @@ from math import dist
 
 import pytest
 from msgspec.structs import replace
-from page_reader import dossier, scenario_of, section_of, text_of
-from results import MAKING
-from test_page_broken import LIE
-from wording import wording
 
 import ipchain
 from ipchain.api.result import reading_of
@@ -32,6 +28,10 @@ from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.data.offices import INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.loader import load
 from ipchain.simulator.runner import run
+from tests.support.report.byzantine_story import LIE
+from tests.support.report.page_reader import dossier, scenario_of, section_of, text_of
+from tests.support.report.results import MAKING
+from tests.support.wording.sentences import wording
 
 HEAD = "ipchain: 1\ntitle: A picture\nparties:\n  aurora: {name: Aurora, home: EM}\n"
 

@@ -1,11 +1,11 @@
 """The picture alone in its sandboxed frame: what it is sent, and what it answers."""
 
 import pytest
-from page_reader import Reading, opened_browser
 
 import ipchain
 from ipchain.api.result import reading_of
 from ipchain.report.page.alone import render_picture_frame, render_standalone_picture
+from tests.support.report.page_reader import Reading, opened_browser
 
 pytestmark = pytest.mark.slow
 

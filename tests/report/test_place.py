@@ -1,12 +1,12 @@
 import msgspec
 import pytest
-from results import MAKING, result, scenario
-from wording import wording
 
 from ipchain.errors import InvariantViolation
 from ipchain.report import run_files as contents
 from ipchain.report.run_files import write_run_folder
 from ipchain.simulator.runner import run
+from tests.support.report.results import MAKING, result, scenario
+from tests.support.wording.sentences import wording
 
 
 def filed(played, runs, **how):

@@ -1,12 +1,12 @@
 import io
 
 import pytest
-from wording import wording
 
 from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.report import progress
 from ipchain.sentences.moments import format_run_time, format_terminal_metric, format_wall_time
 from ipchain.simulator.runner import Progress
+from tests.support.wording.sentences import wording
 
 
 def at(now_us):

@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from page_reader import section_of, tables_of
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.names import SECOND
@@ -15,6 +14,7 @@ from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.report.page_reader import section_of, tables_of
 
 
 @pytest.fixture(scope="module")

@@ -1,7 +1,5 @@
 """No reader of a run takes an entry that a block skipped for one that it executed."""
 
-from pathlib import Path
-
 import pytest
 from msgspec.structs import replace
 
@@ -22,6 +20,7 @@ from ipchain.scenario.loader import parse
 from ipchain.simulator.certificates import export_certificates
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 
@@ -128,7 +127,7 @@ def test_a_short_trace_gives_the_same_metrics():
 
 
 def test_the_offline_verifier_rejects_a_certificate_of_the_skipped_position(monkeypatch):
-    path = Path(__file__).parents[1] / "campaign/office_order_inputs/pbft-dropped-proposal.ipchain.yaml"
+    path = ROOT / "tests/office/order_inputs/pbft-dropped-proposal.ipchain.yaml"
     scenario, _ = parse(path.read_text().replace("from: Ann, to: Cy", "from: Bob, to: Cy"), "skip")
     (honest,) = export_certificates(scenario, "nova")
     assert check_certificate_file(honest.file, honest.keys) == ""

@@ -1,7 +1,6 @@
 import json
 
 import pytest
-from results import EVERY_KIND, STORY, check, result, summary
 
 from ipchain.cli.schema import build_event_schema, build_summary_schema
 from ipchain.report.summary import collect_run_inputs, combine_summaries, summarise
@@ -9,6 +8,7 @@ from ipchain.scenario.loader import parse
 from ipchain.sentences.models import NO_BYZANTINE_OFFICE, describe_model_caution
 from ipchain.sentences.visible_text import encode_json_file
 from ipchain.simulator.runner import run
+from tests.support.report.results import EVERY_KIND, STORY, check, result, summary
 
 jsonschema = pytest.importorskip("jsonschema")
 

@@ -1,10 +1,10 @@
 """Dealings that a law bars, in an application or in a kind of right, and a co-owner's exclusive licence."""
 
 import pytest
-from wording import with_grounds
 
 import ipchain
 from ipchain.foundation.trace import EffectShown, ItemsShown
+from tests.support.wording.sentences import with_grounds
 
 pytestmark = pytest.mark.slow
 

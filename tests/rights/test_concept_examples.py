@@ -1,14 +1,14 @@
 """The scenarios that open the concept pages on law and governance do what the pages say."""
 
 import re
-from pathlib import Path
 
 import pytest
 
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
+from tests.support.paths import ROOT
 
-CONCEPTS = Path(__file__).parents[2] / "docs" / "concepts"
+CONCEPTS = ROOT / "docs/concepts"
 
 
 def read_example(page):

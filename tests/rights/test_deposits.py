@@ -14,6 +14,7 @@ from ipchain.rights.ruling import AcceptedWithoutRight, Refused
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
+from tests.support.rights.deposit_steps import STEPS
 
 HEAD = """\
 ipchain: 1
@@ -26,38 +27,6 @@ duration: 40 s
 steps:
 """
 STAMP = "deposit: {at_office: DE, by: ada, text: x}"
-DEFERRED = "confidential: {to: [DE], text: CANARY, release: 3 years}"
-STEPS = [
-    ("register: {right: nova, kind: trade-mark, at_office: DE, owner: ada}", "final"),
-    ("extend: {right: nova, at_office: DE, to: [CH]}", "accepted"),
-    ("id: locked, deposit: {at_office: DE, by: ada, text: CANARY, code: '0417', to: [CH]}", "final"),
-    ("id: plain, deposit: {right: nova, at_office: DE, by: ada, text: CANARY, to: [CH], release: 1 year}", "final"),
-    ("id: terms, use: {right: nova, at_office: DE}, confidential: {to: [JP], text: CANARY}", "final"),
-    (f"id: long, register: {{right: lamp, kind: design, at_office: DE, owner: ada, {DEFERRED}}}", "deferment-too-long"),
-    ("deposit: {right: nova, at_office: JP, by: ada, text: CANARY}", "no-part-here"),
-    ("deposit: {right: nova, at_office: CH, by: ada, kind: priority-document, text: CANARY}", "not-office-of-origin"),
-    ("erase: {contents_of: long, at_office: DE}", "unknown-deposit"),
-    ("disclose: {contents_of: locked, at_office: DE, to: [CH]}", "wrong-code"),
-    ("disclose: {contents_of: locked, at_office: DE, to: [CH], code: '417'}", "wrong-code"),
-    ("disclose: {contents_of: locked, at_office: DE, to: [JP], code: '0417'}", "not-a-reader"),
-    ("disclose: {contents_of: locked, at_office: DE, to: [CH], code: '0417'}", "valid"),
-    ("disclose: {contents_of: locked, at_office: CH, to: [DE], code: '0417'}", "not-depositor"),
-    ("disclose: {contents_of: plain, at_office: JP, to: [CH]}", "not-named"),
-    ("disclose: {contents_of: plain, at_office: CH, to: [JP], altered: yes}", "another-text"),
-    ("publish: {contents_of: plain, at_office: DE}", "not-due-for-release"),
-    ("publish: {contents_of: plain, at_office: DE, by: umbra}", "not-owner"),
-    ("erase: {contents_of: terms, at_office: JP}", "not-depositor"),
-    ("erase: {contents_of: terms, at_office: QP}", "final"),
-    ("erase: {contents_of: terms, at_office: DE}", "erased"),
-    ("disclose: {contents_of: terms, at_office: JP, to: [CH]}", "erased"),
-    ("disclose: {contents_of: plain, at_office: JP, to: [CH]}", "not-held"),
-    ("prove: {contents_of: terms, at_office: CH}", "valid"),
-    ("deposit: {right: novel, kind: work, at_office: DE, by: ada, text: CANARY}", "final"),
-    ("assign: {right: novel, at_office: DE, from: ada, to: umbra}", "not-transferable"),
-    ("death: {right: nova, at_office: DE}", "no-term-to-start"),
-    ("register: {right: tea, kind: gi, at_office: IN, owner: ada}", "final"),
-    ("license: {right: tea, at_office: IN, from: ada, to: umbra, territory: [IN]}", "not-licensable"),
-]  # fmt: skip
 STORY = HEAD + "".join(f"  - {{{step}}}\n" for step, _ in STEPS)
 
 

@@ -5,13 +5,13 @@ from datetime import date
 
 import pytest
 from msgspec.structs import replace
-from wording import as_sentence, pattern, wording
 
 import ipchain
 from ipchain.foundation.trace import EffectShown, EntryExecuted
 from ipchain.rights import chain_of_title, dealing, interests
 from ipchain.rights.legal_effect import NO_LIMIT
 from ipchain.rights.licences import Licence, clip_sublicences
+from tests.support.wording.sentences import as_sentence, pattern, wording
 
 pytestmark = pytest.mark.slow
 

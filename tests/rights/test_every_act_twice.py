@@ -10,7 +10,6 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
-from rights_harness import filing
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.rights.actions import Answer, HandOut, Holding, Import
@@ -18,6 +17,7 @@ from ipchain.rights.acts import ACTS
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 from ipchain.simulator.runner import run
+from tests.support.rights.rights_harness import filing
 
 OFFICES = ("DE", "EM", "GB", "JP")
 HEAD = """\

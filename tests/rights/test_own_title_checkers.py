@@ -3,8 +3,6 @@
 import dataclasses
 
 import pytest
-from mutant import around, put
-from rights_stories import act, decided, filed, named
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import EntryExecuted, OwnersShown
@@ -16,6 +14,8 @@ from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.campaign import play_alone
 from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story
 from ipchain.tools.search.fuzz.schedule import draw_story_schedule
+from tests.support.mutants.mutant import around, put
+from tests.support.rights.rights_stories import act, decided, filed, named
 
 OFFICES = "{DE: {}, GB: {}, CN: {}, JP: {}, IB: {}, QP: {name: Court, role: court, near: DE}}"
 SPREAD = (filed(), act("extend", "to: [GB, CN], route: direct"), act("extend", "to: [JP]"), "jump: 2 years")

@@ -1,10 +1,10 @@
 """Duties and deposits as a lawyer writes them: after a vote, on two ledgers, and what the first lines say."""
 
 import pytest
-from wording import pattern, with_grounds
 
 import ipchain
 from ipchain.scenario.loader import parse
+from tests.support.wording.sentences import pattern, with_grounds
 
 HEAD = """\
 ipchain: 1

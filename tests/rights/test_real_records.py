@@ -4,7 +4,8 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
-from real_records import DAY, RIGHT, WRONG, judged, records
+
+from tests.support.rights.real_records import DAY, RIGHT, WRONG, judged, records
 
 RECORDS = records()
 

@@ -9,9 +9,6 @@ from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from rights_harness import RightsHarness, filing, licence, sale
-from rights_stories import act, decided, filed, holds, named, played, text_of
-from wording import pattern
 
 from ipchain.analysis.checkers import second_reading
 from ipchain.analysis.checkers.second_reading import deposits
@@ -36,6 +33,9 @@ from ipchain.rights.reasons import LINK_REASONS, REASONS
 from ipchain.rights.register import Registers
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator.runner import run
+from tests.support.rights.rights_harness import RightsHarness, filing, licence, sale
+from tests.support.rights.rights_stories import act, decided, filed, holds, named, played, text_of
+from tests.support.wording.sentences import pattern
 
 FROZEN_IN_JAPAN = """\
 ipchain: 1

@@ -7,10 +7,6 @@ import json
 
 import pytest
 from msgspec.structs import replace
-from rights_stories import act, filed
-from test_rights_2027_02 import at_end, claiming, text_of
-from test_rights_2027_02 import holds as holds_under
-from wording import pattern, wording
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
@@ -21,6 +17,10 @@ from ipchain.rights.law import KindLaw
 from ipchain.rights.legal_profile import collect_regions
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
+from tests.support.rights.edition_stories import at_end, claiming, text_of
+from tests.support.rights.edition_stories import holds as holds_under
+from tests.support.rights.rights_stories import act, filed
+from tests.support.wording.sentences import pattern, wording
 
 LAW = "2027-03"
 

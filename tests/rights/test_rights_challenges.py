@@ -1,7 +1,6 @@
 """Every act has a scope, and a right can be challenged. All guarantees are checked in each story."""
 
 import pytest
-from rights_stories import act, decided, filed, holds, named, played, text_of
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.analysis.metrics.coexisting_marks import find_coexisting_marks
@@ -9,6 +8,7 @@ from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights import challenges, dealing
 from ipchain.rights.lifecycle import Event
 from ipchain.scenario.loader import parse
+from tests.support.rights.rights_stories import act, decided, filed, holds, named, played, text_of
 
 NON_USE = {
     "challenges.non-use.after": "5 years",

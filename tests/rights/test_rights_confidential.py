@@ -1,7 +1,6 @@
 """An action with confidential contents is the same action, and its contents are bound to its entry."""
 
 import pytest
-from rights_harness import RightsHarness
 
 from ipchain.errors import EncodingError
 from ipchain.foundation.encoding import encode
@@ -11,6 +10,7 @@ from ipchain.office.confidential_request import confidential_request, seal_confi
 from ipchain.office.state import decode_request, encode_request
 from ipchain.rights.actions import Register, Renew, decode_action, encode_action
 from ipchain.rights.confidential_action import ConfidentialAction, find_confidential_contents
+from tests.support.rights.rights_harness import RightsHarness
 
 FILING = Register("mark", "trade-mark", "aurora", "", (9,), (), "", (), "")
 VAULT = IdealCiphers(1, ("EM", "RU", "AU"))

@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from rights_harness import RightsHarness, sale
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import EntryExecuted
@@ -12,6 +11,7 @@ from ipchain.rights.actions import ContractIdentity, attach_identity
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 from ipchain.simulator.runner import run
+from tests.support.rights.rights_harness import RightsHarness, sale
 
 OFFICES = ("EM", "GB", "JP", "US")
 HEAD = """\

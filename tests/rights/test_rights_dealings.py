@@ -4,10 +4,10 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
-from rights_harness import THREE, RightsHarness, filing, licence, profile, sale
 
 from ipchain.rights.actions import Correct, Extend, Freeze, Renew, Surrender, Unfreeze
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term
+from tests.support.rights.rights_harness import THREE, RightsHarness, filing, licence, profile, sale
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE
 

@@ -1,11 +1,11 @@
 """Acts find their division, releases reach every division, and each freezing order is lifted by itself."""
 
 import pytest
-from rights_stories import act, decided, filed, named, played
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.rights import register
 from ipchain.simulator.facts.run_facts import RunFacts
+from tests.support.rights.rights_stories import act, decided, filed, named, played
 
 OFFICES = "{DE: {}, GB: {}, JP: {}, QP: {name: Court, role: court, near: DE}}"
 REGISTERED = [filed(classes="[9, 25, 30]"), act("extend", "to: [GB, JP], route: direct"), "jump: 1 year"]

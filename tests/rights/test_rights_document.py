@@ -1,14 +1,14 @@
 """docs/reference/acts.md matches the life-cycle tables. Run this file to write them into the page."""
 
 import re
-from pathlib import Path
 
 from ipchain.rights.actions import VERBS
 from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import Event, State, build_dealing_rows
+from tests.support.paths import ROOT
 
-PAGE = Path(__file__).parents[2] / "docs" / "reference" / "acts.md"
+PAGE = ROOT / "docs/reference/acts.md"
 TEXT = PAGE.read_text(encoding="utf-8")
 GENERATED = re.compile(r"(?<=<!-- generated -->\n).*(?=<!-- end -->)", re.DOTALL)
 DEALINGS = {Event.CORRECT, Event.USE, *(row.event for row in build_dealing_rows(State.FILED))}

@@ -4,14 +4,13 @@ from datetime import date, timedelta
 
 import pytest
 from msgspec.structs import replace
-from rights_harness import RightsHarness, licence
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import DutyShown, RegisterShown
 from ipchain.problems import InvalidValue
 from ipchain.report.register_tables import build_duties_table
-from ipchain.rights.actions import Pay, RoyaltyTerms
+from ipchain.rights.actions import RoyaltyTerms
 from ipchain.scenario.completing.requirements import describe_requirement
 from ipchain.scenario.completing.run_names import build_display_names
 from ipchain.scenario.data.law_editions import load_profiles_under
@@ -19,6 +18,8 @@ from ipchain.scenario.loader import load, parse
 from ipchain.scenario.yaml.money import Money, parse_money
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.rights.duty_refusals import REASONS
+from tests.support.rights.rights_harness import RightsHarness, licence
 
 HEAD = """\
 ipchain: 1
@@ -113,15 +114,6 @@ def test_a_payment_in_another_currency_is_an_error_at_its_amount(steps):
     (problem,) = (one for one in parse(text, "x.yaml")[1] if one.severity == "error")
     assert text.splitlines()[problem.line - 1][problem.column - 1 :].startswith("70 USD")
     assert "EUR" in problem.note
-
-
-REASONS = [
-    ("no-such-duty", Pay("drill", "declaration-of-use")),
-    ("nothing-owed", Pay("drill", "royalty", "umbra")),
-    ("amount-impossible", Pay("drill", "annual-fee", amount=-70, currency="EUR")),
-    ("amount-short", Pay("drill", "annual-fee", amount=69, currency="EUR")),
-    ("other-currency", Pay("drill", "annual-fee", amount=70, currency="USD")),
-]
 
 
 @pytest.mark.parametrize(("reason", "payment"), REASONS)

@@ -4,12 +4,12 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
-from rights_harness import fact, profile
 
 from ipchain.rights.legal_effect import EFFECT_REASONS, Dealing, RecordalRoute, find_legal_effect
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, MadridRules, OptOut, Term
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.sentences.sentence import Section
+from tests.support.rights.rights_harness import fact, profile
 
 CONTRACT, ENTRY, LATER = date(2026, 1, 10), date(2026, 2, 20), date(2026, 12, 1)
 MARK = Kind.TRADE_MARK

@@ -6,9 +6,6 @@ import re
 from datetime import date
 
 import pytest
-from rights_stories import act, filed
-from test_rights_2027_02 import PATENT, claiming, law_without, text_of
-from wording import pattern, with_grounds, wording
 
 import ipchain
 from ipchain.rights import clauses
@@ -16,6 +13,9 @@ from ipchain.rights.calendar import add_term, day_before, find_earliest_start
 from ipchain.rights.legal_profile import Term
 from ipchain.rights.reasons import CLAUSE_BY_REASON
 from ipchain.sentences.catalogue import LANGUAGES, find_template
+from tests.support.rights.edition_stories import PATENT, claiming, law_without, text_of
+from tests.support.rights.rights_stories import act, filed
+from tests.support.wording.sentences import pattern, with_grounds, wording
 
 CLAUSES = [one for one in vars(clauses).values() if isinstance(one, clauses.Clause)]
 

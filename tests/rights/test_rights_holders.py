@@ -4,13 +4,10 @@ import json
 import runpy
 from datetime import date
 from fractions import Fraction
-from pathlib import Path
 
 import msgspec
 import pytest
 from msgspec.structs import replace
-from rights_stories import act, decided, filed, named
-from wording import pattern, wording
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
@@ -32,6 +29,9 @@ from ipchain.tools.gateway import answers as gateway_answers
 from ipchain.tools.gateway.acts import parse_act
 from ipchain.tools.gateway.refusals import Refusal
 from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story
+from tests.support.paths import ROOT
+from tests.support.rights.rights_stories import act, decided, filed, named
+from tests.support.wording.sentences import pattern, wording
 
 OFFICES = "{DE: {}, EM: {}, RU: {}, JP: {}, IB: {}, QP: {name: Court, role: court, near: DE}}"
 
@@ -409,7 +409,7 @@ def test_the_answers_the_export_and_a_certificate_agree(tmp_path):
     (certificate,) = ipchain.certify(ipchain.load(file), right="m", out=tmp_path / "certificates")
     files = certificate.path.read_bytes(), certificate.keys_path.read_bytes()
     verification = verify_certificate(*files)
-    example = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "verify_certificate.py"))
+    example = runpy.run_path(str(ROOT / "examples/verify_certificate.py"))
     verdict, _, extract = example["verify"](*files)
     assert verdict == verification.verdict == "demonstration"
     assert ("JP", "b", "New Name") in extract.changed_names

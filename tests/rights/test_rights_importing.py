@@ -4,13 +4,13 @@ from datetime import date
 
 import pytest
 from msgspec.structs import replace
-from rights_harness import DAY, RightsHarness, filing, licence, profile, sale
 
 from ipchain.rights.actions import Decide, HeldLicence, Holding, Import, Oppose, Renew, Surrender
 from ipchain.rights.importing import get_import_table
 from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind, OppositionMode
 from ipchain.rights.lifecycle import PHASE, Phase
+from tests.support.rights.rights_harness import DAY, RightsHarness, filing, licence, profile, sale
 
 
 def day(text):

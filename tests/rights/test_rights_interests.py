@@ -1,11 +1,11 @@
 """Interests have a rank, and may need consent. All guarantees are checked in each story."""
 
 import pytest
-from rights_stories import act, decided, filed, holds, named, played
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.report.answers.items import list_item_remarks
 from ipchain.simulator.facts.run_facts import RunFacts
+from tests.support.rights.rights_stories import act, decided, filed, holds, named, played
 
 HALF = act("assign", "from: a, to: b, share: 1/2")
 SALE = act("assign", "from: a, to: b")

@@ -5,7 +5,6 @@ from itertools import product
 
 import pytest
 from msgspec.structs import replace
-from rights_harness import RightsHarness, filing, licence, profile, refusal, sale
 
 from ipchain.errors import InvariantViolation
 from ipchain.rights.actions import (
@@ -36,6 +35,7 @@ from ipchain.rights.lifecycle import (
     State,
     TransitionRow,
 )
+from tests.support.rights.rights_harness import RightsHarness, filing, licence, profile, refusal, sale
 
 CASES = tuple(product((Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN), OppositionMode))
 OPENING = {Event.FILE, Event.PUBLISH, Event.GRANT, Event.EXAMINE}

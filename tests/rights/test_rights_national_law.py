@@ -5,13 +5,13 @@ from datetime import date, timedelta
 from random import Random
 
 import pytest
-from rights_harness import DAY, RightsHarness, filing, sale
 
 from ipchain.rights.actions import Correct, Decide, Extend, Oppose, Renew, Surrender
 from ipchain.rights.legal_profile import Effect
 from ipchain.rights.packed_store import PackedRights
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file
+from tests.support.rights.rights_harness import DAY, RightsHarness, filing, sale
 
 EXAMINING = {"AU", "BR", "CA", "CN", "IN", "JP", "KR", "MX", "NO", "RU", "SG", "US"}
 FROM_REGISTRATION = {"BR", "CA", "CN", "JP", "KR", "MX", "US"}

@@ -1,12 +1,22 @@
 """Licences and pledges whose right has ended, or was sold, for only some classes or territories."""
 
 import pytest
-from rights_stories import act, filed, named
-from test_licence_contracts import MARK, ONE_LEDGER, ROYALTY, SURRENDER, extension, holds, licence, owed, sale
-from test_rights_2027_02 import at_end
 
 from ipchain.report.answers.contract_reach import describe_contract_reach
 from ipchain.simulator.facts.run_facts import RunFacts
+from tests.support.rights.edition_stories import at_end
+from tests.support.rights.licence_stories import (
+    MARK,
+    ONE_LEDGER,
+    ROYALTY,
+    SURRENDER,
+    extension,
+    holds,
+    licence,
+    owed,
+    sale,
+)
+from tests.support.rights.rights_stories import act, filed, named
 
 slow = pytest.mark.slow
 

@@ -4,12 +4,12 @@ from datetime import date, timedelta
 
 import pytest
 from msgspec.structs import replace
-from periods_harness import consortium
-from rights_harness import RightsHarness, sale
 
 from ipchain.foundation.encoding import encode
 from ipchain.rights.actions import Processed, Renew, encode_action
 from ipchain.rights.clauses import EDITION_2027_03, EDITION_2027_04
+from tests.support.rights.periods_harness import consortium
+from tests.support.rights.rights_harness import RightsHarness, sale
 
 ENTRY_DAY = date(2027, 6, 1)
 SALE = sale("aurora", "borealis")

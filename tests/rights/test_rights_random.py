@@ -1,13 +1,13 @@
 """The invariants of `drawn_entries` hold for random sequences of entries. A planted fault proves each."""
 
 import pytest
-from drawn_entries import FIRST_VERBS, KINDS, OFFICES, play
 
 from ipchain.rights import dealing, parts
 from ipchain.rights import packed_store as shelf
 from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register import Registers
+from tests.support.rights.drawn_entries import FIRST_VERBS, KINDS, OFFICES, play
 
 SEEDS = range(12)
 

@@ -6,10 +6,6 @@ from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from rights_harness import DAY, RightsHarness, filing, licence, profile, refusal, sale
-from test_deposits import STEPS as OF_DEPOSITS
-from test_rights_duties import REASONS as OF_DUTIES
-from test_rights_periods import REASONS as OF_PERIODS
 
 from ipchain.foundation.encoding import encode
 from ipchain.foundation.names import Digest
@@ -29,6 +25,10 @@ from ipchain.rights.actions import (
 )
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term
 from ipchain.rights.reasons import LINK_REASONS, REASONS
+from tests.support.rights.deposit_steps import STEPS as OF_DEPOSITS
+from tests.support.rights.duty_refusals import REASONS as OF_DUTIES
+from tests.support.rights.period_refusals import REASONS as OF_PERIODS
+from tests.support.rights.rights_harness import DAY, RightsHarness, filing, licence, profile, refusal, sale
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE
 ACCEPT = Answer("mark", accept=True, reason="")

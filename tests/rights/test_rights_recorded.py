@@ -5,12 +5,12 @@ from datetime import date
 
 import pytest
 from msgspec.structs import replace as changed
-from rights_harness import DAY, RightsHarness, fact, filing, licence, profile, sale
 
 from ipchain.rights.actions import Decide, Extend, Freeze, Oppose, Record, Surrender
 from ipchain.rights.legal_effect import RecordalRoute
 from ipchain.rights.legal_profile import Effect, Kind, MadridRules, OppositionMode
 from ipchain.rights.register import ExecutionCache, Registers
+from tests.support.rights.rights_harness import DAY, RightsHarness, fact, filing, licence, profile, sale
 
 OPTED_OUT = MadridRules(ib_licence_effect=fact(False))
 COUNTS = MadridRules(ib_licence_effect=fact(True))

@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from rights_harness import DAY, THREE, RightsHarness, filing, licence, profile, refusal, sale
 
 from ipchain.foundation.encoding import encode
 from ipchain.ledger.block import Batch, Block
@@ -13,6 +12,7 @@ from ipchain.rights.actions import Decide, Extend, Freeze, Oppose, Renew, Surren
 from ipchain.rights.legal_profile import Effect, Kind, OppositionMode, Term
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
+from tests.support.rights.rights_harness import DAY, THREE, RightsHarness, filing, licence, profile, refusal, sale
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE
 

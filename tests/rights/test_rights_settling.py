@@ -3,12 +3,12 @@
 from datetime import date, timedelta
 
 import pytest
-from rights_harness import DAY, RightsHarness, profile
 
 from ipchain.rights.actions import Decide, Oppose, Renew, Surrender
 from ipchain.rights.legal_profile import OppositionMode
 from ipchain.rights.lifecycle import State
 from ipchain.rights.settling import find_first_protected_day, find_opposition_phase, find_settlement_date
+from tests.support.rights.rights_harness import DAY, RightsHarness, profile
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE
 CLOSES = date(2026, 4, 1)

@@ -1,10 +1,10 @@
 """The assumption that any office's entry on the ledger gives notice from the next day."""
 
 import pytest
-from wording import pattern
 
 import ipchain
 from ipchain.api.result import facts_of
+from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 

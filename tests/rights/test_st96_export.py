@@ -1,4 +1,4 @@
-"""Registers leave as ST.96 and come back. `tests/campaign/st96_schema.py` holds the same files against the schema."""
+"""Registers leave as ST.96 and come back. `tests/campaigns/st96_schema.py` holds the same files against the schema."""
 
 import json
 import re
@@ -7,10 +7,6 @@ from datetime import date
 
 import pytest
 from msgspec.structs import replace
-from periods_harness import POST, consortium
-from rights_harness import RightsHarness, filing, licence, profile
-from st96_round_trip import drawn_story, round_trip
-from wording import mentions
 
 import ipchain
 from ipchain.api.export import export, table
@@ -23,6 +19,10 @@ from ipchain.rights.register_files.reading import read_register
 from ipchain.rights.register_files.records import Hints
 from ipchain.rights.register_files.st96 import export_st96
 from ipchain.simulator.facts.run_facts import RunFacts
+from tests.support.rights.periods_harness import POST, consortium
+from tests.support.rights.rights_harness import RightsHarness, filing, licence, profile
+from tests.support.rights.st96_round_trip import drawn_story, round_trip
+from tests.support.wording.sentences import mentions
 
 
 def trip(harness):

@@ -1,13 +1,13 @@
 """Treaty routes: who is a member, which office can be the origin, and what WIPO enters without being designated."""
 
 import pytest
-from wording import pattern
 
 import ipchain
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.routes import DEFAULT_ROUTE_BY_KIND, find_membership
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file
+from tests.support.wording.sentences import pattern
 
 KINDS = {"madrid": "trade-mark, words: NOVA, nice_classes: [9, 25]", "hague": "design", "pct": "patent"}
 SALE = "assign: {right: nova, at_office: IB, from: alder, to: birch}"

@@ -6,7 +6,6 @@ import shutil
 import textwrap
 
 import pytest
-from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -20,6 +19,7 @@ from ipchain.scenario.data.office_law import ALL_FACT_PATHS
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, load_all_cells, parse
 from ipchain.scenario.unsupported import refuse_for_real_offices
+from tests.support.wording.sentences import pattern, wording
 
 MARK = "under assumed law"
 CITATION = "=Act <b>Cap. 506</b>, s. 28 {x}"

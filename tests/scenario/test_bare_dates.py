@@ -3,8 +3,6 @@
 from datetime import date
 
 import pytest
-from bare_date_stories import draw_story, list_outcomes
-from wording import wording
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
@@ -16,6 +14,8 @@ from ipchain.scenario.loader import load_all_cells, load_for_real_time, load_in_
 from ipchain.sentences.amounts import format_readable_time, translate_units
 from ipchain.simulator import runner
 from ipchain.tools.search.fuzz.campaign import schedule_of
+from tests.support.scenario.bare_date_stories import draw_story, list_outcomes
+from tests.support.wording.sentences import wording
 
 HEAD = "ipchain: 1\ntitle: Dates\noffices: [EM, GB, JP]\nparties: [Ann, Bob]\n"
 LOAD = "load: [{register: {kind: trade-mark}, rate: 1 / s, until: 3 s}]\n"

@@ -1,7 +1,6 @@
 """`byzantine: {office: leader}` strikes whoever leads, and no correction or run shows a real office as Byzantine."""
 
 import pytest
-from applied_edits import correct, load_valid
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
@@ -15,6 +14,7 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.simulator.runner import run
+from tests.support.scenario.applied_edits import correct, load_valid
 
 HEAD = "ipchain: 1\ntitle: A Byzantine leader\nduration: 8 s\n"
 LOAD = "load: [{rate: 1/s, register: {kind: trade-mark}, until: 5 s}]\n"

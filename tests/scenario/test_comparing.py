@@ -5,7 +5,6 @@ from dataclasses import replace
 from fractions import Fraction
 
 import pytest
-from small_scenario import BASE, whole
 
 from ipchain.problems import ScenarioError
 from ipchain.report.comparison.wording import format_seed_list
@@ -15,6 +14,7 @@ from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import examine, load, load_all_cells, load_cell, load_text, parse, to_scenario_text
 from ipchain.scenario.sections.comparison import Cell, write_comparison_lines
 from ipchain.scenario.sections.expectations import Runs
+from tests.support.scenario.small_scenario import BASE, whole
 
 VARIANTS = """\
 variants:

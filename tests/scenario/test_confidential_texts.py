@@ -1,8 +1,6 @@
 """Confidential texts in a file: what is read and refused, and that no file of a run shows one."""
 
 import pytest
-from small_scenario import whole
-from wording import wording
 
 from ipchain.identity.confidential import BUCKET_BYTES, MAX_TEXT_BYTES, count_buckets, make_placeholder_text
 from ipchain.scenario.describing.writer import (
@@ -14,6 +12,8 @@ from ipchain.scenario.describing.writer import (
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.steps import Confidential, Disclose
+from tests.support.scenario.small_scenario import whole
+from tests.support.wording.sentences import wording
 
 SECRET = "Royalty: 4 % of net sales"
 

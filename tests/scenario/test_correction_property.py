@@ -5,7 +5,6 @@ import re
 from collections import Counter
 
 import pytest
-from pasted_corrections import meaning_of, paste_corrections
 
 from ipchain.foundation.suggestions import SYNONYMS
 from ipchain.foundation.vocabulary import to_name
@@ -14,6 +13,7 @@ from ipchain.scenario import loader
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading import guesses
 from ipchain.scenario.reading.repair import rewrite_with_fixes
+from tests.support.scenario.pasted_corrections import meaning_of, paste_corrections
 
 FLOW = """\
 ipchain: 1

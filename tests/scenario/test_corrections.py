@@ -6,7 +6,6 @@ from datetime import date
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from small_scenario import whole
 
 from ipchain.cli.check import check
 from ipchain.cli.filing import parse_action
@@ -16,6 +15,7 @@ from ipchain.rights.calendar import add_term
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.repair import rewrite_with_fixes
+from tests.support.scenario.small_scenario import whole
 
 FILING = "register: {right: m, kind: %s, at_office: %s, owner: %s}"
 FILED = FILING % ("trade-mark", "EM", "aurora")

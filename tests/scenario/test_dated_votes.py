@@ -14,31 +14,13 @@ from ipchain.scenario.loader import parse
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from ipchain.tools.workbench.calls import Workbench
+from tests.support.scenario.dated_vote_files import find_error, load, write
 
 UPGRADE = "propose: {at_office: EM, decision: upgrade, version: schema 2}"
 MOTION = f"id: motion, at: 2026-03-02 10:00, {UPGRADE}"
 ALL_YES = "vote: {proposal: motion, ballots: {EM: yes, GB: yes, JP: yes}}"
 ONE_YES = "vote: {proposal: motion, ballots: {EM: yes}}"
 FILING = "id: filing, register: {right: nova, kind: trade-mark, at_office: DE, owner: Ann}"
-
-
-def write(*steps, **keys):
-    keys = {"offices": "[EM, GB, JP, DE]", "parties": "[Ann]", "ask": "{decision: motion}"} | keys
-    lines = ["ipchain: 1", "title: A vote", *(f"{key}: {value}" for key, value in keys.items()), "steps:"]
-    return "\n".join([*lines, *(f"  - {{{step}}}" for step in steps)])
-
-
-def load(text):
-    scenario, problems = parse(text, "vote")
-    assert scenario is not None, problems
-    return scenario
-
-
-def find_error(text):
-    scenario, problems = parse(text, "vote")
-    assert scenario is None
-    (error,) = (problem for problem in problems if problem.severity == "error")
-    return error
 
 
 def list_outcomes(text):

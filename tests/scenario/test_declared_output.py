@@ -5,7 +5,6 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from test_fault_declarations import write_example
 
 from ipchain.cli.app import main
 from ipchain.report.timeline.wording import describe_fault, describe_fault_end
@@ -17,6 +16,7 @@ from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
 from ipchain.scenario.sections.steps import STEP_VERBS
 from ipchain.sentences.catalogue import LANGUAGES
+from tests.support.scenario.fault_examples import write_example
 
 SCENARIO = """\
 ipchain: 1

@@ -1,7 +1,5 @@
 """Tables of delays as measuring tools and spreadsheets write them."""
 
-from pathlib import Path
-
 import pytest
 
 from ipchain.problems import ScenarioError
@@ -11,8 +9,9 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.network import compute_delays
 from ipchain.simulator.live.processes.run_layout import RunLayout
+from tests.support.paths import ROOT
 
-FOLDER = Path(__file__).parent / "data" / "delays"
+FOLDER = ROOT / "tests/scenario/inputs/delays"
 
 
 @pytest.mark.parametrize("name", sorted(path.name for path in FOLDER.glob("*.csv")))

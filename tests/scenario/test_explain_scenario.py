@@ -2,11 +2,8 @@
 
 import re
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
-from small_scenario import whole
-from wording import as_sentence, wording
 
 from ipchain.errors import UsageError
 from ipchain.foundation.names import OfficeId
@@ -20,8 +17,11 @@ from ipchain.scenario.describing.explain import explain, explain_scenario, expla
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.sections.steps import STEP, License
+from tests.support.paths import ROOT
+from tests.support.scenario.small_scenario import whole
+from tests.support.wording.sentences import as_sentence, wording
 
-DATA = Path(__file__).parent / "data"
+DATA = ROOT / "tests/scenario/inputs"
 
 CABLE_CUT = """\
 Who owns a mark that is sold twice while one office is cut off?

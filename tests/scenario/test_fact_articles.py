@@ -122,7 +122,7 @@ def test_the_same_value_with_a_source_for_one_kind_is_no_new_law():
 
 def test_the_newest_edition_is_frozen_and_repeats_no_text():
     assert not any(map(law_editions.find_installed_corrections, (*list_offices_with_file(), INVENTED_OFFICES_KEY))), (
-        "run tests/campaign/freeze_law.py"
+        "run tests/maintenance/freeze_law.py"
     )
     before = law_editions._read_editions()[EDITIONS[-2]]
     for edition, name, path, *texts in csv.reader(

@@ -13,9 +13,9 @@ from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.driver.link_faults import LinkFaults
 from ipchain.scenario.driver.random_faults import FAULT_DRAWERS
 from ipchain.scenario.loader import parse
-from ipchain.scenario.reading.binding import KeyGroup, OneOf, ShapeByYamlForm
 from ipchain.scenario.sections.faults import CHAOS_KINDS, DEFAULT_CHAOS_KINDS, FAULT_DECLARATIONS, FaultKind
 from ipchain.simulator.runner import run
+from tests.support.scenario.fault_examples import write_example
 
 SCENARIO = """
 ipchain: 1
@@ -31,36 +31,9 @@ load:
   - {{register: {{kind: trade-mark}}, rate: 4 / s}}
 faults: [{fault}]
 """
-VALUES = {
-    "office": "QX",
-    "selection": "QX",
-    "duration": "300 ms",
-    "share": "50 %",
-    "slowing": "+200 ms",
-    "link": "bridge",
-}
-BY_HAND = {
-    "partition": "{isolate: QX}",
-    "slow": "{office: QX, delay: +200 ms}",
-    "skew": "{office: QX, drift: 90000 ppm}",
-    "insist": "{office: QX, every: 50 ms, elsewhere: yes}",
-}
-"""Words whose required keys alone change nothing."""
 
 OF_ONE_LEDGER = [kind for kind in FAULT_DECLARATIONS if kind != "relay"]
-"""tests/ecosystem plays the faults of relayers."""
-
-
-def example(shape):
-    if isinstance(shape, ShapeByYamlForm):
-        return example(shape.scalar_shape)
-    if isinstance(shape, KeyGroup):
-        return "{" + ", ".join(f"{key.name}: {example(key.shape)}" for key in shape.fields if key.is_required) + "}"
-    return next(iter(shape.keywords)) if isinstance(shape, OneOf) else VALUES[shape.kind]
-
-
-def write_example(kind):
-    return BY_HAND.get(kind) or example(FAULT_DECLARATIONS[kind].key.shape)
+"""tests/simulator/linked_ledgers plays the faults of relayers."""
 
 
 def scenario_with(kind):

@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from wording import pattern
 
 from ipchain.foundation.names import SECOND
 from ipchain.scenario.completing.captions import format_fault_caption
@@ -11,6 +10,7 @@ from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import write_fault_lines
+from tests.support.wording.sentences import pattern
 
 HEAD = "ipchain: 1\ntitle: Faults\noffices: [EM, RU, AU, JP]\nduration: 5 min\nfaults:\n"
 

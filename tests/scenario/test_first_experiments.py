@@ -5,14 +5,14 @@ import re
 from html import unescape
 
 import pytest
-from pasted_corrections import paste_corrections
-from wording import pattern
 
 import ipchain
 from ipchain.api.errors import NoSuchName
 from ipchain.cli.app import main
 from ipchain.problems import render
 from ipchain.scenario.loader import parse
+from tests.support.scenario.pasted_corrections import paste_corrections
+from tests.support.wording.sentences import pattern
 
 HOLDS, FAILED, NOT_TESTED = 0, 1, 3
 HEAD = "ipchain: 1\ntitle: An experiment\nparties: [Ada, Ben, Cleo]\n"

@@ -1,10 +1,6 @@
 """A scenario written without the manual loads once its corrected lines are pasted, and one mistake gives one error."""
 
-from pathlib import Path
-
 import pytest
-from pasted_corrections import meaning_of, paste_corrections
-from small_scenario import whole
 
 import ipchain
 from ipchain.cli.check import check
@@ -13,8 +9,11 @@ from ipchain.problems import render
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.reading.repair import rewrite_with_fixes
 from ipchain.simulator.plan import RunSelection, plan_runs, select_cells
+from tests.support.paths import ROOT
+from tests.support.scenario.pasted_corrections import meaning_of, paste_corrections
+from tests.support.scenario.small_scenario import whole
 
-GUESSES = Path(__file__).parent / "data" / "first_guesses"
+GUESSES = ROOT / "tests/scenario/inputs/first_guesses"
 FILED = "register: {right: m, kind: patent, at_office: EM, owner: aurora}"
 SOLD = "assign: {right: m, at_office: EM, from: aurora, to: borealis}"
 STEPS = f"steps:\n  - {FILED}\n  - "

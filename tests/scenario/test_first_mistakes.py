@@ -1,11 +1,11 @@
 """What a word processor or a first attempt does to a file is understood, or gets a message that names the cause."""
 
 import pytest
-from small_scenario import whole
 
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.repair import rewrite_with_fixes
 from ipchain.sentences.translation import translate_message
+from tests.support.scenario.small_scenario import whole
 
 FILE = """\
 ipchain: 1

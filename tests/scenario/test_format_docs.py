@@ -2,11 +2,9 @@
 
 import json
 import re
-from pathlib import Path
 
 import pytest
 from ruamel.yaml import YAML
-from small_scenario import whole
 
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
@@ -22,8 +20,10 @@ from ipchain.scenario.reading.figures import format_duration, format_exact_share
 from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.simulator.runner import run
+from tests.support.paths import ROOT
+from tests.support.scenario.small_scenario import whole
 
-DOCS = Path(__file__).parents[2] / "docs"
+DOCS = ROOT / "docs"
 
 
 @pytest.mark.slow

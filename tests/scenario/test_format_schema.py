@@ -2,11 +2,9 @@
 
 import json
 import re
-from pathlib import Path
 
 import msgspec
 import pytest
-from small_scenario import whole
 
 from ipchain.foundation.vocabulary import to_id
 from ipchain.scenario.describing.json_schema import build_scenario_schema
@@ -14,9 +12,11 @@ from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.reading.binding import Key
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, read_tree
+from tests.support.paths import ROOT
+from tests.support.scenario.small_scenario import whole
 
 jsonschema = pytest.importorskip("jsonschema", reason="part of the dev group")
-DATA = Path(__file__).parent / "data"
+DATA = ROOT / "tests/scenario/inputs"
 VALIDATOR = jsonschema.Draft202012Validator(build_scenario_schema())
 
 

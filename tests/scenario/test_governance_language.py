@@ -3,8 +3,6 @@
 from fractions import Fraction
 
 import pytest
-from small_scenario import marked, whole
-from wording import wording
 
 from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.governance.constitution import LeadOffice, OneOfficeOneVote, RotatingChair, TwoChamber, Weighted
@@ -21,6 +19,8 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.expectations import Decision, Power
 from ipchain.scenario.sections.steps import Propose, Vote
+from tests.support.scenario.small_scenario import marked, whole
+from tests.support.wording.sentences import wording
 
 FILED = "{right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora}"
 EACH = (("AU", 1), ("EM", 1), ("RU", 1))

@@ -1,7 +1,6 @@
 """An option or change is honoured, or reported as W621."""
 
 import pytest
-from wording import mentions, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -9,6 +8,7 @@ from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import examine, parse
 from ipchain.simulator.plan import RunSelection, plan_runs
 from ipchain.tools.workbench.loading import load_edited
+from tests.support.wording.sentences import mentions, wording
 
 STORY = """\
 ipchain: 1

@@ -4,7 +4,6 @@ import re
 from importlib.resources import files
 
 import pytest
-from pasted_corrections import meaning_of, paste_corrections
 
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import render
@@ -13,6 +12,7 @@ from ipchain.scenario.reading.key_examples import format_key_example
 from ipchain.scenario.reading.remedies import KEY_REMEDIES, RUN_OPTIONS
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.sentences.translation import translate_message
+from tests.support.scenario.pasted_corrections import meaning_of, paste_corrections
 
 HEAD = "ipchain: 1\ntitle: x\noffices: [EM, GB, JP, US]\nparties: [Ann, Bob]\n"
 FILED = "steps:\n  - {id: filing, register: {right: nova, kind: trade-mark, at_office: US, owner: Ann}}\n"

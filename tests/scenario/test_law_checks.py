@@ -3,12 +3,12 @@
 from dataclasses import replace
 
 import pytest
-from small_scenario import whole
-from wording import as_sentence, wording
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Settles
+from tests.support.scenario.small_scenario import whole
+from tests.support.wording.sentences import as_sentence, wording
 
 STEPS = """\
 steps:

@@ -5,8 +5,6 @@ import json
 import shutil
 
 import pytest
-from releases import LAWS
-from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -17,6 +15,8 @@ from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText, find_shipped_folder
 from ipchain.scenario.loader import apply_older_law, load_all_cells, load_stored, parse
+from tests.support.released.releases import LAWS
+from tests.support.wording.sentences import pattern, wording
 
 HEAD = """\
 ipchain: 1

@@ -3,10 +3,10 @@
 from datetime import date
 
 import pytest
-from small_scenario import whole
 
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.loader import parse
+from tests.support.scenario.small_scenario import whole
 
 
 def parsed(text):

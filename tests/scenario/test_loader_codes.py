@@ -4,11 +4,11 @@ import re
 from pathlib import Path
 
 import pytest
-from small_scenario import marked, whole
 
 import ipchain
 from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.loader import examine, parse
+from tests.support.scenario.small_scenario import marked, whole
 
 FILED = "register: {right: aurora-mark, kind: trade-mark, at_office: EM, owner: aurora}"
 SOLD = "assign: {right: aurora-mark, at_office: EM, from: aurora, to: borealis}"

@@ -1,12 +1,10 @@
 """Any text gives a scenario or typed problems, never an exception."""
 
 import random
-from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from small_scenario import EVERYTHING, whole
 
 from ipchain.problems import ScenarioError, has_errors
 from ipchain.scenario.describing.error_pages import load_error_pages
@@ -16,8 +14,10 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import parse
 from ipchain.scenario.yaml.tree import parse_tree
+from tests.support.paths import ROOT
+from tests.support.scenario.small_scenario import EVERYTHING, whole
 
-DATA = Path(__file__).parent / "data"
+DATA = ROOT / "tests/scenario/inputs"
 SAMPLES = [
     EVERYTHING,
     *(path.read_text(encoding="utf-8") for path in sorted(DATA.glob("*.ipchain.yaml"))),

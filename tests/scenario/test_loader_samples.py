@@ -2,10 +2,8 @@
 
 from datetime import date
 from fractions import Fraction
-from pathlib import Path
 
 import pytest
-from small_scenario import whole
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
@@ -17,8 +15,10 @@ from ipchain.scenario.sections.expectations import Always, AtEnd, Eventually, Li
 from ipchain.scenario.sections.faults import Crash, MessageFault, Partition, Pause, Slow, TargetRole
 from ipchain.scenario.sections.network import Jitter
 from ipchain.scenario.sections.steps import Assign, License, Verify
+from tests.support.paths import ROOT
+from tests.support.scenario.small_scenario import whole
 
-DATA = Path(__file__).parent / "data"
+DATA = ROOT / "tests/scenario/inputs"
 MINUTE = 60_000_000
 
 AT_EM = "parties:\n  aurora: {name: Aurora Foods (invented), home: EM}\n"

@@ -1,7 +1,6 @@
 """Expectations on membership hold, fail and stay untested as the offices' copies show."""
 
 import pytest
-from applied_edits import load_valid
 
 from ipchain.analysis.checkers.expectations.membership import MembershipChecker
 from ipchain.analysis.checkers.verdict import Finding
@@ -9,6 +8,7 @@ from ipchain.foundation.trace import DecisionEnacted, LedgerShown, OfficeStarted
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
+from tests.support.scenario.applied_edits import load_valid
 
 HOLDS, FAILED, NOT_TESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 HEAD = "ipchain: 1\ntitle: Membership\nduration: 15 s\n"

@@ -7,7 +7,6 @@ from itertools import combinations
 from math import ceil, floor
 
 import pytest
-from wording import wording
 
 import ipchain
 from ipchain.api.errors import NoSuchName
@@ -15,6 +14,7 @@ from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import ScenarioError
 from ipchain.scenario.sections.metric_bounds import format_metric_bound
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, METRICS, STATS
+from tests.support.wording.sentences import wording
 
 ONE_LEDGER = """\
 ipchain: 1

@@ -4,11 +4,9 @@ import json
 import logging
 import re
 import shutil
-from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from wording import pattern
 
 import ipchain
 from ipchain.cli.app import main
@@ -18,6 +16,8 @@ from ipchain.scenario.modes.table import FEATURES, SCENARIO_FEATURES, Feature, I
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.simulator.runner import run
+from tests.support.paths import ROOT
+from tests.support.wording.sentences import pattern
 
 FILING = "{id: filing, at: 3 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}}"
 BASE = {
@@ -147,7 +147,7 @@ def format_scenario(keys):
 
 def write_scenario(keys, folder):
     (folder / "marks.csv").write_text("number,mark,owner,filing date,status\n1,LUNA,Bob,2020-01-02,registered\n")
-    shutil.copy(Path(__file__).parents[2] / "examples" / "own-protocol" / "my_protocol.py", folder)
+    shutil.copy(ROOT / "examples/own-protocol/my_protocol.py", folder)
     (folder / "m.ipchain.yaml").write_text(format_scenario(keys))
     return "m.ipchain.yaml"
 

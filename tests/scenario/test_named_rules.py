@@ -2,7 +2,6 @@
 
 import json
 from fractions import Fraction
-from pathlib import Path
 
 import jsonschema
 import pytest
@@ -17,6 +16,7 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load_all_cells, parse
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.reading.named_rules import NAMED_RULES
+from tests.support.paths import ROOT
 
 HEADER = "ipchain: 1\ntitle: Rules\noffices: [EM, GB, JP, US]\n"
 MAJORITY = (Fraction(1, 2), True)
@@ -224,5 +224,5 @@ def test_a_network_is_no_longer_the_same_under_a_named_rule(tmp_path):
 
 
 def test_the_workbench_knows_every_name():
-    source = (Path(__file__).parents[2] / "workbench" / "src" / "changes.ts").read_text(encoding="utf-8")
+    source = (ROOT / "workbench/src/changes.ts").read_text(encoding="utf-8")
     assert f"const NAMED_RULES = {json.dumps(list(NAMED_RULES))};" in source

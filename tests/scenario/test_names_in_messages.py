@@ -1,11 +1,11 @@
 """A message on a scenario uses a word's name, even if the file has its id."""
 
 import pytest
-from ids import find_ids
-from small_scenario import whole
 
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.loader import parse
+from tests.support.scenario.small_scenario import whole
+from tests.support.wording.ids import find_ids
 
 LOSS = "faults: [{id: drop, at: 1 min, for: 1 min, lose: {share: 10 %}}]\n"
 DRIFT = "faults: [{id: clock, at: 1 min, for: 1 min, skew: {office: EM, drift: 100 ppm}}]\n"

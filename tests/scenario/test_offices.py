@@ -9,7 +9,6 @@ from pathlib import Path
 from zoneinfo import available_timezones
 
 import pytest
-from tools import require
 
 from ipchain.errors import UsageError
 from ipchain.foundation.names import OfficeId
@@ -26,6 +25,7 @@ from ipchain.scenario.data.offices import (
 )
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.loader import parse
+from tests.support.requirements import require
 
 FOLDER = find_shipped_folder("nodes") / "offices"
 CODES = sorted(file.name.removesuffix(".yaml") for file in FOLDER.iterdir())

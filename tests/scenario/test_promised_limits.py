@@ -3,12 +3,12 @@
 import sys
 
 import pytest
-from small_scenario import whole
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text, parse
 from ipchain.scenario.yaml.guard import SCENARIO_LIMITS
+from tests.support.scenario.small_scenario import whole
 
 
 def story(steps, faults=0):

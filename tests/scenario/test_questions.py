@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from datetime import date
-from pathlib import Path
 from typing import get_args
 
 import pytest
@@ -18,8 +17,9 @@ from ipchain.scenario.loader import build_question, examine, load, load_all_cell
 from ipchain.scenario.sections.questions import QUESTION_SLOTS, Question, QuestionKind, encode_question
 from ipchain.tools.search.shrinking.shrink import shrink
 from ipchain.tools.workbench.calls import Workbench
+from tests.support.paths import ROOT
 
-SHIPPED = sorted((Path(__file__).parents[2] / "scenarios").rglob("*.ipchain.yaml"))
+SHIPPED = sorted((ROOT / "scenarios").rglob("*.ipchain.yaml"))
 
 STORY = """\
 ipchain: 1

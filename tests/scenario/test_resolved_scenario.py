@@ -5,7 +5,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from small_scenario import EVERYTHING, whole
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.confidential import count_buckets, make_placeholder_text
@@ -15,6 +14,7 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load, load_all_cells, load_text, parse, reread, to_scenario_text
+from tests.support.scenario.small_scenario import EVERYTHING, whole
 
 
 def bare(scenario):

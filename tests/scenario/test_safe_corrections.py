@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from pasted_corrections import meaning_of, paste_corrections
 
 from ipchain.foundation.suggestions import did_you_mean
 from ipchain.problems import render
@@ -11,6 +10,7 @@ from ipchain.scenario import loader
 from ipchain.scenario.loader import examine, parse
 from ipchain.scenario.reading.repair import rewrite_with_fixes
 from ipchain.scenario.reading.verification import MAX_TRIALS
+from tests.support.scenario.pasted_corrections import meaning_of, paste_corrections
 
 HEAD = "ipchain: 1\ntitle: x\noffices: [EM, GB, JP, US]\nparties: [Ann, Bob]\n"
 FILED = "steps:\n  - register: {right: nova, kind: patent, at_office: US, owner: Ann}\n"

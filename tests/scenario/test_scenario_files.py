@@ -3,13 +3,13 @@
 import os
 
 import pytest
-from small_scenario import whole
 
 from ipchain.errors import UsageError
 from ipchain.problems import ScenarioError
 from ipchain.scenario import files
 from ipchain.scenario.files import UnreadableFile, find_scenario, split_safe_path
 from ipchain.scenario.loader import examine, load, parse
+from tests.support.scenario.small_scenario import whole
 
 
 @pytest.fixture

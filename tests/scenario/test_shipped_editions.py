@@ -1,11 +1,11 @@
 """A pinned edition would keep corrected law from the scenarios that users run first."""
 
 import re
-from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parents[2]
+from tests.support.paths import ROOT
+
 PINNED_EDITION = re.compile(r"""\blaw(?:: *|=)["']?\d{4}-\d\d""")
 VOTE_ON_EDITION = re.compile(r"version: law \d{4}-\d\d")
 

@@ -1,7 +1,6 @@
 """The shipped scenarios are valid, have unique names, and are listed in their index."""
 
 import re
-from pathlib import Path
 
 import pytest
 
@@ -14,12 +13,13 @@ from ipchain.scenario.files import (
     order_by_index,
 )
 from ipchain.scenario.loader import examine, load, load_all_cells
+from tests.support.paths import ROOT
 
 NAMES = [name for name, _ in list_shipped_scenarios(with_large=True)]
 
 
 def test_the_folder_of_the_checkout_is_the_one_that_is_read():
-    assert find_shipped_folder("scenarios") == Path(__file__).parents[2] / "scenarios"
+    assert find_shipped_folder("scenarios") == ROOT / "scenarios"
     assert (find_shipped_folder("nodes") / "offices").is_dir()
 
 
@@ -84,7 +84,7 @@ def test_every_step_and_fault_of_a_shipped_scenario_has_a_caption_of_its_own(nam
 
 @pytest.mark.parametrize("name", ["rights/cable-cut", "comparisons/two-stories"])
 def test_a_scenario_is_the_sample_with_names_in_place_of_ids(name):
-    sample = Path(__file__).parent / "data" / f"{name.rpartition('/')[2]}.ipchain.yaml"
+    sample = ROOT / "tests/scenario/inputs" / f"{name.rpartition('/')[2]}.ipchain.yaml"
     assert dict(list_shipped_scenarios())[name].read_bytes() == reword_text(sample.read_text("utf-8")).encode()
 
 

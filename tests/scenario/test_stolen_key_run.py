@@ -3,7 +3,6 @@
 from fractions import Fraction
 
 import pytest
-from wording import wording
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
@@ -15,6 +14,7 @@ from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import load
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.wording.sentences import wording
 
 
 @pytest.mark.sampled(2)

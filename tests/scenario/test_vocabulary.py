@@ -4,7 +4,6 @@ import re
 from collections import Counter, defaultdict
 
 import pytest
-from small_scenario import EVERYTHING, whole
 
 from ipchain.foundation.suggestions import find_synonym
 from ipchain.foundation.vocabulary import TERMS, list_spellings, to_id, to_metric_id, to_metric_name, to_name
@@ -32,6 +31,7 @@ from ipchain.scenario.switches import locate_switchable_items
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.scenario.yaml.writing import format_inline_yaml
 from ipchain.tools.advice.needs.reading import NEEDS_FILE, parse_needs
+from tests.support.scenario.small_scenario import EVERYTHING, whole
 
 FILED = "register: {right: m, kind: patent, at_office: EM, owner: aurora}"
 SCOPES_WITHOUT_SHAPE = {"flag", "list", "role"}

@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from small_scenario import whole
 
 from ipchain.scenario.describing.explain import describe_votes, explain_scenario
 from ipchain.scenario.describing.vote_forecast import (
@@ -13,6 +12,7 @@ from ipchain.scenario.describing.vote_forecast import (
     is_governed,
 )
 from ipchain.scenario.loader import parse
+from tests.support.scenario.small_scenario import whole
 
 SEVEN = "offices:\n" + "\n".join(
     f"  {code}: {{name: Office {code}, near: EM}}" for code in ("QM", "QN", "QP", "QR", "QS", "QT", "QX")

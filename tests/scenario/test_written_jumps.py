@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from test_dated_votes import find_error, load, write
 
 from ipchain.governance.periods import LedgerCalendar
 from ipchain.scenario.checking.step_dates import find_voting_days
@@ -12,6 +11,7 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.scenario.dated_vote_files import find_error, load, write
 
 RULES = "{rule: majority, voting_period: 30 days, notice_period: 6 months}"
 AMENDMENT = "at_office: EM, decision: change-rules, becomes: {rule: unanimity}"

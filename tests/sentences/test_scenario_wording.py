@@ -3,7 +3,6 @@
 
 import re
 import tarfile
-from pathlib import Path
 
 import pytest
 import yaml
@@ -15,8 +14,9 @@ from ipchain.scenario.files import ScenarioText, list_shipped_scenarios
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.sections.guarantee_words import find_guarantee_in_requirement
 from ipchain.sentences.translation import load_translations
+from tests.support.paths import ROOT
 
-RELEASED = Path(__file__).parents[1] / "released"
+RELEASED = ROOT / "tests/released"
 YES_OR_NO = re.compile(r"(?:^|, )(?:does|do|is|are|can) ", re.IGNORECASE)
 OPEN = re.compile(r"(?:who|what|when|where|which|how|under which) ", re.IGNORECASE)
 

@@ -4,13 +4,13 @@ import pickle
 
 import pytest
 from markupsafe import Markup
-from wording import wording
 
 from ipchain.errors import InvariantViolation
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
 from ipchain.sentences.sentence import Count, Section
+from tests.support.wording.sentences import wording
 
 answer, language = Section("answer"), Section("language")
 

@@ -5,20 +5,19 @@ import re
 import subprocess
 import sys
 import tomllib
-from pathlib import Path
 from xml.etree import ElementTree as ET
 
 import pytest
 from ruamel.yaml import YAML
-from wording import mentions, pattern
 
 import ipchain
 from ipchain.testing import items, plugin  # noqa: F401 - `items` now: else every inner run would import it anew
 from ipchain.version import VERSION
+from tests.support.paths import ROOT
+from tests.support.wording.sentences import mentions, pattern
 
 pytest_plugins = ["pytester"]
 
-ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "guides" / "ci.md"
 
 HEALTHY = """\
@@ -452,7 +451,7 @@ def test_the_fixture_follows_the_strict_option(tests, pytester):
 
 @pytest.mark.slow
 def test_a_fault_that_met_no_message_passes_with_a_note(pytester):
-    scenario = ROOT / "tests" / "experiment" / "misleading" / "loss-that-hits-nothing.ipchain.yaml"
+    scenario = ROOT / "tests/simulator/inputs/loss-that-hits-nothing.ipchain.yaml"
     pytester.makefile(".ipchain.yaml", loss=scenario.read_text())
     result = pytester.runpytest("-p", "no:asyncio", "--ipchain-strict")
 

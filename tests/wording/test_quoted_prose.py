@@ -1,10 +1,11 @@
 """A rewording fails in the fast tier, not late in CI: slow tests do not quote the catalogue."""
 
 import pytest
-from house import ROOT
-from quoted_prose import SLOW_MARK, find_quotations, find_quoting_tests
-from tiers import read_moves
-from wording import mentions, wording
+
+from tests.support.paths import ROOT
+from tests.support.tiers.assignment import read_moves
+from tests.support.wording.quoted_prose import SLOW_MARK, find_quotations, find_quoting_tests
+from tests.support.wording.sentences import mentions, wording
 
 KEY = "phases.altered"
 PROSE = wording(KEY)
@@ -21,7 +22,9 @@ def test_no_slow_test_quotes_the_catalogue():
             f"{path.relative_to(ROOT)}:{quotation.line}: {quotation.text!r} quotes {quotation.key}"
             for quotation in find_quotations(source, only_slow=True)
         ]
-    assert not findings, "\n".join(["Assert a value, or name the sentence with tests/sentences/wording.py:", *findings])
+    assert not findings, "\n".join(
+        ["Assert a value, or name the sentence with tests/support/wording/sentences.py:", *findings]
+    )
 
 
 def test_no_test_that_was_moved_for_its_cost_quotes_the_catalogue():

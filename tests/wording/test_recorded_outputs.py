@@ -5,10 +5,10 @@ import tomllib
 from pathlib import Path
 
 import pytest
-from recording import mask, read_page_part, record_session
 
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.version import VERSION, code_sha256
+from tests.support.wording.recording import mask, read_page_part, record_session
 
 SESSIONS = tomllib.loads(Path(__file__).with_name("sessions.toml").read_text("utf-8"))
 RECORDINGS = Path(__file__).with_name("recorded")

@@ -1,7 +1,8 @@
 """One browser and one page for each process, because Python takes seconds to start in it."""
 
 import pytest
-from users import DESK, Mouse, chromium, resize, served
+
+from tests.support.workbench.users import DESK, Mouse, chromium, resize, served
 
 
 @pytest.fixture(scope="session")

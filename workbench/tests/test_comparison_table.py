@@ -1,8 +1,9 @@
 """A comparison in the workbench is one sentence and a table with bars."""
 
 import pytest
-from checks import accessibility_findings, is_wider_than_the_screen
-from users import PHONE, resize
+
+from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
+from tests.support.workbench.users import PHONE, resize
 
 FIRST_COLUMN = """() => [...document.querySelectorAll('.comparison tbody td:nth-child(2)')].map((field) => [
   parseFloat(field.textContent), parseFloat(field.querySelector('rect').getAttribute('width')),

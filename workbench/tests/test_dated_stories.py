@@ -1,8 +1,10 @@
 """Editing a story with dates."""
 
 import pytest
-from checks import text_of
-from tasks import PRIORITY_OUTAGE
+
+from tests.support.workbench.checks import text_of
+from tests.support.workbench.dated_stories import start
+from tests.support.workbench.tasks import PRIORITY_OUTAGE
 
 OVERLAPPING_DATES = """() => [...document.querySelectorAll(".event")].filter((row) => {
   const date = row.querySelector(".when .slot");
@@ -11,15 +13,6 @@ OVERLAPPING_DATES = """() => [...document.querySelectorAll(".event")].filter((ro
 }).map((row) => row.id)"""
 
 BALLOT_OFFICES = """(row) => [...document.querySelectorAll(`${row} .detail select`)].map((field) => field.ariaLabel)"""
-
-
-def start(user, question):
-    user.go(f"/start/{question}")
-    user.see(".form")
-    user.page.get_by_role("combobox").fill("Japan")
-    user.page.keyboard.press("Enter")
-    user.see(".question")
-    return user.answer()
 
 
 def test_a_day_with_its_time_fits_the_column_of_dates_in_both_languages(user):

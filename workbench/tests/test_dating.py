@@ -2,10 +2,10 @@
 
 import msgspec
 import pytest
-from in_node import call_in_node
 
 from ipchain.scenario.files import find_scenario
 from ipchain.tools.workbench.calls import Workbench
+from tests.support.workbench.in_node import call_in_node
 
 IMPORTS = """import { canTakeDates, countFaultDays, withDates } from "./dating";
 import { drop, parseValues, put } from "./text";"""

@@ -4,7 +4,8 @@ from contextlib import contextmanager
 from threading import Event
 
 import pytest
-from users import SITE, Mouse, Quiet, served
+
+from tests.support.workbench.users import SITE, Mouse, Quiet, served
 
 CHANGED = "#cable-cut"
 PORTAL = b"<!doctype html>\n<html><title>Sign in to reach ipchain</title></html>"

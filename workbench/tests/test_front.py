@@ -3,12 +3,12 @@
 import re
 
 import pytest
-from checks import accessibility_findings, is_wider_than_the_screen
-from users import BUILT_QUESTIONS, PHONE, SITE, Keyboard, resize
 
 import ipchain
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.tools.findings.shown import localize_findings
+from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
+from tests.support.workbench.users import BUILT_QUESTIONS, PHONE, SITE, Keyboard, resize
 
 LISTED = "() => [...document.querySelectorAll('.all a')].map((one) => one.hash.slice(1))"
 OFFERED = "() => [...document.querySelectorAll('[role=option]')].map((one) => one.innerText.split(/\\s*\\n\\s*/))"

@@ -1,8 +1,9 @@
 """The harmonisation table: from the first finding to a cell and its story."""
 
 import pytest
-from checks import accessibility_findings, is_wider_than_the_screen
-from users import PHONE, SITE, Keyboard, resize
+
+from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
+from tests.support.workbench.users import PHONE, SITE, Keyboard, resize
 
 CLOSING_QUESTION = "Should ledger entries count as recordal?"
 SELECTED = "() => document.querySelector('[aria-current=true]').id"

@@ -1,7 +1,7 @@
 """The section "The law": replies that raise questions, switches, links, files and Chinese."""
 
-from checks import accessibility_findings, downloaded, text_of
-from tasks import ENTRY_COUNTS, FILING_IN_AN_OUTAGE, JAPAN_ACCEPTS, SALE_ABROAD, open_link
+from tests.support.workbench.checks import accessibility_findings, downloaded, text_of
+from tests.support.workbench.tasks import ENTRY_COUNTS, FILING_IN_AN_OUTAGE, JAPAN_ACCEPTS, SALE_ABROAD, open_link
 
 ASSUMED = f"{SALE_ABROAD}assume:\n  JP: {{ledger.counts_as_recordal: yes}}\n"
 STATUS = FILING_IN_AN_OUTAGE.replace("MT", "KE").replace("outcome: filing", "status: {right: nova, as_of: 2028-01-01}")

@@ -1,13 +1,13 @@
 """The measures beside a story, the marks of those that an edit changed, and the network view."""
 
 import pytest
-from checks import accessibility_findings, is_wider_than_the_screen, rewrite, text_of
-from tasks import open_link
-from users import DESK, PHONE, SITE, Mouse, resize
 
 import ipchain
 from ipchain.api.result import facts_of
 from ipchain.report.measure_tiles import build_measure_tiles
+from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen, rewrite, text_of
+from tests.support.workbench.tasks import open_link
+from tests.support.workbench.users import DESK, PHONE, SITE, Mouse, resize
 
 NETWORK = "Network and messages"
 

@@ -5,7 +5,13 @@ import re
 import zipfile
 
 import pytest
-from checks import (
+
+import ipchain
+from ipchain.node.keys import build_consortium, make_keys
+from ipchain.node.keys.consortium import format_consortium
+from ipchain.scenario.files import find_scenario, list_shipped_needs, list_shipped_scenarios
+from tests.support.paths import ROOT
+from tests.support.workbench.checks import (
     accessibility_findings,
     add_from_the_menu,
     differences_from_native,
@@ -14,13 +20,8 @@ from checks import (
     text_of,
     verdict_as_native,
 )
-from tasks import CABLE_CUT, NEW_STEP, add_step, link
-from users import BUILT_QUESTIONS, ROOT, SITE, Mouse
-
-import ipchain
-from ipchain.node.keys import build_consortium, make_keys
-from ipchain.node.keys.consortium import format_consortium
-from ipchain.scenario.files import find_scenario, list_shipped_needs, list_shipped_scenarios
+from tests.support.workbench.tasks import CABLE_CUT, NEW_STEP, add_step, link
+from tests.support.workbench.users import BUILT_QUESTIONS, SITE, Mouse
 
 SHIPPED = find_scenario("cable-cut").raw.decode()
 SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"

@@ -1,7 +1,7 @@
 """Choosing the procedure for recordal, and the offices' processing times, without YAML."""
 
-from checks import rewrite, text_of
-from test_dated_stories import start
+from tests.support.workbench.checks import rewrite, text_of
+from tests.support.workbench.dated_stories import start
 
 
 def test_the_procedure_and_the_processing_times_decide_where_a_sale_is_effective(user):

@@ -3,11 +3,11 @@
 import runpy
 
 import pytest
-from in_node import WORKBENCH, call_in_node
 
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.sentences.glossary import load_glossary
 from ipchain.tools.workbench.description import describe_format
+from tests.support.workbench.in_node import WORKBENCH, call_in_node
 
 SEARCH = """({ index, offices, queries }) => {
   const finder = new Finder(index, offices);

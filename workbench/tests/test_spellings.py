@@ -3,7 +3,6 @@
 import json
 
 import pytest
-from in_node import WORKBENCH, call_in_node
 
 import ipchain
 from ipchain.foundation.vocabulary import to_id, to_name
@@ -13,6 +12,7 @@ from ipchain.scenario.reading.translation import translate_setting, translate_tr
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.settings import strip_positions
 from ipchain.tools.advice.needs.reading import NEEDS_FILE
+from tests.support.workbench.in_node import WORKBENCH, call_in_node
 
 IMPORTS = """import { parse } from "yaml";
 import { drop, insert, parseValues, put, swap, withOfficeReplaced, withSwitchToggled } from "./text";"""

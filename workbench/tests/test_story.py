@@ -3,11 +3,11 @@
 import re
 
 import pytest
-from checks import accessibility_findings, downloaded, text_of, wrong_hints
-from tasks import CABLE_CUT, PRIORITY_OUTAGE, add_step, link, open_link
-from users import PHONE, Mouse, resize
 
 import ipchain
+from tests.support.workbench.checks import accessibility_findings, downloaded, text_of, wrong_hints
+from tests.support.workbench.tasks import CABLE_CUT, PRIORITY_OUTAGE, add_step, link, open_link
+from tests.support.workbench.users import PHONE, Mouse, resize
 
 BOTTOM = "(css) => document.querySelector(css).getBoundingClientRect().bottom"
 ROWS = "() => [...document.querySelectorAll('.event')].map((row) => row.id)"

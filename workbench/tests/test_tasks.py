@@ -1,8 +1,9 @@
 """The tasks of a first user: with the mouse at a desk, and by keyboard alone at the width of a phone."""
 
 import pytest
-from checks import accessibility_findings, is_wider_than_the_screen
-from tasks import (
+
+from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
+from tests.support.workbench.tasks import (
     TASKS,
     add_a_partition,
     answer_kenyas_question_and_use_the_file_on_the_command_line,
@@ -14,7 +15,7 @@ from tasks import (
     open_a_shared_link,
     switch_off_the_partition_then_the_dating_rule,
 )
-from users import DESK, PHONE, Keyboard, Mouse, resize
+from tests.support.workbench.users import DESK, PHONE, Keyboard, Mouse, resize
 
 BY_MOUSE_IN_CI = (
     answer_kenyas_question_and_use_the_file_on_the_command_line,

@@ -1,7 +1,7 @@
 """Every kind of message on the wire, with its version and traffic class.
 
 The number of a kind is the lowest byte of its struct's tag. The version increases when the fields change, and a program
-that reads two versions has two rows. tests/node/golden pins the bytes of every row.
+that reads two versions has two rows. tests/node/wire/golden pins the bytes of every row.
 
 Not here: the ranges of fields (`fields`).
 """

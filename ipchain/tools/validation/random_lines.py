@@ -2,7 +2,8 @@
 
 With independent delays and no other costs, each step waits for the k-th of several messages. The expected time follows
 from the protocol's definition, so a quorum that is off by one is detected. The expected values come from an independent
-script (`tests/experiment/latency_oracle.py`) and agree with BFT-Simulator's for its default delay, N(250, 50) ms.
+script (`tests/support/simulator/latency_oracle.py`) and agree with BFT-Simulator's for its default delay, N(250, 50)
+ms.
 
 HotStuff is chained: a proposal that overtakes its parent must wait, which costs up to 3 % under long-tailed delays.
 

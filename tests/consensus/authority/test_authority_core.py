@@ -3,7 +3,6 @@
 from fractions import Fraction
 
 import pytest
-from stepped_cluster import Cluster
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.authority import deciding, refusals, rotation
@@ -31,6 +30,7 @@ from ipchain.foundation.trace import Contradicted, OfficeHalted, Rejected, VoteC
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
+from tests.support.consensus.stepped_cluster import Cluster
 
 AT_ONCE = AuthoritySettings(block_interval_us=0, block_size=1)
 EVERYBODY = AuthoritySettings(block_interval_us=0, block_size=1, spacing=Fraction(1))

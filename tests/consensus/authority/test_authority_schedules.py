@@ -1,10 +1,10 @@
 """No schedule makes two ledgers differ, and a rule that is a little weaker is found out."""
 
 import pytest
-from authority_schedule import ledgers_agree, play
 
 from ipchain.consensus.authority.lap_change import LapChange
 from ipchain.foundation.trace import OfficeHalted
+from tests.support.consensus.authority_schedule import ledgers_agree, play
 
 pytestmark = pytest.mark.slow
 

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import msgspec
 import pytest
-from hotstuff_network import MS, QUICK, Net, said
 
 from ipchain.consensus.anti_entropy import STATUS, page
 from ipchain.consensus.core import CancelTimer, Send
@@ -17,6 +16,7 @@ from ipchain.consensus.hotstuff.records import promise_of
 from ipchain.errors import InvariantViolation
 from ipchain.foundation.trace import OfficeHalted
 from ipchain.ledger.block import Batch
+from tests.support.consensus.hotstuff_network import MS, QUICK, Net, said
 
 FORGED = b"\0" * 64
 

@@ -1,10 +1,10 @@
 """Messages per decision (V4) and delays per decision (V5), for both variants, alone and under load."""
 
 import pytest
-from hotstuff_network import MS, QUICK, Net
 
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.foundation.trace import QuorumReached
+from tests.support.consensus.hotstuff_network import MS, QUICK, Net
 
 DELAY_US = 40 * MS
 SIZES = [4, 5, 6, 7, 10, 13, 16, 31]

@@ -1,14 +1,14 @@
 """Messages that the core absorbs: the same with and without the fast path, and none would have had an effect."""
 
 import pytest
-from hotstuff_network import MS, OFFICES, QUICK, Net
-from hotstuff_schedule import drawn_run
 from msgspec.structs import replace
 
 from ipchain.consensus.core import NOTHING
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff.core import HotStuffCore
 from ipchain.consensus.hotstuff.messages import Vote
+from tests.support.consensus.hotstuff_network import MS, OFFICES, QUICK, Net
+from tests.support.consensus.hotstuff_schedule import drawn_run
 
 
 def test_of_the_votes_for_a_proposal_only_the_decisive_one_gets_through():

@@ -3,13 +3,13 @@
 from dataclasses import replace
 
 import pytest
-from hotstuff_network import MS, OFFICES, QUICK, Net
-from hotstuff_schedule import drawn_run
 
 from ipchain.consensus.catalogue import proves
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff.model import HOTSTUFF
 from ipchain.foundation.trace import VoteCast
+from tests.support.consensus.hotstuff_network import MS, OFFICES, QUICK, Net
+from tests.support.consensus.hotstuff_schedule import drawn_run
 
 FIVE = OFFICES[:5]
 

@@ -1,12 +1,12 @@
 """Planted faults: each must be caught, by the drawn schedules or by a leader that lies, or these prove nothing."""
 
 import pytest
-from forking_leader import drawn_fork, forked
-from hotstuff_mutants import MUTANTS
-from hotstuff_schedule import drawn_run
-from timed_cluster import SafetyBroken
 
 from ipchain.errors import InvariantViolation
+from tests.support.consensus.forking_leader import drawn_fork, forked
+from tests.support.consensus.hotstuff_schedule import drawn_run
+from tests.support.consensus.timed_cluster import SafetyBroken
+from tests.support.mutants.hotstuff_mutants import MUTANTS
 
 NOT_LIVE = "H-L1 liveness"
 

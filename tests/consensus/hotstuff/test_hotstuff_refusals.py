@@ -2,7 +2,6 @@
 
 import msgspec
 import pytest
-from hotstuff_network import MS, QUICK, Net, said
 
 from ipchain.consensus.hotstuff import refusals
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of
@@ -13,6 +12,7 @@ from ipchain.foundation.random_streams import RandomStream
 from ipchain.foundation.trace import Contradicted
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
+from tests.support.consensus.hotstuff_network import MS, QUICK, Net, said
 
 HUGE = 2**70
 ME = 3

@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from hotstuff_network import MS, OFFICES, QUICK, Net, said
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Send
@@ -18,6 +17,7 @@ from ipchain.consensus.hotstuff.messages import (
     Vote,
 )
 from ipchain.consensus.hotstuff.settings import catch_up_wait_us
+from tests.support.consensus.hotstuff_network import MS, OFFICES, QUICK, Net, said
 
 
 def grown_without(net, absent, windows):

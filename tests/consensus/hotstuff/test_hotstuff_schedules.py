@@ -4,11 +4,11 @@ from collections import Counter
 from dataclasses import replace
 
 import pytest
-from hotstuff_network import MS, QUICK
-from hotstuff_schedule import drawn_run, probes
 
 from ipchain.consensus.hotstuff import refusals
 from ipchain.foundation.trace import Contradicted
+from tests.support.consensus.hotstuff_network import MS, QUICK
+from tests.support.consensus.hotstuff_schedule import drawn_run, probes
 
 VARIANTS = [replace(QUICK, variant=variant) for variant in ("three-chain", "two-chain")]
 

@@ -4,7 +4,6 @@ Section numbers are those of RFC 3161 (time-stamp protocol).
 """
 
 import pytest
-from stepped_cluster import Cluster
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send, with_fast_path
@@ -21,6 +20,7 @@ from ipchain.foundation.trace import Contradicted, LeaderChosen
 from ipchain.identity.roster import Member
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
+from tests.support.consensus.stepped_cluster import Cluster
 
 AT_ONCE = HubSettings(block_interval_us=0, block_size=1)
 

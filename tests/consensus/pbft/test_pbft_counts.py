@@ -4,10 +4,10 @@ import random
 from statistics import mean
 
 import pytest
-from pbft_network import MS, Net
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.foundation.trace import QuorumReached
+from tests.support.consensus.pbft_network import MS, Net
 
 DELAY_US = 40 * MS
 

@@ -2,7 +2,6 @@
 
 import msgspec
 import pytest
-from pbft_network import MS, QUICK, Net
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Send
@@ -18,6 +17,7 @@ from ipchain.foundation.trace import Contradicted, CopyConfirmed, OfficeHalted
 from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
+from tests.support.consensus.pbft_network import MS, QUICK, Net
 
 ME = 3
 LAST = next_epoch(QUICK, 1) - 1

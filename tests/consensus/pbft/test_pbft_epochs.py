@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from pbft_network import MS, QUICK, Net
 
 from ipchain.consensus.learner import ProofLearner
 from ipchain.consensus.pbft import refusals
@@ -12,6 +11,7 @@ from ipchain.consensus.pbft.learner import PbftLearner
 from ipchain.consensus.pbft.messages import Checkpoint, CommitVote, Prepare, PrePrepare
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.foundation.names import HOUR
+from tests.support.consensus.pbft_network import MS, QUICK, Net
 
 K = QUICK.checkpoint_interval
 LAST = next_epoch(QUICK, 3) - 1

@@ -3,12 +3,12 @@
 from dataclasses import replace
 
 import pytest
-from pbft_network import MS, QUICK, Net
-from pbft_schedule import drawn_run
 
 from ipchain.consensus.pbft.messages import PrePrepare
 from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import LeaderChosen, RoundEntered, SteppedDown
+from tests.support.consensus.pbft_network import MS, QUICK, Net
+from tests.support.consensus.pbft_schedule import drawn_run
 
 PATIENT = replace(QUICK, request_age_limit_us=1_200 * MS)
 

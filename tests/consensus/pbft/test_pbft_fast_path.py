@@ -3,11 +3,11 @@
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from pbft_network import Net
 
 from ipchain.consensus.core import NOTHING
 from ipchain.consensus.pbft.messages import CommitVote, Prepare
 from ipchain.foundation.names import OfficeId
+from tests.support.consensus.pbft_network import Net
 
 MEMBERS = 7
 ME = 3

@@ -1,13 +1,13 @@
 """A NEW-VIEW that exceeds a frame is abbreviated and reassembled."""
 
 import pytest
-from pbft_network import MS, Net
-from pbft_schedule import drawn_run
 
 from ipchain.consensus.pbft import message_sizes, refusals
 from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft.message_sizes import abbreviate_if_large, largest_checkpoint_interval, signatures_in
 from ipchain.foundation.encoding import digest_of
+from tests.support.consensus.pbft_network import MS, Net
+from tests.support.consensus.pbft_schedule import drawn_run
 
 
 @pytest.fixture

@@ -5,10 +5,10 @@ view gets a quorum and no timer runs.
 """
 
 import pytest
-from pbft_network import MS, Net
 
 from ipchain.consensus.pbft.messages import NewView, NewViewInBrief, PrePrepare, ViewChange
 from ipchain.consensus.pbft.view_changer import ViewChanger
+from tests.support.consensus.pbft_network import MS, Net
 
 LATE = 60_000 * MS
 

@@ -4,15 +4,15 @@ The numbers are those of the list of known mistakes in published implementations
 """
 
 import pytest
-from mutant import does_nothing
-from pbft_mutants import MUTANTS
-from pbft_network import MS, Net, PbftSafety
-from pbft_schedule import drawn_run
-from timed_cluster import SafetyBroken
 
 from ipchain.consensus.pbft.slots import Slots
 from ipchain.consensus.safety_kernel import SafetyKernel
 from ipchain.errors import InvariantViolation
+from tests.support.consensus.pbft_network import MS, Net, PbftSafety
+from tests.support.consensus.pbft_schedule import drawn_run
+from tests.support.consensus.timed_cluster import SafetyBroken
+from tests.support.mutants.mutant import does_nothing
+from tests.support.mutants.pbft_mutants import MUTANTS
 
 NOT_LIVE = "P-L1 liveness"
 

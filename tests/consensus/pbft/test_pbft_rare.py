@@ -1,11 +1,11 @@
 """Rare event sequences. Each detects a planted mistake that no drawn schedule or other test finds."""
 
 from msgspec.structs import replace
-from pbft_network import MS, Net
-from test_pbft_reading import asks, confirmed
 
 from ipchain.consensus.pbft.certificates import prepared_certificate_holds
 from ipchain.consensus.pbft.messages import Checkpoint, CommitVote, NewView, Prepare, PrePrepare, ReadReply, ViewChange
+from tests.support.consensus.pbft_network import MS, Net
+from tests.support.consensus.pbft_reads import asks, confirmed
 
 
 def test_a_checkpoint_that_was_lost_is_said_again_for_without_it_the_window_stays_full():

@@ -1,21 +1,13 @@
 """Read-only requests (paper, section 5.1.3): a copy is confirmed only when it has everything final."""
 
 import pytest
-from pbft_network import MS, Net
-from pbft_schedule import CHAOS_US, drawn_run
 
 from ipchain.consensus.pbft import read_only
 from ipchain.consensus.pbft.messages import ReadReply
 from ipchain.foundation.trace import CopyConfirmed
-
-
-def asks(net, seat, reference="q"):
-    node = net.places[net.offices[seat]]
-    net.carry_out(node.office, node.core.confirm(net.now, reference))
-
-
-def confirmed(net, seat):
-    return [event.height for event in net.seen(CopyConfirmed, net.offices[seat])]
+from tests.support.consensus.pbft_network import MS, Net
+from tests.support.consensus.pbft_reads import asks, confirmed
+from tests.support.consensus.pbft_schedule import CHAOS_US, drawn_run
 
 
 def test_a_quorum_that_names_places_the_ledger_has_reached_confirms_it_after_one_round_trip():

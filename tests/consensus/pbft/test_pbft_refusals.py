@@ -4,7 +4,6 @@ import msgspec
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from pbft_network import MS, Net
 
 from ipchain.consensus.core import Observe
 from ipchain.consensus.pbft import messages as m
@@ -17,6 +16,7 @@ from ipchain.foundation.random_streams import RandomStream
 from ipchain.foundation.trace import Contradicted, Rejected
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
+from tests.support.consensus.pbft_network import MS, Net
 
 HUGE = 2**70
 SELF = 3

@@ -5,7 +5,6 @@ from fractions import Fraction
 
 import pytest
 from msgspec.structs import replace
-from pbft_network import MS, OFFICES, Net
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
@@ -29,6 +28,7 @@ from ipchain.simulator.generated_scenarios import (
     generate_scenario,
 )
 from ipchain.simulator.virtual.world import SimulatedWorld
+from tests.support.consensus.pbft_network import MS, OFFICES, Net
 
 NETWORK = "test"
 CONSENSUS, EVENT, RECOVERY, READING = KeyRole

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 import pytest
 from msgspec import structs
-from pbft_network import MS, QUICK, Net
 
 from ipchain.consensus.core import Broadcast, Persist
 from ipchain.consensus.pbft import messages as m
@@ -13,6 +12,7 @@ from ipchain.consensus.pbft.certificates import next_state_digest
 from ipchain.consensus.pbft.committee import STATE_BEFORE_ALL
 from ipchain.consensus.pbft.records import Accepted, Prepared, StableKept
 from ipchain.foundation.trace import CheckpointStable, LeaderChosen, OfficeHalted, VoteCast
+from tests.support.consensus.pbft_network import MS, QUICK, Net
 
 
 def without(kind):

@@ -3,7 +3,6 @@
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from pbft_network import Net
 
 from ipchain.consensus.pbft.acceptance import is_body_of
 from ipchain.consensus.pbft.certificates import (
@@ -24,6 +23,7 @@ from ipchain.foundation.encoding import decode, encode
 from ipchain.foundation.names import OfficeId
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.block import Batch
+from tests.support.consensus.pbft_network import Net
 
 NET = Net(4)
 COMMITTEE = Committee(NET.membership)

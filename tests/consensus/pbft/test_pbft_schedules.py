@@ -1,16 +1,16 @@
 """Drawn fault schedules: never unsafe, always live after healing, with ideal and with real signatures.
 
-`tests/campaign/cores.py` runs thousands more.
+`tests/campaigns/cores.py` runs thousands more.
 """
 
 from collections import Counter
 
 import pytest
-from pbft_network import MS
-from pbft_schedule import drawn_run, probes
 
 from ipchain.consensus.pbft import refusals
 from ipchain.foundation.trace import Contradicted
+from tests.support.consensus.pbft_network import MS
+from tests.support.consensus.pbft_schedule import drawn_run, probes
 
 
 def test_sixty_drawn_schedules_break_no_predicate_and_commit_everything_after_healing():

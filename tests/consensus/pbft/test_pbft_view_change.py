@@ -4,13 +4,13 @@ from itertools import permutations
 
 import msgspec
 import pytest
-from pbft_network import MS, QUICK, Net
 
 from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft.committee import Committee
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.pbft.view_change import carried_over, new_view_refusal, view_change_refusal
 from ipchain.foundation.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
+from tests.support.consensus.pbft_network import MS, QUICK, Net
 
 
 def drop(*kinds, to=None, sender=None):

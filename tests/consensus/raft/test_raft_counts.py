@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 import pytest
-from raft_network import AA, AT_ONCE, MILLISECOND, SECOND, Network, transaction
 
 from ipchain.foundation.random_streams import RandomStream
+from tests.support.consensus.raft_network import AA, AT_ONCE, MILLISECOND, SECOND, Network, transaction
 
 DELAY_US = 40 * MILLISECOND
 SIZES = range(4, 32)

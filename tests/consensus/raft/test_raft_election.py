@@ -3,7 +3,24 @@
 from dataclasses import replace
 
 import pytest
-from raft_network import (
+
+from ipchain.consensus.core import NOTHING, Broadcast, CancelTimer, Observe, Persist, Send, SetTimer
+from ipchain.consensus.raft import reasons
+from ipchain.consensus.raft.messages import (
+    AppendAccepted,
+    AppendEntries,
+    AppendRefused,
+    HardState,
+    Heartbeat,
+    HeartbeatReply,
+    PreVote,
+    PreVoteReply,
+    RequestVote,
+    RequestVoteReply,
+    StandNow,
+)
+from ipchain.foundation.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
+from tests.support.consensus.raft_network import (
     AA,
     AB,
     AC,
@@ -22,23 +39,6 @@ from raft_network import (
     sends,
     transaction,
 )
-
-from ipchain.consensus.core import NOTHING, Broadcast, CancelTimer, Observe, Persist, Send, SetTimer
-from ipchain.consensus.raft import reasons
-from ipchain.consensus.raft.messages import (
-    AppendAccepted,
-    AppendEntries,
-    AppendRefused,
-    HardState,
-    Heartbeat,
-    HeartbeatReply,
-    PreVote,
-    PreVoteReply,
-    RequestVote,
-    RequestVoteReply,
-    StandNow,
-)
-from ipchain.foundation.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
 
 PLAIN = replace(AT_ONCE, pre_vote=False, check_quorum=False)
 

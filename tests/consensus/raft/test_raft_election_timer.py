@@ -1,12 +1,12 @@
 """The election timer: the same waits as a plain timer, for fewer timers."""
 
 import pytest
-from raft_network import MILLISECOND
 
 from ipchain.consensus.core import CancelTimer, SetTimer
 from ipchain.consensus.raft.election_timer import ELECTION, ElectionTimer
 from ipchain.errors import InvariantViolation
 from ipchain.foundation.random_streams import RandomStream
+from tests.support.consensus.raft_network import MILLISECOND
 
 LOWEST, HIGHEST = 100 * MILLISECOND, 200 * MILLISECOND
 

@@ -4,20 +4,6 @@ from dataclasses import replace
 from itertools import permutations
 
 import pytest
-from raft_network import (
-    AA,
-    AB,
-    AT_ONCE,
-    SECOND,
-    batch,
-    core_of,
-    entry,
-    log_record,
-    memory_of,
-    reasons_of,
-    records_of,
-    sends,
-)
 
 from ipchain.consensus.core import Commit, Persist, Send
 from ipchain.consensus.raft import reasons
@@ -31,6 +17,20 @@ from ipchain.consensus.raft.messages import (
     LogRecord,
 )
 from ipchain.errors import InvariantViolation
+from tests.support.consensus.raft_network import (
+    AA,
+    AB,
+    AT_ONCE,
+    SECOND,
+    batch,
+    core_of,
+    entry,
+    log_record,
+    memory_of,
+    reasons_of,
+    records_of,
+    sends,
+)
 
 
 def follower(*terms: int, term: int = 5, committed: int = 0, **keywords):

@@ -2,7 +2,23 @@
 
 from dataclasses import replace
 
-from raft_network import (
+from ipchain.consensus.core import NOTHING, Broadcast, Commit, Persist, Send, SetTimer
+from ipchain.consensus.raft import reasons
+from ipchain.consensus.raft.core import RaftCore
+from ipchain.consensus.raft.log import size_of
+from ipchain.consensus.raft.messages import (
+    AppendAccepted,
+    AppendEntries,
+    AppendRefused,
+    HardState,
+    Heartbeat,
+    HeartbeatReply,
+    LogRecord,
+    RequestVote,
+)
+from ipchain.consensus.raft.settings import RaftSettings
+from ipchain.foundation.trace import QuorumReached
+from tests.support.consensus.raft_network import (
     AA,
     AB,
     AC,
@@ -20,23 +36,6 @@ from raft_network import (
     sends,
     transaction,
 )
-
-from ipchain.consensus.core import NOTHING, Broadcast, Commit, Persist, Send, SetTimer
-from ipchain.consensus.raft import reasons
-from ipchain.consensus.raft.core import RaftCore
-from ipchain.consensus.raft.log import size_of
-from ipchain.consensus.raft.messages import (
-    AppendAccepted,
-    AppendEntries,
-    AppendRefused,
-    HardState,
-    Heartbeat,
-    HeartbeatReply,
-    LogRecord,
-    RequestVote,
-)
-from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.foundation.trace import QuorumReached
 
 
 def leader(*terms: int, settings: RaftSettings = AT_ONCE, n: int = 3, in_step: bool = True, **keywords):

@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-from raft_network import AA, AB, AC, AT_ONCE, Ledger, Network, batch, entry, offices_of, seat, transaction
-
 from ipchain.consensus.core import NOTHING, Commit, Message, Send, with_fast_path
 from ipchain.consensus.raft.learner import RaftLearner
 from ipchain.consensus.raft.messages import (
@@ -15,6 +13,19 @@ from ipchain.consensus.raft.messages import (
 )
 from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import CopyConfirmed
+from tests.support.consensus.raft_network import (
+    AA,
+    AB,
+    AC,
+    AT_ONCE,
+    Ledger,
+    Network,
+    batch,
+    entry,
+    offices_of,
+    seat,
+    transaction,
+)
 
 
 def learner(*held: str) -> RaftLearner:

@@ -2,12 +2,11 @@
 
 from dataclasses import replace
 
-from raft_network import AA, AB, AC, AD, AT_ONCE, SECOND, Network, durable_log, transaction
-
 from ipchain.consensus.core import Message
 from ipchain.consensus.raft.messages import AppendEntries
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.foundation.names import Micros, OfficeId
+from tests.support.consensus.raft_network import AA, AB, AC, AD, AT_ONCE, SECOND, Network, durable_log, transaction
 
 SHORT = replace(AT_ONCE, first_leader=AA, kept_entries=3, max_append_bytes=400, max_ledger_readers=1)
 

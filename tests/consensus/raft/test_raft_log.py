@@ -3,10 +3,10 @@
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from raft_network import batch, entry
 
 from ipchain.consensus.raft.log import ENVELOPE_BYTES, Log, size_of
 from ipchain.errors import InvariantViolation
+from tests.support.consensus.raft_network import batch, entry
 
 
 def log_with(*terms: int) -> Log:

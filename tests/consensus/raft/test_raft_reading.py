@@ -3,11 +3,10 @@
 from dataclasses import replace
 from unittest.mock import patch
 
-from raft_network import AA, AB, AC, AD, AE, AT_ONCE, SECOND, Network, transaction
-
 from ipchain.consensus.raft import rules
 from ipchain.consensus.raft.messages import HeartbeatReply, ReadIndex, ReadIndexReply
 from ipchain.foundation.trace import CopyConfirmed
+from tests.support.consensus.raft_network import AA, AB, AC, AD, AE, AT_ONCE, SECOND, Network, transaction
 
 LED_BY_AA = replace(AT_ONCE, first_leader=AA)
 

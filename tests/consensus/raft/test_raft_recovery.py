@@ -1,7 +1,12 @@
 """Coming back after a crash: what was durable counts, everything else is forgotten."""
 
 import pytest
-from raft_network import (
+
+from ipchain.consensus.raft.core import RaftCore
+from ipchain.consensus.raft.messages import AppendEntries, ChangeEntry, HardState, LogRecord
+from ipchain.errors import InvariantViolation
+from ipchain.foundation.trace import VotersChanged
+from tests.support.consensus.raft_network import (
     AA,
     AB,
     AC,
@@ -19,11 +24,6 @@ from raft_network import (
     seat,
     transaction,
 )
-
-from ipchain.consensus.raft.core import RaftCore
-from ipchain.consensus.raft.messages import AppendEntries, ChangeEntry, HardState, LogRecord
-from ipchain.errors import InvariantViolation
-from ipchain.foundation.trace import VotersChanged
 
 
 def test_term_and_vote_come_back_together():

@@ -6,19 +6,6 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec import Struct
-from raft_network import (
-    AA,
-    AB,
-    AC,
-    batch,
-    core_of,
-    election_timeout,
-    entry,
-    led,
-    log_record,
-    memory_of,
-    reasons_of,
-)
 
 from ipchain.consensus.core import Observe, with_fast_path
 from ipchain.consensus.raft import messages, reasons
@@ -45,6 +32,19 @@ from ipchain.consensus.raft.messages import (
 )
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import Rejected
+from tests.support.consensus.raft_network import (
+    AA,
+    AB,
+    AC,
+    batch,
+    core_of,
+    election_timeout,
+    entry,
+    led,
+    log_record,
+    memory_of,
+    reasons_of,
+)
 
 HUGE = (1 << 62) + 1
 

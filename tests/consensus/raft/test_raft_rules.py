@@ -3,7 +3,6 @@
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from raft_network import batch, entry, offices_of
 
 from ipchain.consensus.quorum import majority
 from ipchain.consensus.raft import reasons, rules
@@ -11,6 +10,7 @@ from ipchain.consensus.raft.log import Log
 from ipchain.consensus.raft.messages import AppendEntries
 from ipchain.consensus.raft.voters import Voters
 from ipchain.foundation.names import OfficeId
+from tests.support.consensus.raft_network import batch, entry, offices_of
 
 EM, RU, AU = OfficeId("EM"), OfficeId("RU"), OfficeId("AU")
 

@@ -1,14 +1,15 @@
 """Random schedules over 3 and 5 offices, and the planted faults that prove that they see.
 
-`tests/campaign/cores.py` runs thousands more.
+`tests/campaigns/cores.py` runs thousands more.
 """
 
 from collections import Counter
 
 import pytest
-from mutant import Mutant
-from raft_mutants import IN_CHANGES, MUTANTS
-from raft_schedules import hunt, run_schedule
+
+from tests.support.consensus.raft_schedules import hunt, run_schedule
+from tests.support.mutants.mutant import Mutant
+from tests.support.mutants.raft_mutants import IN_CHANGES, MUTANTS
 
 HUNT_SEEDS = range(300)
 KNOWN_SEEDS = {"R38": 159}

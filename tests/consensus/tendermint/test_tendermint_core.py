@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from tendermint_network import MS, QUICK, Net
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Commit, CoreStatus, Send, SetTimer
@@ -32,6 +31,7 @@ from ipchain.consensus.tendermint.votes import ROUNDS_KEPT
 from ipchain.errors import InvariantViolation
 from ipchain.foundation.trace import Contradicted, OfficeHalted, VoteCast
 from ipchain.ledger.block import Batch
+from tests.support.consensus.tendermint_network import MS, QUICK, Net
 
 LATE = 30_000 * MS
 

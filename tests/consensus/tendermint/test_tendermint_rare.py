@@ -1,11 +1,10 @@
 """Rare event sequences. Each detects a planted mistake that no drawn schedule or other test finds."""
 
-from tendermint_network import MS, Net, proposer_of
-
 from ipchain.consensus.tendermint.messages import NIL, CommitCertificate, Decided, Polka, Precommit, Prevote, Proposal
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
+from tests.support.consensus.tendermint_network import MS, Net, proposer_of
 
 
 def test_votes_of_an_earlier_height_free_no_office_from_a_lock():

@@ -5,11 +5,11 @@ from collections import Counter
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tendermint_network import proposer_of
 
 from ipchain.consensus.tendermint.proposer_rotation import ProposerRotation, after_turns, next_turn, with_members
 from ipchain.errors import InvariantViolation
 from ipchain.identity.roster import Member, Membership, Roster
+from tests.support.consensus.tendermint_network import proposer_of
 
 POWERS = st.lists(st.integers(1, 30), min_size=1, max_size=6)
 

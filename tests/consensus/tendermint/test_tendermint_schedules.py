@@ -3,14 +3,14 @@
 from collections import Counter
 
 import pytest
-from tendermint_mutants import MUTANTS
-from tendermint_network import MS, Net
-from tendermint_schedule import drawn_run, probes
-from timed_cluster import SafetyBroken
 
 from ipchain.consensus.tendermint import refusals
 from ipchain.consensus.tendermint.messages import Polka, Precommit, Prevote, Proposal, Status
 from ipchain.foundation.trace import Contradicted
+from tests.support.consensus.tendermint_network import MS, Net
+from tests.support.consensus.tendermint_schedule import drawn_run, probes
+from tests.support.consensus.timed_cluster import SafetyBroken
+from tests.support.mutants.tendermint_mutants import MUTANTS
 
 
 @pytest.mark.slow

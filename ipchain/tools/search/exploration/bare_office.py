@@ -1,8 +1,8 @@
 """An office reduced to consensus, for model checking: the real core with mempool, ledger and disk, but no register.
 
 It takes one input at a time and collects the messages to send. Records are durable at once: a crash between two effects
-equals an earlier or later crash, and `tests/simulation/test_world.py` checks the order of effects. The module `search`
-chooses the inputs.
+equals an earlier or later crash, and `tests/simulator/virtual/test_world.py` checks the order of effects. The module
+`search` chooses the inputs.
 """
 
 from collections.abc import Callable, Sequence

@@ -5,7 +5,7 @@ have invented offices, under the edition 2027-01 or a later `law`. Times are mul
 
 In an emergency, offices crash, pause or are partitioned, and may come back; one or two groups try to refound the
 ledger, perhaps too soon or with too few signers. A second ledger and lost entries are then correct results, so their
-guarantees are reported but do not fail the run. `tests/campaign/emergencies.py` compares those reports with the
+guarantees are reported but do not fail the run. `tests/campaigns/emergencies.py` compares those reports with the
 offices' chains.
 """
 

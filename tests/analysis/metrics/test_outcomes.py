@@ -1,0 +1,343 @@
+"""The four metrics of outcomes have the values that follow from a scenario's steps and from the law.
+
+The scenarios and their derivations are in `outcome_calibrations`.
+"""
+
+from collections import Counter
+from fractions import Fraction
+
+import pytest
+
+import ipchain
+from ipchain.analysis.metrics import (
+    achieved_effects,
+    law_at_end,
+    outcomes,
+    refusals,
+    step_effects,
+    targets,
+    transactions,
+)
+from ipchain.analysis.metrics.final_ledger import FinalLedger
+from ipchain.foundation.trace import Requested
+from ipchain.report.answers.replies import reply_to
+from ipchain.rights import rival_licences
+from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
+from ipchain.scenario.sections.questions import Question
+from ipchain.simulator import runner
+from ipchain.simulator.facts.run_facts import RunFacts
+from tests.support.metrics.outcome_calibrations import CASES, FILES, HUB, LEDGERS, NO, UNKNOWN, Expected, write
+from tests.support.mutants.mutant import edited
+
+
+def run(text):
+    return ipchain.run(ipchain.load_text(text, files=FILES))
+
+
+def compute_mean(values):
+    return Fraction(sum(values), len(values))
+
+
+def compute_expected_values(expected_transactions):
+    """Compute each metric's default statistic: overall, by verb, and except for requests by office."""
+    samples = {name: {} for name in OUTCOME_METRICS}
+
+    def add(name, keys, value):
+        for key in keys:
+            samples[name].setdefault(key, []).append(value)
+
+    for verb, request_count, own_targets in expected_transactions:
+        add("holder_requests", ("all", verb), request_count)
+        for office, result in own_targets:
+            keys = ("all", verb, office)
+            add("effective_share", keys, result not in {NO, UNKNOWN})
+            add("unknown_effect_share", keys, result == UNKNOWN)
+            if result not in {NO, UNKNOWN}:
+                add("days_to_effect", keys, result)
+                add("days_to_effect_or_notice", keys, result)  # no case assumes notice
+
+    statistics = {"days_to_effect": max, "days_to_effect_or_notice": max, "holder_requests": sum}
+    return {
+        name: {key: statistics.get(name, compute_mean)(values) for key, values in samples[name].items()}
+        for name in OUTCOME_METRICS
+    }
+
+
+def read_values(result):
+    """Read the same from a run. A metric that is not measured has no values."""
+    return {
+        measurement.name: {} if measurement.value is None else {"all": measurement.value, **measurement.detail}
+        for measurement in result.measurements
+        if measurement.name in OUTCOME_METRICS
+    }
+
+
+def read_statistics(result, name):
+    return next(dict(measurement.stats) for measurement in result.measurements if measurement.name == name)
+
+
+def is_calibrated(name):
+    case = CASES[name]
+    return read_values(run(case.text)) == compute_expected_values(case.transactions)
+
+
+@pytest.mark.sampled(12)
+@pytest.mark.parametrize("name", CASES)
+def test_the_metrics_have_the_values_that_follow_from_the_law(name):
+    case = CASES[name]
+    assert read_values(run(case.text)) == compute_expected_values(case.transactions)
+
+
+@pytest.mark.slow
+def test_the_other_statistics_of_days_and_requests():
+    result = run(CASES["effective in all five"].text)
+
+    # Four filings and EM have 0 days, the recordals 2, 4, 10 and 30. There are four and five requests.
+    assert read_statistics(result, "days_to_effect") == {"max": 30, "median": 0, "mean": Fraction(46, 9)}
+    assert read_statistics(result, "holder_requests") == {"total": 9, "mean": Fraction(9, 2), "max": 5}
+
+
+@pytest.mark.slow
+def test_a_recordal_counts_as_a_request_of_the_sale_that_it_records():
+    """The totals cannot show this."""
+    result = run(CASES["a recordal after a resale serves the resale, and cures both"].text)
+
+    assert read_statistics(result, "holder_requests") == {"total": 4, "mean": Fraction(4, 3), "max": 2}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "true_limit", "false_limit"),
+    [
+        ("effective in one of five", "effective_share, of: assign, exactly: 20 %", "effective_share, exactly: 20 %"),
+        (
+            "effective in one of five",
+            "effective_share, of: assign, at_office: JP, exactly: 0 %",
+            "effective_share, of: extend, at_office: JP, exactly: 0 %",
+        ),
+        (
+            "an office without law",
+            "unknown_effect_share, of: assign, at_office: QA, exactly: 100 %",
+            "unknown_effect_share, of: assign, at_office: JP, exactly: 100 %",
+        ),
+        (
+            "effective in all five",
+            "days_to_effect, of: assign, at_office: KR, exactly: 10",
+            "days_to_effect, of: assign, exactly: 10",
+        ),
+        ("effective in all five", "holder_requests, of: assign, exactly: 5", "holder_requests, exactly: 5"),
+    ],
+)
+def test_a_limit_selects_by_verb_and_by_target(name, true_limit, false_limit):
+    limits = f"expect: [{{id: a, limit: {{metric: {true_limit}}}}}, {{id: b, limit: {{metric: {false_limit}}}}}]"
+
+    findings = {verdict.id: verdict.finding.name for verdict in run(CASES[name].text + limits).verdicts}
+
+    assert (findings["a"], findings["b"]) == ("HOLDS", "DOES_NOT_HOLD")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "standing", "owner"),
+    [
+        ("a rival splits off a territory first", "not_in", "cat"),
+        ("a rival with notice splits off a territory first", "in", "ben"),
+    ],
+)
+def test_the_effect_and_the_owner_of_a_part_that_was_split_off_agree(name, standing, owner):
+    expectation = f"expect: [{{legal_effect: {{of: sale, {standing}: [EM]}}}}]\n"
+    result = runner.run(ipchain.load_text(CASES[name].text + expectation).value)
+
+    reply = reply_to(RunFacts(result), Question("owner", right="nova/2", at_office="EM"))
+    assert result.ok
+    assert reply.value["nova/2"]["in_law"] == {"EM": {owner: "1/1"}}
+
+
+DECLARING = ("CN", "JP", "RU", "AU", "BR", "KR")
+
+SHIPPED = {
+    # The values are those of each scenario's own expectations.
+    "cross-office-transfer": [
+        Expected("assign", 5, [("EM", 0), ("CN", 28), ("RU", NO), ("US", 0), ("JP", 98)]),
+        Expected("assign", 2, [("EM", 0), ("JP", 0)]),
+    ],
+    "licence-record-matrix": [
+        Expected("extend", 1, [(office, 0) for office in ("EM", "GB", "US", "CA", "IN", *DECLARING)]),
+        Expected(
+            "license",
+            2,
+            [("EM", 60), ("GB", 60), ("US", 0), ("CA", 0), ("IN", 0)] + [(office, NO) for office in DECLARING],
+        ),
+    ],
+    # The second licence crosses the court's order, so a single ledger would have refused it.
+    "two-registers": [
+        Expected("extend", 1, [("RU", 0)]),
+        Expected("license", 2, [("RU", 0)]),
+        Expected("license", 2, [("RU", UNKNOWN)]),
+    ],
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", SHIPPED)
+def test_a_shipped_scenario_has_the_outcomes_that_it_describes(name):
+    assert read_values(ipchain.run(name)) == compute_expected_values(SHIPPED[name])
+
+
+# ---- generated load ------------------------------------------------------------------------------
+
+LOAD = """
+load:
+  - register: {kind: trade-mark}
+    rate: 8 / s
+    model: evenly-spaced
+    at_offices: [EM]
+    until: 10 s
+    mix: {register: 1, extend: 2, assign: 2, license: 1}
+    to: [JP]
+"""
+
+
+def count_generated_transactions(result):
+    """Count the extensions, and the sales of rights that were extended before."""
+    parts = result.parts.values() or (result,)
+    counts = Counter()
+    extended_rights = set()
+    for _, request in (record for part in parts for record in part.trace.only(Requested)):
+        if request.verb == "extend":
+            extended_rights.add(request.right)
+        counts[request.verb] += request.right in extended_rights
+    return counts["extend"], counts["assign"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("top", [HUB + "duration: 20 s", LEDGERS], ids=["one ledger", "two ledgers"])
+def test_generated_sales_are_effective_only_at_home_and_generated_licences_are_domestic(top):
+    result = run(write(offices="EM, US, JP, KR", top=top + LOAD).removesuffix("steps:\n"))
+
+    extension_count, sale_count = count_generated_transactions(result)
+    assert min(extension_count, sale_count) > 0
+    assert read_values(result) == compute_expected_values(
+        [Expected("extend", 1, [("JP", 0)])] * extension_count
+        + [Expected("assign", 1, [("EM", 0), ("JP", NO)])] * sale_count
+    )
+
+
+@pytest.mark.slow
+def test_generated_extensions_on_a_dead_network_are_ineffective():
+    top = "consensus: {model: hub, first_leader: US}\nduration: 20 s\nfaults: [{at: 0 s, crash: US}]"
+    result = run(write(offices="EM, US, JP", top=top + LOAD).removesuffix("steps:\n"))
+
+    extension_count, _ = count_generated_transactions(result)
+    values = read_values(result)
+    assert values["holder_requests"]["extend"] == extension_count > 0
+    assert (values["effective_share"]["all"], values["unknown_effect_share"]["all"]) == (0, 0)
+
+
+# ---- planted bugs --------------------------------------------------------------------------------
+
+Judge = targets.RequestJudge
+
+BUGS = {
+    "a dealing needs no recordal": (
+        "effective in one of five",
+        edited(
+            targets._read_effect,
+            'if is_unknown else "ineffective", began_on',
+            'if is_unknown else "effective", began_on, began_on',
+        ),
+    ),
+    "unknown law is ineffective": (
+        "an office without law",
+        edited(targets._read_effect, '{"unknown", "contested"}', '{"contested"}'),
+    ),
+    "a pending filing is ineffective": (
+        "a European patent application",
+        edited(law_at_end.is_effective, '"not-registered-yet"', '""'),
+    ),
+    "days count from the request": (
+        "days count from the contract",
+        edited(targets._count_days, "(signed_on or began_on)", "attempt.request.requested_on"),
+    ),
+    "days end at the entry": (
+        "a recordal that counts from the request",
+        edited(targets._read_effect, "else effect.since", "else effect.ordered_on or effect.since"),
+    ),
+    "a later request delays what the contract alone does": (
+        "requests for the same licence are one transaction",
+        edited(targets._count_days, "if attempt.counts_from_contract:", "if False:"),
+    ),
+    "the end of the run decides": (
+        "a later expiry",
+        edited(achieved_effects._may_hide_an_effect, "in _REASONS_AFTER_AN_END", "in ()"),
+    ),
+    "a new filing replaces the first": (
+        "a new filing after a surrender",
+        edited(achieved_effects._replay_effects, "new_effects | effects", "effects | new_effects"),
+    ),
+    "an ended licence has no rival": (
+        "a licence that was outranked until both expired",
+        edited(rival_licences._list_running, "or includes_ended", ""),
+    ),
+    "an overtaken request is rightly refused": (
+        "a sale that a freeze has overtaken keeps its targets",
+        edited(refusals.RefusalJudge.is_rightly_refused, "not self._is_out_of_order(request)", "True"),
+    ),
+    "a lost priority is effective": (
+        "a lost priority is ineffective",
+        edited(Judge._judge_priority_filing, "right.basis.failure_reason", "False"),
+    ),
+    "uncommitted requests lose their targets": (
+        "an uncommitted sale keeps its targets",
+        edited(Judge._list_intended_offices, "self._list_offices_of_right(request)", "()"),
+    ),
+    "other ledgers have no targets": (
+        "a sale that has not reached the other ledger",
+        edited(Judge._list_offices_on_other_ledgers, "not in own_ledger", "in own_ledger"),
+    ),
+    "a stranger's sale is measured": (
+        "a stranger's sale is not measured",
+        edited(outcomes._lacks_title, "not in LACK_OF_TITLE:", "not in ():"),
+    ),
+    "a domestic sale is measured": (
+        "a domestic sale is not measured",
+        edited(outcomes._is_cross_office, "len(offices) > 1", "True"),
+    ),
+    "forwarded requests count": (
+        "forwarded requests are not the holder's",
+        edited(outcomes.Outcomes._count_requests, '== "forwarded"', '== ""'),
+    ),
+    "recordals are no requests": (
+        "effective in all five",
+        edited(transactions._can_record, "return covers_office", "return False"),
+    ),
+    "a recognition has no effect": (
+        "a licence that another ledger has recognised",
+        edited(step_effects._apply_recognitions, "in recognitions:", "in ():"),
+    ),
+    "a repetition has no effect": (
+        "a forwarded licence without the identity of its contract",
+        edited(step_effects.merge_step_effects, "(effects_by_step, scenario.steps)", "(effects_by_step, ())"),
+    ),
+    "lost entries count": (
+        "entries that every office has lost are ineffective",
+        edited(FinalLedger.__init__, "not self._chain.issuperset(self._blocks.parents)", "False"),
+    ),
+    "a fork goes unnoticed": (
+        "nothing is effective on a forked ledger",
+        edited(law_at_end._find_flaws, "if ledger.is_forked:", "if False:"),
+    ),
+    "an absence hides nothing": (
+        "the register of an expelled office",
+        edited(law_at_end.LawAtEnd._withdraw_unless_achieved, "if limit is None:", "if True:"),
+    ),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("bug", BUGS)
+def test_a_planted_bug_fails_its_calibration(monkeypatch, bug):
+    name, plant = BUGS[bug]
+    plant(monkeypatch)
+
+    assert not is_calibrated(name)

@@ -1,0 +1,112 @@
+"""Certify every right after every entry of a run, and check that no verifier calls the extract contradictory.
+
+    python -m tests.campaigns.honest_extracts [STORIES] [--seed SEED] [--files PATH ...]
+
+Each seed gives two random scenarios. Only the rules on the extract are checked, so no real signatures are needed.
+"""
+
+import argparse
+import json
+import sys
+from collections import Counter
+from datetime import timedelta
+from functools import partial
+from pathlib import Path
+from types import SimpleNamespace
+
+from msgpack import unpackb
+
+from ipchain.foundation.encoding import encode
+from ipchain.foundation.trace import EntryExecuted
+from ipchain.interop.extract_check import find_contradiction
+from ipchain.scenario.driver.random_faults import expand_random_faults
+from ipchain.scenario.loader import load, parse
+from ipchain.simulator.transports import build_worlds
+from tests.campaigns.damaged_certificates import example
+from tests.support.answers.dealing_stories import draw_dealing_story
+from tests.support.answers.drawn_stories import story_of
+
+DELAYS = (timedelta(0), timedelta(days=400), timedelta(days=4_000))
+
+
+def draw_scenarios(seed):
+    for story in (draw_dealing_story(seed), story_of(seed, with_faults=False)):
+        scenario, problems = parse(json.dumps({"ipchain": 1, **story}, indent=1), f"seed-{seed}.ipchain.yaml")
+        assert scenario is not None, problems
+        yield scenario
+
+
+def find_reason_of_example(file, *, of_a_run):
+    certificate = file.certificate
+    header = SimpleNamespace(height=certificate.header.height, count=certificate.header.entry_count)
+    parsed = SimpleNamespace(header=header, place=certificate.index, proposed_at=certificate.proposed_at)
+    extract = example.any_extract(unpackb(encode(file.extract)))
+    try:
+        example.check_extract(
+            extract, parsed, example.decode(certificate.entry.body, example.BODIES, "?"), of_a_run=of_a_run
+        )
+        example.check_extract_itself(extract, of_a_run=of_a_run)
+    except example.Refused as refusal:
+        return refusal.reason
+    return ""
+
+
+def check_extracts(scenario):
+    """Return the number of checked extracts by verb, and those that a verifier refuses."""
+    simulation, worlds = build_worlds(
+        "simulated",
+        expand_random_faults(scenario),
+        watchers=lambda *_: (),
+        signatures="ideal",
+        keep_messages=False,
+        speed="max",
+    )
+    of_a_run = len(worlds) > 1  # a single ledger must pass the stricter rules for real offices
+    counts = Counter()
+    refused = []
+    checked_heights = Counter()
+
+    def check(ledger, now, event):
+        office = worlds[ledger].get_ledger_copies().get(event.office)
+        if office is None or office.height <= checked_heights[ledger]:
+            return
+        checked_heights[ledger] = office.height
+        today = worlds[ledger].driver.calendar.legal_date(now)
+        for right in office.registers.list_right_ids()[-20:]:
+            certificate = office.certify(right, today)
+            for delay in DELAYS if certificate else ():
+                file = office.attach_extract("honest", certificate, right, today + delay)
+                counts[certificate.entry.content.kind] += 1
+                reasons = find_contradiction(file, of_a_run=of_a_run), find_reason_of_example(file, of_a_run=of_a_run)
+                if any(reasons):
+                    refused.append((scenario.name, reasons, certificate.entry.content, file.extract))
+
+    for ledger, world in worlds.items():
+        world.listen({EntryExecuted: (partial(check, ledger),)})
+    simulation.run()
+    return counts, refused
+
+
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument("stories", nargs="?", type=int, default=200)
+    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--files", nargs="*", type=Path, default=[])
+    arguments = parser.parse_args()
+
+    seeds = range(arguments.seed, arguments.seed + arguments.stories)
+    scenarios = [*map(load, arguments.files), *(scenario for seed in seeds for scenario in draw_scenarios(seed))]
+    totals = Counter()
+    refused_count = 0
+    for scenario in scenarios:
+        counts, refused = check_extracts(scenario)
+        totals += counts
+        refused_count += len(refused)
+        if refused:
+            print(*refused[0], flush=True)
+    print(f"{totals.total():,} extracts from {len(scenarios)} runs, {refused_count} refused: {dict(totals)}")
+    return bool(refused_count)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,90 @@
+"""docs/extend/own-protocol.md: its code is that of the example folder, and its commands and notebook work."""
+
+import re
+
+import pytest
+
+from ipchain.foundation.names import DAY
+from tests.support.paths import ROOT
+from tests.support.plugins.own_code import EXAMPLE, command, example_in
+
+pytestmark = pytest.mark.slow
+
+GUIDE = (ROOT / "docs" / "extend" / "own-protocol.md").read_text(encoding="utf-8").partition("## 8.")[0]
+"""Without QBFT, which test_qbft.py plays."""
+
+
+def blocks(language):
+    return re.findall(rf"^```{language}\n(.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL)
+
+
+def test_the_guide_shows_the_whole_protocol_in_under_100_lines_and_nothing_else():
+    files = [path.read_text() for path in EXAMPLE.iterdir() if path.is_file()]
+    *shown, _notebook = blocks("python")
+    assert [block for block in (*shown, *blocks("yaml")) if not any(block in file for file in files)] == []
+    protocol = (EXAMPLE / "my_protocol.py").read_text().splitlines()
+    assert len(protocol) < 100
+    assert [line for line in protocol[1:] if line not in GUIDE.splitlines()] == []
+
+
+def test_the_commands_find_the_fault_mend_it_compare_fuzz_and_play_over_mqtt(tmp_path, monkeypatch):
+    # A run that is 0.1 s late leaves its checks untested, and exits with 3. Here they must hold however late it is.
+    monkeypatch.setattr("ipchain.simulator.live.lateness.MIN_ALLOWED_LATENESS_US", DAY)
+    lines = re.findall(r"^ipchain (.*?) +# exit (\d)$", "".join(blocks("sh")), re.MULTILINE)
+    assert len(lines) == "".join(blocks("sh")).count("\n")
+    told = ""
+    for line, expected in lines:
+        code, said = command(f"{line} --jobs 1", example_in(tmp_path))
+        assert code == int(expected), f"{line}\n{said}"
+        told += said
+    assert all(block.strip() in told for block in blocks("text"))
+    assert re.search(r"steps \d+ -> 1, faults \d+ -> 1", told)
+    assert "live over mqtt" in told
+
+
+def test_the_check_of_the_guide_catches_the_naive_protocol_before_the_split(tmp_path):
+    sets = "--set plugins.first.check=my_study.py:PrimaryFirst --set duration=16s"
+    code, said = command(f"run full-disk.ipchain.yaml --allow-code {sets}", example_in(tmp_path))
+    assert code == 1
+    assert re.search(r"FAILED +first .*\n +expected .*\n +observed +At 3\.\d+ s: \w\w commits block", said), said
+
+
+HANDED = """\
+assert c.cells == ("raft", "own", "pasted") and c.ok
+rows = c.runs.to_pandas().set_index("cell")
+assert rows.loc["pasted", "messages_per_decision.Block"].min() >= 2
+
+open("plain.yaml", "w").write(
+    "ipchain: 1\\ntitle: Plain\\noffices: [EM, JP, US]\\nduration: 8 s\\n"
+    "load: [{register: {kind: trade-mark}, rate: 3 / s, until: 5 s}]\\n"
+)
+everything = dict(
+    models=[PrimaryBackup], checks=[PrimaryFirst, all_served], metrics=[BlockSize], governance=square_root,
+    loads=bursts, delays=spikes,
+)
+r = ipchain.run("plain.yaml", **everything)
+r.assert_holds()
+r.save("kept")
+live = ipchain.run("plain.yaml", transport="mqtt", speed=2, **everything)
+assert live.metrics["BlockSize"].max >= 3
+assert live.verdict != "does-not-hold"
+"""
+
+
+@pytest.mark.filterwarnings("ignore:.*:DeprecationWarning", "ignore:.*:RuntimeWarning:zmq")
+def test_classes_of_a_notebook_run_in_workers_over_mqtt_and_again_from_their_folder(tmp_path, monkeypatch):
+    import nbformat
+    from nbclient import NotebookClient
+
+    monkeypatch.setenv("IPYTHONDIR", str(tmp_path))  # HOME may not be writable
+    pasted = [
+        cell for name in ("my_protocol.py", "my_study.py") for cell in (EXAMPLE / name).read_text().split("\n\n\n")
+    ]
+    book = nbformat.v4.new_notebook(
+        cells=[nbformat.v4.new_code_cell(one) for one in (*pasted, blocks("python")[-1], HANDED)]
+    )
+    NotebookClient(book, timeout=500, resources={"metadata": {"path": str(example_in(tmp_path))}}).execute()
+    code, said = command("run kept/latest", tmp_path)
+    assert (code, "handed/PrimaryBackup.py" in said) == (2, True)
+    code, said = command("run kept/latest --allow-code", tmp_path)
+    assert (code, "same trace hash" in said) == (0, True), said

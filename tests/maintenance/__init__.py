@@ -1,0 +1,1 @@
+"""Scripts that regenerate the repository's pictures, tables and test vectors: `python -m tests.maintenance.NAME`."""

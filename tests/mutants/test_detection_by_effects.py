@@ -1,0 +1,76 @@
+"""Draw 6 finds mistakes by their effects alone, and leaves the draws before it as they were."""
+
+import pytest
+
+from ipchain.consensus.hotstuff.recovery import recover
+from ipchain.foundation.trace import EntryExecuted
+from ipchain.rights import challenges
+from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.loader import parse
+from ipchain.tools.search.fuzz.campaign import play, play_for, schedule_of
+from ipchain.tools.search.fuzz.law import execute_story
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule, maybe_draw_leader_change_schedule
+from tests.support.mutants.mutant import edited
+
+pytestmark = pytest.mark.slow
+
+
+def is_new(schedule):
+    return any(one.id.startswith("change-") for one in schedule.faults) or any(
+        one.right == "spread" for one in schedule.steps
+    )
+
+
+def found_in(target, plant):
+    """The checks that the mistake breaks in its first schedule. That schedule holds without it."""
+    with pytest.MonkeyPatch.context() as patches:
+        plant(patches)
+        schedules = filter(is_new, (schedule_of(target, seed, draw=6) for seed in range(1, 201)))
+        schedule, broken = next((one, broken) for one in schedules if (broken := play_for(target, one).broken))
+    assert play_for(target, schedule).broken == ()
+    return broken
+
+
+def test_a_restart_that_forgets_the_view_of_a_timeout_certificate_is_found():
+    assert "core-settles-is-final" in found_in("hotstuff", edited(recover, "_restore_view(replica, record)", "pass"))
+
+
+@pytest.mark.parametrize("target", ["law", "hub"])
+def test_use_that_counts_at_another_office_is_found(target):
+    assert "register-rules" in found_in(
+        target, edited(challenges._list_relevant_uses, "use.office == challenge.office and ", "")
+    )
+
+
+def test_use_by_a_licensee_of_another_territory_is_found():
+    assert "register-rules" in found_in(
+        "law", edited(challenges.record_use, " and case.office in licence.territory", "")
+    )
+
+
+def test_parties_without_title_try_every_dealing():
+    entries = (
+        one
+        for seed in range(60)
+        for one in execute_story(draw_story_schedule(seed, 6))
+        if isinstance(one, EntryExecuted)
+    )
+    refused = {one.verb for one in entries if (one.right, one.reason) == ("spread", "not-owner")}
+
+    assert refused >= {"assign", "license", "pledge", "surrender", "use"}
+
+
+@pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "authority"])
+def test_changes_of_leader_hold_and_repeat_from_their_file(model):
+    schedule = next(filter(None, (maybe_draw_leader_change_schedule(model, seed) for seed in range(100))))
+    written, problems = parse(dump_resolved_yaml(schedule), schedule.name)
+
+    assert written is not None, problems
+    assert (play(written).digest, ()) == ((played := play(schedule)).digest, played.broken)
+
+
+def test_only_the_new_occasions_differ_from_draw_5():
+    for seed in range(30):
+        before, after = (schedule_of("raft", seed, draw=draw) for draw in (5, 6))
+        assert not is_new(before)
+        assert (before != after) == is_new(after)

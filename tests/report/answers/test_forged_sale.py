@@ -1,0 +1,111 @@
+"""What a decision on the title leaves of the dealings before it."""
+
+from collections import Counter
+
+import pytest
+
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.report.answers.compose import build_answer
+from ipchain.report.answers.members import describe_key_theft
+from ipchain.report.data.run import collect_run_data
+from ipchain.report.page.render import render_run_page
+from ipchain.simulator import runner
+from ipchain.simulator.facts.run_facts import RunFacts
+from tests.support.answers.drawn_stories import played
+from tests.support.answers.legal_properties import falsehoods_in
+from tests.support.wording.sentences import pattern, wording
+
+KEYS = {"yes": "in", "no": "not_in", "unknown": "unknown_in"}
+
+
+def act(name, verb, **details):
+    return {"id": name, verb: {"right": "nova", "at_office": "EM", **details}}
+
+
+def sale(name, seller, buyer, **more):
+    return act(name, "assign", **{"from": seller, "to": buyer}, **more)
+
+
+def licence(name, licensor, licensee, **more):
+    return act(name, "license", **{"from": licensor, "to": licensee, "territory": ["EM"]}, **more)
+
+
+def claim(by, upheld="yes", **more):
+    decision = {"id": "decision", "decide": {"challenge": "claim", "at_office": "EM", "upheld": upheld}}
+    return {"jump": "1 month"}, act("claim", "challenge", by=by, ground="title", **more), decision
+
+
+FORGED = sale("forged", "ann", "bob") | {"signed_by": "thief"}
+
+
+def effects(*steps, law="2027-02", **wanted):
+    """Plays Ann's mark and these steps. The checks and the answer must both give each step its wanted effect."""
+    filing = act("filing", "register", kind="trade-mark", owner="ann", words="NOVA", nice_classes=[9, 25])
+    result = played(
+        {
+            "ipchain": 1,
+            "title": "x",
+            "law": law,
+            "offices": ["EM", "DE", "FR"],
+            "parties": {name: {"name": name.title(), "home": "DE"} for name in ("ann", "bob", "cem", "dan", "eve")},
+            "faults": [{"at": "1 s", "key": {"office": "EM", "event": "stolen"}}],
+            "steps": [filing, {"at": "10 s", "jump": "1 year"}, *steps],
+            "expect": [{"legal_effect": {"of": step, KEYS[has]: ["EM"]}} for step, has in wanted.items()],
+        }
+    )
+    run = RunFacts(result)
+    assert {step: run.legal_effects[step][0].has_effect for step in wanted} == wanted
+    assert [one.finding for one in result.verdicts[: len(wanted)]] == [Finding.HOLDS] * len(wanted)
+    assert list(falsehoods_in(result, Counter())) == []
+    return run
+
+
+@pytest.mark.slow
+def test_a_forged_sale_and_the_resale_fall_and_good_faith_decides_on_what_the_buyer_granted():
+    run = effects(
+        licence("own", "ann", "eve"),
+        FORGED,
+        licence("granted", "bob", "cem"),
+        act("pledged", "pledge", to="cem", **{"from": "bob"}),
+        sale("resale", "bob", "dan"),
+        *claim("ann"),
+        sale("later", "ann", "cem"),
+        own="yes",
+        forged="no",
+        granted="unknown",
+        pledged="unknown",
+        resale="no",
+        later="yes",
+    )
+    assert pattern("answer.thief-undone").fullmatch(describe_key_theft(run).extra_clause)
+    assert wording("law.title-lost") in {line.step: line.became.en for line in build_answer(run).steps}["granted"]
+    assert render_run_page(collect_run_data(runner.run(run.scenario)), "zh")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("law", "upheld"), [("2027-01", "yes"), ("2027-02", "no")])
+def test_it_stays_contested_if_the_challenge_fails_and_under_an_older_law(law, upheld):
+    run = effects(FORGED, *claim("ann", upheld), law=law, forged="unknown")
+    assert pattern("answer.thief-stands", count=1).search(describe_key_theft(run).extra_clause)
+
+
+@pytest.mark.slow
+def test_the_sale_by_which_the_winner_came_to_own_the_right_stands():
+    steps = sale("bought", "ann", "eve"), sale("forged", "eve", "bob") | {"signed_by": "thief"}
+    effects(*steps, *claim("eve"), bought="yes", forged="no")
+
+
+@pytest.mark.slow
+def test_the_true_buyer_can_win_too():
+    steps = licence("own", "ann", "eve"), FORGED, sale("true", "ann", "cem")
+    effects(*steps, *claim("cem"), own="yes", forged="no")
+
+
+@pytest.mark.slow
+def test_a_winner_who_never_was_on_record_overturns_everything():
+    effects(licence("own", "ann", "eve"), sale("sold", "ann", "bob"), *claim("cem"), own="unknown", sold="no")
+
+
+def test_a_forged_sale_of_some_goods_falls_with_their_title():
+    some = sale("forged", "ann", "bob", part_of=[25]) | {"signed_by": "thief"}
+    effects(some, *claim("ann", right="nova/2"), forged="no")

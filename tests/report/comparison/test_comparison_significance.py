@@ -1,0 +1,152 @@
+"""A comparison claims no more than its runs show: significance, the count of checks, and the steady state."""
+
+from fractions import Fraction
+from html import unescape
+
+import pytest
+from msgspec.structs import replace
+
+from ipchain.analysis.metrics.paired_difference import (
+    adjust_by_holm,
+    compute_min_adjusted_p,
+    count_pairs_needed,
+    run_sign_flip_test,
+)
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.contrasts import judge_differences
+from ipchain.report.comparison.data import gather_comparison
+from ipchain.report.comparison.markdown import format_comparison_markdown
+from ipchain.report.comparison.page import render_comparison_page
+from ipchain.report.comparison.wording import describe_window
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.sections.comparison import Compared
+from ipchain.simulator.comparisons.comparison import rebuild_comparison
+from tests.support.report.comparison_story import HOLDING, comparison, print_comparison
+from tests.support.wording.sentences import pattern, wording
+
+MESSAGES = Compared("messages_per_final", "mean")
+LATENCY = Compared("time_to_final", "p95")
+TWO_CELLS = ("qqraft+near", "qqpbft+near")
+FOUR_CELLS = (*TWO_CELLS, "qqraft+far", "qqpbft+far")
+
+
+def plant(seeds, cells=TWO_CELLS, latency_seeds=None):
+    return summarize_comparison(plant_comparison(seeds, cells, latency_seeds), figures=[MESSAGES, LATENCY])
+
+
+def plant_comparison(seeds, cells, latency_seeds=None):
+    """Build runs in which both metrics triple under PBFT. Only the first `latency_seeds` have a latency."""
+    real = comparison(HOLDING, seeds=(1,))
+    runs = []
+    for run in real.runs:
+        for seed in range(1, seeds + 1):
+            value = str((100 + seed) * (3 if "pbft" in run.cell else 1))
+            metrics = (MESSAGES, LATENCY) if seed <= (latency_seeds or seeds) else (MESSAGES,)
+            runs.append(replace(run, seed=seed, figures={metric.name: value for metric in metrics}))
+    return rebuild_comparison(
+        real.scenario, runs, cells=cells, seeds=range(1, seeds + 1), signatures="ideal", strict=False, ended="completed"
+    )
+
+
+def print_results(summary, verbose):
+    page_data = gather_comparison(plant_comparison(1, summary.made_from.cells), summary, "")
+    return [line.strip().removeprefix("- ") for line in print_comparison(page_data, verbose=verbose)]
+
+
+def list_shortfalls(summary):
+    return [text.en for text in summary.answer.unknown if pattern("compared.too-few-seeds").fullmatch(text.en)]
+
+
+@pytest.mark.parametrize(("tests", "needed"), [(1, 6), (2, 7), (3, 7), (4, 8), (6, 8), (7, 9), (13, 10)])
+def test_the_pairs_needed_are_the_fewest_with_which_the_real_tests_are_significant(tests, needed):
+    def find_best_p(pairs):
+        p_value = run_sign_flip_test(range(1, pairs + 1), RandomStream(0, "signs")).p
+        return min(adjust_by_holm({str(index): p_value for index in range(tests)}).values())
+
+    assert count_pairs_needed(tests, Fraction(1, 20)) == needed
+    assert find_best_p(needed) <= Fraction(1, 20) < find_best_p(needed - 1)
+    assert all(compute_min_adjusted_p(pairs, tests) == find_best_p(pairs) for pairs in (1, 3, needed))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("cells", "min_p", "needed"), [(TWO_CELLS, "0.062", 7), (FOUR_CELLS, "0.188", 9)])
+def test_too_few_seeds_are_reported_with_a_number_that_suffices(cells, min_p, needed):
+    summary = plant(6, cells)
+    sentence = wording("compared.too-few-seeds", seeds=6, p=min_p, needed=needed)
+    assert list_shortfalls(summary) == [sentence]
+    assert sentence in print_results(summary, verbose=1)
+    assert wording("comparison-view.too-few-seeds", seeds=6, needed=needed) in " ".join(print_results(summary, 0))
+    assert f"{min(row.adjusted_p for row in summary.figures[0].differences):.3f}" == min_p
+
+    enough = plant(needed, cells)
+    assert (list_shortfalls(enough), enough.answer.tentative) == ([], ())
+
+
+@pytest.mark.slow
+def test_one_seed_needs_no_sentence_on_p_values():
+    assert list_shortfalls(plant(1)) == []
+
+
+@pytest.mark.slow
+def test_the_terminal_marks_a_difference_that_is_not_significant_as_the_markdown_does():
+    summary = plant(6)
+    (difference,) = summary.answer.tentative
+    heading = wording("terminal.tentative-differences")
+    lines = print_results(summary, verbose=1)
+
+    assert lines[lines.index(f"{heading}:") + 1] == difference.en
+    assert f"## {heading}\n\n- {difference.en}" in format_comparison_markdown(summary, "")
+    assert f"{heading}:" not in print_results(plant(7), verbose=1)
+
+
+@pytest.mark.slow
+def test_a_significant_difference_is_not_listed_with_one_that_is_not():
+    summary = plant(10, latency_seeds=3)
+    lines = print_results(summary, verbose=1)
+    firm = lines[lines.index(wording("terminal.differences") + ":") + 1]
+    tentative = lines[lines.index(wording("terminal.tentative-differences") + ":") + 1]
+
+    assert ("messages" in firm, "latency" in firm) == (True, False)
+    assert ("messages" in tentative, "latency" in tentative) == (False, True)
+
+
+@pytest.mark.slow
+def test_a_difference_from_the_baseline_has_one_verdict_and_every_output_names_both_families():
+    planted = plant_comparison(8, FOUR_CELLS)
+    summary = summarize_comparison(planted, figures=[MESSAGES, LATENCY])
+    # A difference from the baseline has p = 6 * 2/256, and any other 8 * 2/256.
+    table_row = next(row for row in summary.figures[0].differences if row.cell == "qqpbft+near")
+    assert table_row.adjusted_p < 0.05
+    significance = judge_differences(summary)
+    assert significance[MESSAGES.name, "qqpbft+near", "qqraft+near"]
+    assert not significance[MESSAGES.name, "qqpbft+far", "qqraft+far"]
+
+    note = Localizer("en").say("compared.two-families", tables=6, sentences=8)
+    assert note in print_results(summary, verbose=1)
+    assert note not in print_results(summary, verbose=0)
+    assert note in format_comparison_markdown(summary, "").splitlines()
+    for language in ("en", "zh"):
+        page = render_comparison_page(gather_comparison(planted, summary, ""), language)
+        assert Localizer(language).say("compared.two-families", tables=6, sentences=8) in unescape(page.decode())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("seeds", "cells"), [(8, TWO_CELLS), (6, FOUR_CELLS)], ids=["one family", "too few seeds"])
+def test_the_families_are_not_named_where_they_cannot_disagree(seeds, cells):
+    assert "two families" not in format_comparison_markdown(plant(seeds, cells), "")
+
+
+@pytest.mark.slow
+def test_runs_too_short_for_the_steady_state_test_are_counted_apart():
+    summary = plant(2)
+    whole_run = wording("comparison.window-whole")
+    too_short = wording("comparison.warm-up-too-short", count=4, total=4, seconds=50)
+    assert list(describe_window(summary, Localizer("en"))) == [whole_run, too_short]
+
+    mixed = replace(summary, warm_up=replace(summary.warm_up, too_short=3))
+    assert list(describe_window(mixed, Localizer("en"))) == [
+        whole_run,
+        wording("comparison.warm-up-too-short", count=3, total=4, seconds=50),
+        wording("comparison.warm-up-unsettled", count=1, total=4),
+    ]

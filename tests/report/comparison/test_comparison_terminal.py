@@ -1,0 +1,192 @@
+"""The terminal shows a comparison as facts, tables and footnotes, by one standard of evidence."""
+
+import re
+from functools import cache
+from html import unescape
+
+import pytest
+from msgspec.structs import replace
+
+from ipchain.cli.app import main
+from ipchain.report.comparison import kept_runs
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.data import gather_comparison
+from ipchain.report.comparison.option_grid import MarkPlaces, OptionGrid
+from ipchain.report.comparison.page import render_comparison_page
+from ipchain.report.comparison.summary import AxisTold
+from ipchain.report.comparison.terminal.range_plot import choose_scale, draw_range
+from ipchain.report.comparison.terminal.series import CellValue
+from ipchain.report.document.terminal import count_columns
+from ipchain.report.document.terminal_text import extract_plain_text
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.sections.comparison import Compared
+from ipchain.sentences.localized import LocalizedText
+from ipchain.simulator.comparisons.comparison import rebuild_comparison
+from ipchain.simulator.comparisons.finished_runs import Replied
+from tests.support.report.comparison_story import COMPARED, HOLDING, comparison, print_comparison, shown
+from tests.support.wording.sentences import pattern, wording
+
+DOWNTIME = Compared("downtime", "total")
+ONE_AXIS = ("qqraft+near", "qqpbft+near")
+
+RESALE = """\
+ipchain: 1
+title: Resale
+offices: {US: {}, EM: {recordal_time: 10 days}}
+parties: [Ann, Bob, Cy]
+variants:
+  trial:
+    separate: {recordal: each-office}
+    one-office: {recordal: one-office}
+    one-entry: {assume: {all: {ledger.counts_as_recordal: yes}}}
+  network: {near: {profile: lan}, far: {profile: geographic}}
+compare:
+  axes: {trial: [separate, one-office, one-entry], network: [near, far]}
+  exclude: [{trial: one-office, network: far}]
+  seeds: 1
+steps:
+  - {at: 2026-01-05, register: {right: nova, kind: trade-mark, at_office: US, words: NOVA, owner: Ann}}
+  - {extend: {right: nova, at_office: US, to: [EM], route: direct}}
+  - {at: 2026-09-01, label: qqsale, assign: {right: nova, at_office: US, from: Ann, to: Bob}}
+  - {at: 2026-09-04, assign: {right: nova, at_office: EM, from: Ann, to: Cy, territory: [EM]}}
+ask:
+  owner: {right: nova, at_office: EM, as_of: 2026-12-01}
+"""
+
+
+def plant_downtime(find_value, seeds):
+    """Return the page data of runs under Raft and PBFT that are asked for their downtime, and have this one."""
+    real = comparison(HOLDING, (1,))
+    question = LocalizedText("How long?")
+    runs = []
+    for run in (run for run in real.runs if run.seed == 1):
+        for seed in range(1, seeds + 1):
+            value = find_value("pbft" in run.cell, seed)
+            reply = Replied(kind="metric", slots={"name": "downtime"}, question=question, value=value, answer=question)
+            runs.append(replace(run, seed=seed, figures={DOWNTIME.name: str(value)}, replies=(reply,)))
+    planted = rebuild_comparison(
+        real.scenario, runs, cells=ONE_AXIS, seeds=range(1, seeds + 1), signatures="ideal", strict=False,
+        ended="completed",
+    )  # fmt: skip
+    return gather_comparison(planted, summarize_comparison(planted, figures=[DOWNTIME]), "")
+
+
+def double_under_pbft(is_pbft, seed):
+    return (1 + is_pbft) * (1_000_000 + 10_000 * seed)
+
+
+def find_row(lines, label):
+    return next(line.split() for line in lines if line.strip().startswith(label))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("seeds", "is_significant"), [(5, False), (6, True)])
+def test_runs_that_do_not_overlap_differ_only_if_the_adjusted_test_says_so(seeds, is_significant):
+    page_data = plant_downtime(double_under_pbft, seeds)
+    (difference,) = page_data.summary.figures[0].differences
+    row = find_row(print_comparison(page_data, width=80), "qqpbft")
+    sentence = page_data.summary.answer.sentences[1].en
+
+    assert (difference.adjusted_p <= 0.05) is is_significant
+    assert ("+100" in row, "~" in row) == (is_significant, not is_significant)
+    assert bool(pattern("compared.factor").search(sentence)) is is_significant
+    assert bool(pattern("compared.none-significant").search(sentence)) is not is_significant
+    assert (page_data.summary.answer.caveat is None) is is_significant
+
+
+@pytest.mark.slow
+def test_a_row_has_the_estimate_the_range_and_the_timeout_with_its_caveat():
+    lines = print_comparison(plant_downtime(double_under_pbft, 5), width=80)
+    row = find_row(lines, "qqraft")
+
+    assert row[1:5] == ["1.03", "s", "1.01-1.05", "s"]
+    assert row[-3:] == ["1-2", "s", "[1]"]
+    assert f"  [1] {wording('comparison-view.timeouts-differ')}" in lines
+    assert find_row(lines, "0:06-0:09") == ["0:06-0:09", "qqsayfault"]
+
+
+def test_a_plot_puts_the_estimate_and_the_range_on_a_scale_from_zero():
+    value = CellValue(estimate=3, least=2, greatest=5.5, runs=4, is_lower_bound=False)
+    assert choose_scale([value]) == (0, 6)
+    assert choose_scale([value._replace(least=-1.2)]) == (-1.5, 6)
+    assert extract_plain_text(draw_range(value, (0, 10), 13)) == "│  ─●───    │"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("language", "verbose"), [("en", 0), ("en", 1), ("zh", 0)])
+def test_no_line_is_wider_than_the_terminal(language, verbose):
+    lines = print_comparison(shown(COMPARED, (1,)), verbose=verbose, width=80, language=language)
+    assert max(map(count_columns, lines)) <= 80
+
+
+@pytest.mark.slow
+def test_a_failure_appears_once_with_its_options_and_values():
+    lines = print_comparison(shown(COMPARED, (1,)))
+    (index,) = [index for index, line in enumerate(lines) if "qqraftonly" in line]
+    labels = [line.split()[0] for line in lines[index : index + 4]]
+
+    assert labels == ["FAILED", "options", "expected", "observed"]
+    assert re.search(r"story\.ipchain\.yaml:\d+$", lines[index])
+    assert ("qqraft" in lines[index + 1], "qqpbft" in lines[index + 1]) == (True, False)
+
+
+@pytest.mark.slow
+def test_a_legal_grid_has_names_gaps_the_ground_and_the_assumption_in_terminal_and_report():
+    page_data = shown(RESALE)
+    lines = print_comparison(page_data)
+    first_screen = unescape(render_comparison_page(page_data, "en").decode()).partition('<div id="details"')[0]
+
+    assert find_row(lines, "trial = one-office")[-1] == "-"
+    assert find_row(lines, "trial = separate").count("Cy") == 2
+    assert find_row(lines, "trial = one-entry").count("Bob") == 2
+    for output in ("\n".join(lines), first_screen):
+        assert all(text in output for text in ("qqsale", "1 Sep 2026", "Art. 27(1)", "10 days"))
+        assert re.search(r"\[\d\]\sAssumed for EUIPO", output)
+
+
+@cache
+def arrange(*cells):
+    """Arrange cells whose names have one letter for each axis."""
+    real = shown(HOLDING, (1,)).summary
+    keys = "xyz"[: len(cells[0])]
+    axes = tuple(AxisTold(key, tuple(dict.fromkeys(cell[i] for cell in cells))) for i, key in enumerate(keys))
+    results = tuple(replace(real.cells[0], name=cell, choice=dict(zip(keys, cell, strict=True))) for cell in cells)
+    return OptionGrid(replace(real, axes=axes, cells=results), Localizer("en"))
+
+
+@pytest.mark.parametrize(
+    ("cells", "rows"),
+    [
+        ("ap bp", [["ap"], ["bp"]]),
+        ("ap aq ar bp bq", [["ap", "bp"], ["aq", "bq"], ["ar", None]]),
+        ("ap bq br", [["ap"], ["bq"], ["br"]]),
+        ("apu apv aqu aqv bpu bpv", [["apu", "apv"], ["aqu", "aqv"], ["bpu", "bpv"]]),
+    ],
+    ids=["one axis varies", "a gap", "half are gaps", "three axes"],
+)
+def test_the_shortest_axis_gives_the_columns_unless_the_grid_is_sparse(cells, rows):
+    assert arrange(*cells.split()).rows == rows
+
+
+def test_a_mark_goes_on_a_heading_only_if_it_concerns_the_whole_row_or_column():
+    grid = arrange("ap", "aq", "ar", "bp", "bq")
+    assert grid.place_mark({"aq", "bq", "ar"}) == MarkPlaces(rows=[1, 2])
+    assert grid.place_mark({"bp", "bq"}) == MarkPlaces(columns=[1])
+    assert grid.place_mark({"ap", "bq"}) == MarkPlaces(cells={"ap", "bq"})
+
+
+@pytest.mark.slow
+def test_an_interrupt_while_a_failed_run_is_stored_ends_as_interrupted(tmp_path, monkeypatch, capsys):
+    def interrupt(_progress):
+        raise KeyboardInterrupt
+
+    real_run = kept_runs.run
+    monkeypatch.setattr(kept_runs, "run", lambda *args, **options: real_run(*args, **options, progress=interrupt))
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "story.ipchain.yaml").write_text(COMPARED)
+    exit_code = main(["run", "story.ipchain.yaml", "--seeds", "1", "--where", "consensus=qqraft", "--jobs", "1"])
+    output = capsys.readouterr()
+
+    assert exit_code == 130
+    assert wording("comparison-view.interrupted") in output.out
+    assert "Traceback" not in output.err

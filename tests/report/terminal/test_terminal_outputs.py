@@ -1,0 +1,64 @@
+"""What `ipchain run` prints fits a pipe, and its numbers are those of `summary.json`."""
+
+import re
+
+import pytest
+
+from ipchain.report.document import terminal_layout
+from ipchain.report.terminal import measures
+from tests.campaigns.terminal_outputs import (
+    Output,
+    check_random,
+    check_shipped,
+    find_layout_faults,
+    list_shipped_names,
+    run_random,
+)
+from tests.support.report.printed_numbers import find_wrong_numbers
+
+pytestmark = pytest.mark.slow
+
+LOAD_SEED = 5
+"""All offices crash under load, so there are lower bounds, pending requests and failed limits."""
+
+
+def mark_broad(cases, cases_in_ci):
+    return [case if case in cases_in_ci else pytest.param(case, marks=pytest.mark.broad) for case in cases]
+
+
+@pytest.mark.parametrize("name", mark_broad(list_shipped_names(), {"tour"}))
+def test_a_shipped_scenario_fits_a_pipe(name, tmp_path):
+    assert check_shipped(name, tmp_path) == []
+
+
+@pytest.mark.parametrize("seed", mark_broad(range(30), {7}))
+def test_the_numbers_of_a_random_run_are_those_of_its_summary(seed, tmp_path):
+    assert check_random(seed, tmp_path) == []
+
+
+def test_every_changed_or_added_number_would_be_found(tmp_path):
+    output, summary = run_random(LOAD_SEED, tmp_path)
+    text = output.unwrapped
+    assert find_wrong_numbers(text, summary, output.exit_code) == []
+
+    for digit in re.finditer(r"\d(?!\d)", text):
+        changed_text = f"{text[: digit.start()]}{(int(digit[0]) + 1) % 10}{text[digit.end() :]}"
+        assert find_wrong_numbers(changed_text, summary, output.exit_code), changed_text
+    for line in re.finditer(r"(?m)^.+$", text):
+        assert find_wrong_numbers(f"{text[: line.end()]} 77{text[line.end() :]}", summary, output.exit_code), line[0]
+
+
+def test_a_lower_bound_that_is_printed_as_exact_would_be_found(tmp_path, monkeypatch):
+    format_wait = measures.format_wait
+    monkeypatch.setattr(measures, "format_wait", lambda time_us, language, **_: format_wait(time_us, language))
+    assert {fault.partition(":")[0] for fault in check_random(LOAD_SEED, tmp_path)} == {"wrong number"}
+
+
+def test_a_layout_that_is_too_wide_or_splits_numbers_would_be_found(tmp_path, monkeypatch):
+    wrap = terminal_layout._wrap
+    monkeypatch.setattr(terminal_layout, "_wrap", lambda text, width, indent: wrap(text, width + 20, indent))
+    assert {fault.partition(":")[0] for fault in check_shipped("tour", tmp_path)} >= {"too wide"}
+
+    assert find_layout_faults(Output(0, "latency 1\n3.2 s\n", "", "latency 13.2 s\n")) == ["split: 13.2 s"]
+    assert find_layout_faults(Output(0, "latency 13.2\ns\n", "", "latency 13.2 s\n")) == ["split: 13.2 s"]
+    assert find_layout_faults(Output(0, "", "a timeout of 200\n  ms\n", "")) != []

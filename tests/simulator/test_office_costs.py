@@ -1,0 +1,24 @@
+"""A slice of `office_costs.py`."""
+
+import pytest
+
+from ipchain.node.broker.program import PREFERENCE_VARIABLE
+from tests.campaigns.office_costs import FORECAST_BOUND, REAL_BOUNDS, REAL_LOADS, forecast_errors, real_errors
+from tests.support.requirements import require
+
+pytestmark = pytest.mark.slow
+
+
+def test_a_forecast_agrees_with_an_hour_at_the_real_rate():
+    errors = forecast_errors("pbft", 1, seconds=3_600)
+
+    assert set(errors) == {"storage", "traffic", "processor_time"}
+    assert all(abs(error) <= FORECAST_BOUND for _, error in errors.values()), errors
+
+
+def test_real_offices_send_and_store_what_simulated_ones_do(monkeypatch):
+    require("mosquitto")  # the bounds were measured with it
+    monkeypatch.setenv(PREFERENCE_VARIABLE, "mosquitto")
+    errors = real_errors("pbft", 1, REAL_LOADS["filings of 2 KB"], seconds=15)
+
+    assert all(abs(errors[name][1]) <= bound for name, bound in REAL_BOUNDS.items()), errors

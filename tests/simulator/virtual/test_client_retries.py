@@ -1,0 +1,29 @@
+"""A request takes effect once, however often and wherever a client retries it."""
+
+from collections import Counter
+
+import pytest
+
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import MILLISECOND
+from ipchain.scenario.sections.faults import Crash, Insist, TargetRole
+from tests.support.simulator.judged_runs import broken, judged
+from tests.support.simulator.worlds import events, fault
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("elsewhere", [False, True])
+@pytest.mark.parametrize("model", ["raft", "pbft"])
+def test_a_storm_of_repeated_requests_takes_effect_once(model, elsewhere):
+    storm = fault("insist", Insist(TargetRole("all"), 700 * MILLISECOND, elsewhere), 5, 20, "storm")
+    played, verdicts = judged(model, storm, fault("crash", Crash(TargetRole("leader")), 8, 6), seconds=100)
+
+    assert not broken(verdicts)
+    assert verdicts["faults-strike"].finding is Finding.HOLDS
+    registered = Counter(
+        event.right
+        for _, event in events(played, "EntryExecuted")
+        if event.office == "X01" and event.outcome == "final"
+    )
+    assert registered
+    assert set(registered.values()) == {1}

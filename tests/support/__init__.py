@@ -1,0 +1,1 @@
+"""Harnesses, oracles and inputs that tests and scripts share, by subject."""

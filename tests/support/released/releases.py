@@ -1,0 +1,74 @@
+"""The releases that are pinned in this folder, and access to their scenarios."""
+
+import lzma
+import re
+import shutil
+import tarfile
+from pathlib import Path
+
+from ipchain.scenario.loader import load_all_cells
+from tests.support.paths import ROOT
+
+RELEASED = ROOT / "tests/released"
+LAWS = {
+    "e59e4f6": "2026-11",
+    "1de8584b": "2026-12",
+    "02b1c81b": "2027-01",
+    "a5fcb29b": "2027-02",
+    "48a63052": "2027-03",
+    "7d862bf3": "2027-04",
+}
+"""The releases, oldest first, each with the edition that it gave to a file without `law`."""
+
+NEWEST = list(LAWS)[-1]
+SUFFIX = ".ipchain.yaml"
+
+
+def unpack(archive, folder):
+    with tarfile.open(archive) as opened:
+        opened.extraction_filter = lambda member, _: member  # keeps the modes, which offices check
+        opened.extractall(folder)
+
+
+def pack(archive, paths, left_out=()):
+    """Archive these files and folders without owners and times, and without anything named in `left_out`."""
+
+    def make_portable(member):
+        if set(Path(member.name).parts) & set(left_out):
+            return None
+        member.uid = member.gid = member.mtime = 0
+        member.uname = member.gname = ""
+        return member
+
+    with tarfile.open(archive, "w:xz", preset=6 | lzma.PRESET_EXTREME) as opened:
+        for path in sorted(paths):
+            opened.add(path, path.name, filter=make_portable)
+
+
+def unpack_scenarios(release, folder):
+    """Unpack what the release shipped, and add its scenarios for clauses that none of those exercises."""
+    unpack(RELEASED / release / "scenarios.tar.xz", folder)
+    if (clauses := RELEASED / release / "clauses").exists():
+        shutil.copytree(clauses, folder / "clauses")
+
+
+def find_scenarios(folder):
+    """Map names such as `cases/periods/oppose-last-day` to the scenario files below this folder."""
+    files = sorted(folder.rglob(f"*{SUFFIX}"))
+    return {file.relative_to(folder).as_posix().removesuffix(SUFFIX): file for file in files}
+
+
+def state_law(file, release):
+    """Write the release's edition into a scenario that names none, as its owner would after an upgrade."""
+    text = file.read_text(encoding="utf-8")
+    if not re.search(r"^law:", text, re.MULTILINE):
+        file.write_text(f"{text}\nlaw: {LAWS[release]}\n", encoding="utf-8")
+
+
+def select_runs(scenario):
+    """Choose what to run: the scenario, every cell of a comparison of links, or the first cell of another one."""
+    if not scenario.compare:
+        return (scenario,)
+    cells = load_all_cells(scenario)
+    has_links = any(getattr(cell, "links", ()) for cell in cells)  # the first release had no such field
+    return cells if has_links else cells[:1]

@@ -1,0 +1,135 @@
+"""The search for a voting rule. `tests/support/governance/drawn_quotas.py` has the enumeration that checks it."""
+
+import pytest
+from msgspec.structs import replace
+
+import ipchain
+from ipchain.api.scenario_data import to_yaml_data
+from ipchain.scenario.data.offices import list_offices_with_file
+from ipchain.scenario.loader import load_text
+from ipchain.scenario.yaml.writing import format_yaml_document
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.advice.choice import Adviser
+from ipchain.tools.advice.decisions import VotingRuleEvaluator
+from ipchain.tools.advice.needs.model import Trial
+from ipchain.tools.advice.needs.reading import parse_needs
+from ipchain.tools.advice.needs.table import NEEDS as NEEDS_TABLE
+from ipchain.tools.advice.needs.trials import VOTING_PERIOD_US, build_comparison_text
+from ipchain.tools.advice.report.sheet import render_advice_page
+from ipchain.tools.advice.search import advise
+from ipchain.tools.advice.trial_runs import TrialRuns
+from tests.support.governance.drawn_quotas import against_quotas, drawn_votes
+
+pytestmark = pytest.mark.slow
+
+NEEDS = """
+filings: {EM: 9000, KE: 500, AP: 400}
+voters: {turnout: 2/3, support: 100 %, delay: 1 day}
+needs: {lapsed: 40 %, time_to_decide: 5 days, losing: 50 %}
+"""
+
+
+def test_unanimity_is_excluded_for_lapsing_and_the_exclusion_replays(tmp_path):
+    advice = advise(parse_needs(NEEDS, "t")[0], where=WorkerPool(1)).advice
+    results = {row.name: {one.need: one for one in row.results} for row in advice.decisions.rows}
+    assert advice.decisions.choice == "two-thirds"
+    # Fewer than two of three vote in 7 of 27 cases, and fewer than three in 19.
+    assert abs(results["two-thirds"]["lapsed"].value - 7 / 27) < 0.1
+    assert abs(results["unanimity"]["lapsed"].value - 19 / 27) < 0.1
+    for need in ("lapsed", "time_to_decide", "losing"):
+        (file := tmp_path / "replay.ipchain.yaml").write_text(advice.replays[results["unanimity"][need].replay])
+        assert "FAILED" in repr(ipchain.run(file))
+    assert all(render_advice_page(advice, language) for language in ("en", "zh"))
+
+
+def decided(file):
+    """Advice on the voting rule alone, which takes no run."""
+    return Adviser(TrialRuns(parse_needs(format_yaml_document(to_yaml_data(file)), "t")[0], {})).voting_rule_advice()
+
+
+def figures(row):
+    return {one.need: one.value for one in row.results}
+
+
+EIGHT = {"EM": 160000, "IT": 50000, "PL": 15000, "PT": 20000, "EE": 2000, "MT": 800, "KE": 6000, "BR": 400000}
+TEN = dict(zip(("EM", "IT", "PL", "PT", "LT", "LV", "EE", "MT", "FR", "DE"), range(1000, 0, -100), strict=True))
+SEVEN_OF_EIGHT = {"filings": EIGHT, "needs": {"fewest_to_block": 2, "least_power": "10 %", "filings_behind": "30 %"}}
+
+
+def test_a_quota_that_no_usual_rule_has_is_found():
+    decisions = decided(SEVEN_OF_EIGHT)
+
+    assert (decisions.choice, decisions.chosen_row.rule) == ("offices-7-of-8", {"quota": "87.5 %"})
+    assert figures(decisions.chosen_row) == pytest.approx(
+        {"fewest_to_block": 2, "least_power": 0.125, "filings_behind": 0.388, "adopted": 0.164}, abs=0.001
+    )
+
+
+def test_a_rule_that_rejects_everything_is_not_chosen_for_seldom_lapsing():
+    decisions = decided({"filings": TEN, "voters": {"turnout": "60 %", "support": "60 %"}, "needs": {"lapsed": "10 %"}})
+    unanimity = next(row for row in decisions.rows if row.name == "unanimity")
+
+    assert [one.need for one in unanimity.results if one.reason] == ["adopted"]
+    assert (decisions.chosen_row.rule["quota_of"], decisions.chosen_row.fewest_to_decide) == ("cast", 4)
+    assert figures(decisions.chosen_row)["adopted"] > 0.7
+
+
+@pytest.mark.parametrize("seed", range(1, 7))
+def test_drawn_needs_agree_with_an_enumeration_of_quotas(seed):
+    file = drawn_votes(seed, sizes=range(3, 9))
+
+    assert list(against_quotas(file, decided(file))) == []
+
+
+def test_the_enumeration_sees_a_missed_rule_and_one_that_adopts_too_little():
+    decisions = decided(SEVEN_OF_EIGHT)
+    missed = replace(decisions, choice="", conflict=tuple(SEVEN_OF_EIGHT["needs"]))
+
+    assert any("nothing is said" in one for one in against_quotas(SEVEN_OF_EIGHT, missed))
+    assert any("adopts only" in one for one in against_quotas(SEVEN_OF_EIGHT, replace(decisions, choice="unanimity")))
+
+
+def test_the_nearest_change_of_the_rule_is_named():
+    """Between the file's value and the named one, the choice stays."""
+    named = {(one.need, one.value): one.choice for one in decided(SEVEN_OF_EIGHT).changes}
+
+    def choice(behind):
+        return decided({"filings": EIGHT, "needs": SEVEN_OF_EIGHT["needs"] | {"filings_behind": behind}}).choice
+
+    assert (named["filings_behind", 0.135], named["filings_behind", 0.39]) == ("two-thirds", "")
+    assert [choice(one) for one in ("13.5 %", "15 %", "36 %", "39 %")] == ["two-thirds", *["offices-7-of-8"] * 2, ""]
+
+
+def test_the_own_rule_wins_if_it_fits_and_is_shown_if_not():
+    rule = {"model": "weighted", "weights": {"EM": 3, "BR": 3, "IT": 2, "MT": 1}, "quota": "3/5", "veto": ["MT"]}
+    file = {"filings": EIGHT, "rule": rule}
+    blocked = decided(file | {"needs": {"fewest_to_block": 2}})
+
+    assert decided(file).choice == "own-rule"
+    assert (blocked.choice, blocked.rows[0].name, blocked.rows[0].fits) == ("two-thirds", "own-rule", False)
+
+
+def test_a_figure_that_cannot_be_counted_is_not_known():
+    codes = list(list_offices_with_file())
+    weights = {code: 1_000_003 + number**4 * 7919 for number, code in enumerate(codes)}
+    file = {"filings": dict.fromkeys(codes, 5), "rule": {"model": "weighted", "weights": weights}}
+    own = decided(file | {"needs": {"least_power": "4 %"}}).rows[0]
+
+    assert [(one.need, one.reason, one.value) for one in own.results if one.reason] == [
+        ("least_power", "not-known", None)
+    ]
+
+
+@pytest.mark.parametrize("name", ["own-rule", "square-root-2-of-3-cast-present-1-of-2"])
+def test_motions_counted_without_a_ledger_end_as_in_a_run(name):
+    own = "rule: {model: two-chamber, weights: {EM: 5, KE: 2}, veto: AP, present: 2/3}"
+    needs = parse_needs(f"filings: {{EM: 9000, KE: 500, AP: 400}}\nvoters: {{turnout: 70 %}}\n{own}", "t")[0]
+    (run,) = compare(load_text(build_comparison_text(needs, {Trial(name, "", "votes"): ()})), where=WorkerPool(1)).runs
+    rules, played = (
+        VotingRuleEvaluator(needs),
+        {need: run.figure(NEEDS_TABLE[need].metric) for need in ("lapsed", "losing")},
+    )
+    played["time_to_decide"] = run.figure("decision_time.median") * needs.voters.open_for_us / VOTING_PERIOD_US
+
+    assert {need: rules.get_metric(name, need) for need in played} == pytest.approx(played, rel=0.03)

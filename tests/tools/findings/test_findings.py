@@ -1,0 +1,422 @@
+"""The findings say what the runs give, and nothing else holds a number."""
+
+import dataclasses
+import re
+from fractions import Fraction
+from xml.etree import ElementTree as ET
+
+import pytest
+from msgspec.structs import replace
+
+import ipchain
+from ipchain.errors import UsageError
+from ipchain.office import office
+from ipchain.office.new_day import needs_date_note
+from ipchain.rights import legal_effect, register
+from ipchain.rights.legal_profile import DatedBy
+from ipchain.sentences.catalogue import LANGUAGES
+from ipchain.sentences.translation import translate_text
+from ipchain.tools.findings.check import MISSING_VALUE, check_findings, check_variations
+from ipchain.tools.findings.figures import WIDTH, draw_figure
+from ipchain.tools.findings.file import PLACEHOLDER, load_shipped_findings, parse_findings, parse_number
+from ipchain.tools.findings.readings import run_and_read
+from ipchain.tools.findings.runs import (
+    count_cited_seeds,
+    expand_stated_runs,
+    expand_variations,
+    list_cells,
+    list_commands,
+)
+from ipchain.tools.findings.shown import localize_findings
+from tests.support.paths import ROOT
+
+FINDINGS = {one.id: one for one in load_shipped_findings().findings}
+
+OWN = """\
+warning: Unchecked.
+conclusions: [{text: Thus., rests_on: [own]}]
+introduction: Read this.
+not_shown: [Little.]
+first: own
+findings:
+  - id: own
+    stream: governance
+    claim: "CLAIM"
+    gist: Short.
+    evidence: Long.
+    limit: Few.
+    decide: "Which?"
+    figure: {kind: dots, rows: [{label: "CLAIM"}]}
+    runs:
+      - {RUNS, values: {it: {VALUE}}}
+"""
+
+
+def own(value, runs="run: double-sale", claim="It is {it}."):
+    return parse_findings(OWN.replace("CLAIM", claim).replace("RUNS", runs).replace("VALUE", value)).findings[0]
+
+
+def contradicted(*findings):
+    return {f"{one.finding}.{one.name}": (one.stated, one.found) for one in check_findings(findings) if not one.holds}
+
+
+@pytest.mark.slow
+def test_the_runs_give_every_value_of_the_shipped_findings():
+    """A change was meant? Then correct the value in scenarios/findings.yaml, and read the texts that rest on it."""
+    assert contradicted(*FINDINGS.values()) == {}
+
+
+@pytest.mark.broad
+def test_the_shipped_claims_survive_a_variation():
+    """A slice of `ipchain findings --vary 13`, without the three findings whose runs take longest."""
+    findings = [finding for name, finding in FINDINGS.items() if name not in {"quotas", "lying-office", "who-gains"}]
+    results = check_variations(findings, 1)
+
+    assert {result.finding for result in results} == {finding.id for finding in findings}
+    assert [result for result in results if not result.holds] == []
+
+
+# ---- variations ------------------------------------------------------------------------------------
+
+
+@pytest.mark.slow
+def test_a_claim_that_rests_on_the_place_of_the_database_passes_the_check_but_not_the_variations():
+    """A central database saves the mark of `asia-cut-off` only on Japan's side of the partition."""
+    runs = "run: asia-cut-off, set: [consensus.model=hub, consensus.first_leader=JP], vary: {leader: all}"
+    fragile = own("is: yes, ask: {status: kaze}, pick: value.JP.is", runs)
+    assert contradicted(fragile) == {}
+
+    (result,) = check_variations([fragile], 5)
+    assert not result.holds
+    assert set(result.found.split(" or ")) == {"yes", "no"}
+    assert re.search(r"first_leader=(DE|EM|GB) --seed ", result.command)
+
+    conditional = own("is: yes, ask: {status: kaze}, pick: value.JP.is", runs.replace("all", "[JP, KR]"))
+    assert check_variations([conditional], 2)[0].holds
+
+
+@pytest.mark.sampled(1)
+@pytest.mark.parametrize(
+    ("value", "expected"),
+    [
+        ("is: 1001", [(False, "1001 or 1002")]),
+        ("is: 1, between: [1001, 1002]", [(True, "1,001 to 1,002")]),
+        ("is: 1, between: [1, 1001]", [(False, "1,001 to 1,002")]),
+        ("is: 1, between: [1002, 1003]", [(False, "1,001 to 1,002")]),
+        ("is: 1.0, mean: true, between: [1001.5, 1001.5]", [(True, "1,001.5")]),
+        ("is: 1, lowest: true", [(True, "1,001 to 1,002")]),
+        ("is: 1, highest: true", [(False, "1,001 to 1,002")]),
+        ("is: 1, incidental: true", []),
+        ("is: 1, runs: all", []),
+    ],
+)
+def test_a_variation_must_give_the_value_or_stay_within_its_bounds(value, expected):
+    results = check_variations([own(f"{value}, story: seed")], 2)
+    assert [(result.holds, result.found.replace(",", "")) for result in results] == [
+        (holds, found.replace(",", "")) for holds, found in expected
+    ]
+
+
+def test_a_missing_value_is_within_no_bounds():
+    (result,) = check_variations([own("is: 1, between: [0, 9], step: no-such-step")], 1)
+    assert (result.holds, result.found) == (False, MISSING_VALUE)
+
+
+def test_variations_use_every_option_and_a_larger_count_only_adds_to_them():
+    (runs,) = own("is: 1, story: seed", "run: lying-office, vary: {leader: all, protocol: all}").runs
+    variations = expand_variations(runs, 6)
+    settings = [list_cells(variation)[0].consensus for variation in variations]
+
+    assert {consensus.settings.first_leader for consensus in settings} == {"QM", "QN", "QP", "QX"}
+    assert len({consensus.model for consensus in settings}) == len({variation.seeds for variation in variations}) == 6
+    assert expand_variations(runs, 2) == variations[:2]
+
+
+@pytest.mark.slow
+def test_each_share_of_offices_that_is_cut_off_is_run_with_every_size_that_has_it():
+    finding = FINDINGS["central-database"]
+    shares = {
+        "Up to a third of offices cut off": lambda share: share <= Fraction(1, 3),
+        "A larger minority cut off": lambda share: Fraction(1, 3) < share < Fraction(1, 2),
+        "As many cut off as connected": lambda share: share == Fraction(1, 2),
+    }
+    rows = {row.label: row for row in finding.figure.rows}
+    for label, is_in_row in shares.items():
+        expected = {
+            (size, count, is_leader_cut_off)
+            for size in range(4, 8)
+            for count in range(1, size)
+            for is_leader_cut_off in (True, False)
+            if is_in_row(Fraction(count, size))
+        }
+        for cell in rows[label].cells:
+            (runs,) = (runs for runs in finding.runs if PLACEHOLDER.search(cell)[1] in runs.values)
+            assert {describe_partition(expanded) for expanded in expand_stated_runs(runs)} == expected, cell
+
+
+def describe_partition(runs):
+    """Return the number of offices, how many of them are cut off, and whether the leader is among those."""
+    (scenario,) = list_cells(runs)
+    isolated = scenario.faults[0].what.isolate
+    return len(scenario.offices), len(isolated), scenario.consensus.settings.first_leader in isolated
+
+
+@pytest.mark.slow
+def test_the_table_also_holds_if_the_offices_that_are_cut_off_still_reach_each_other():
+    """With two of seven, both ledgers confirm the filings of the other five."""
+    text = """
+ipchain: 1
+title: Two of seven are cut off
+duration: 1 min
+offices: 7
+consensus: {model: MODEL, first_leader: QM}
+faults: [{at: 5 s, until: 25 s, partition: [[QM, QN], [QO, QP, QQ, QR, QS]]}]
+load: [{register: {kind: trade-mark}, rate: 1 / s, model: evenly-spaced, from: 10 s, until: 14 s}]
+"""
+    availability = own("is: 1, ask: {metric: availability}").runs[0].values["it"]
+    for model in ("raft", "pbft"):
+        scenario = ipchain.load_text(text.replace("MODEL", model), "two-of-seven").value
+        assert run_and_read(scenario, 1, [availability]) == [pytest.approx(5 / 7, abs=0.001)]
+
+
+def test_cases_are_combined_with_each_and_variations_take_them_in_turn():
+    cases = "cases: [{set: [duration=3 min]}, {set: [duration=4 min]}], each: {leader: [QM, QN]}"
+    (runs,) = own("is: 1, story: seed", f"run: lying-office, {cases}").runs
+
+    assert list_commands(runs) == [
+        f"ipchain run lying-office --set 'duration={minutes} min' --set consensus.first_leader={leader}"
+        for minutes in (3, 4)
+        for leader in ("QM", "QN")
+    ]
+    assert [variation.overrides[0][-5:] for variation in expand_variations(runs, 3)] == ["3 min", "4 min", "3 min"]
+
+
+def test_the_workbench_builds_a_linked_comparison_with_the_seeds_of_its_finding():
+    assert count_cited_seeds("a-third-stays-away") == int(FINDINGS["quotas"].stated_values["runs"])
+    assert count_cited_seeds("two-stories") == 0
+
+
+# ---- planted changes of the law --------------------------------------------------------------------
+
+
+@pytest.mark.slow
+def test_a_law_that_lets_every_office_accept_a_licence_of_wipo_contradicts_the_finding(monkeypatch):
+    by_class = legal_effect._find_effect_by_route
+
+    def accepting(dealing, profile, route, today):
+        if (fact := profile.madrid.ib_licence_effect) and not fact.value:
+            madrid = replace(profile.madrid, ib_licence_effect=dataclasses.replace(fact, value=True))
+            profile = replace(profile, madrid=madrid)
+        return by_class(dealing, profile, route, today)
+
+    monkeypatch.setattr(legal_effect, "_find_effect_by_route", accepting)
+    stated, found = contradicted(FINDINGS["legal-effect"])["legal-effect.binds"]
+    assert int(found) > int(stated)
+
+
+@pytest.mark.slow
+def test_a_law_that_forgets_the_day_of_receipt_contradicts_the_finding(monkeypatch):
+    monkeypatch.setattr(register, "find_effective_date", lambda _parsed, _law, today: today)
+    # No later entry moves the ledger's day in `priority-outage`, so the proposer must note it, as under such a law.
+    monkeypatch.setattr(office, "needs_date_note", lambda entry, _, day: needs_date_note(entry, DatedBy("order"), day))
+    wrong = contradicted(FINDINGS["dating-rule"])
+    assert wrong["dating-rule.priority_by_receipt"] == ("counts", "lost")
+    assert "dating-rule.by_entry" not in wrong
+
+
+# ---- how a value is read ---------------------------------------------------------------------------
+
+
+@pytest.mark.sampled(7)
+@pytest.mark.parametrize(
+    ("value", "found"),
+    [
+        ("ask: {owner: drill}, pick: value.drill.record", "umbra"),
+        ("ask: {owner: drill}, pick: value.hammer.record", MISSING_VALUE),
+        ("ask: {owner: drill}, pick: value.drill.in_law, names: all", "US"),
+        ("ask: {owner: drill}, pick: value.drill.record.umbra, count: all", MISSING_VALUE),
+        ("but_for: central, pick: finding", "same"),
+        ("but_for: dated_by, pick: finding, runs: same", MISSING_VALUE),
+        ("expect: record-and-law", "HOLDS"),
+        ("expect: no-such-check", MISSING_VALUE),
+        ("step: first-sale", "refused"),
+        ("step: no-such-step", MISSING_VALUE),
+        ("step: first-sale no-such-step, count: refused", MISSING_VALUE),
+        ("fault: no-such-fault", MISSING_VALUE),
+        ("story: parties.umbra.id", "umbra"),
+    ],
+)
+def test_a_value_is_what_its_source_gives_and_nothing_if_the_run_lacks_it(value, found):
+    assert contradicted(own(f"is: planted, {value}")) == {"own.it": ("planted", found)}
+
+
+def test_stating_nothing_does_not_hold_either():
+    assert contradicted(own(f"is: {MISSING_VALUE}, step: no-such-step"))
+
+
+@pytest.mark.sampled(2)
+@pytest.mark.parametrize(
+    ("value", "found"),
+    [
+        ("is: 1", "1 or 2"),
+        ("is: 1.4, mean: true", "1.5"),
+        ("is: 2, runs: 2", "1"),
+        ("is: 1, runs: all", "2"),
+        ("is: 2, lowest: true", "1"),
+        ("is: 1, highest: true", "2"),
+    ],
+)
+def test_every_run_must_give_a_value_unless_it_aggregates_them(value, found):
+    ((_, given),) = contradicted(own(f"{value}, story: seed", "run: double-sale, seeds: 1-2")).values()
+    assert given == found
+
+
+def test_a_ratio_is_taken_before_its_values_are_rounded():
+    text = OWN.replace("RUNS", "run: double-sale, seeds: 1-2").replace("it: {VALUE}", "VALUE")
+    text = text.replace("VALUE", "a: {is: 2, story: seed, mean: true}, b: {is: 2, story: seed, runs: all}")
+    assert contradicted(*parse_findings(text + "    ratios: {it: {is: 100 %, of: a, to: b}}").findings) == {
+        "own.it": ("100 %", "75 %")
+    }
+
+
+@pytest.mark.parametrize(
+    ("stated", "size", "written"),
+    [("42 %", 0.4249, "42 %"), ("31.5 %", 0.3, "30.0 %"), ("82 s", 82_500_001, "83 s"), ("2/3", 0.75, "3/4")],
+)
+def test_a_result_is_rounded_as_the_stated_number_is(stated, size, written):
+    number = parse_number(stated)
+    assert number.format_in_same_unit(type(number.size)(size)) == written
+
+
+def test_a_run_that_two_findings_name_is_played_once():
+    announced = []
+    one = own("is: refused, step: first-sale")
+    assert all(each.holds for each in check_findings([one, replace(one, id="other")], announced.append))
+    assert announced == [1]
+
+
+@pytest.mark.parametrize(
+    ("mistake", "named"),
+    [
+        ({"value": "is: 1"}, "exactly one"),
+        ({"value": "is: 1, step: a, story: seed"}, "exactly one"),
+        ({"value": "is: 1, story: seed, runs: all, mean: true"}, "either"),
+        ({"value": "is: yes, story: seed, between: [1, 2]"}, "between"),
+        ({"value": "is: 1, story: seed", "runs": "run: double-sale, vary: {duration: all}"}, "'duration'"),
+        ({"value": "is: 1, stroy: seed"}, "stroy"),
+        ({"value": "is: 1, story: [seed]"}, r"findings\[0\]\.runs\[0\]"),
+        ({"value": "is: 1, story: seed", "claim": "It is {that}."}, "'that'"),
+        ({"value": "is: 1, story: seed", "runs": "run: triple-sale"}, "triple-sale"),
+        ({"value": "is: 1, story: seed", "runs": "run: double-sale, where: {links: none}"}, "'where'"),
+    ],
+)
+def test_a_mistake_in_the_file_is_named(mistake, named):
+    with pytest.raises(UsageError, match=rf"findings\.yaml: .*{named}"):
+        check_findings([own(**mistake)])
+
+
+@pytest.mark.parametrize(
+    ("line", "named"),
+    [("compares: {the timeout: [seed]}", "claim does not say"), ("in_briefing: false", "briefing needs")],
+)
+def test_a_finding_that_contradicts_its_claim_or_the_conclusions_is_refused(line, named):
+    text = OWN.replace("RUNS", "run: double-sale").replace("VALUE", "is: 1, story: seed")
+    with pytest.raises(UsageError, match=named):
+        parse_findings(f"{text}    {line}\n")
+
+
+# ---- the texts -------------------------------------------------------------------------------------
+
+NUMBER = re.compile(
+    r"\d|\b(three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|\w+ty|hundred|half)\b", re.IGNORECASE
+)
+CITATION = re.compile(r"Rule \d+bis|Article \d+\(\d+\)|第\d+条(第\d+款)?")
+NO_NUMBERS = {"dishonesty", "party", "priority", "majority", "unanimity", "authority", "security", "validity"}
+NO_NUMBERS |= {"minority", "interoperability"}
+
+
+def own_numbers(finding):
+    translations = (translate_text(text, language) for text in finding.iter_texts() for language in LANGUAGES)
+    texts = (CITATION.sub("", PLACEHOLDER.sub("", text)) for text in translations)
+    return [found[0] for text in texts for found in NUMBER.finditer(text) if found[0].lower() not in NO_NUMBERS]
+
+
+def test_no_text_has_a_number_of_its_own():
+    assert {name: numbers for name, one in FINDINGS.items() if (numbers := own_numbers(one))} == {}
+    assert set(own_numbers(own("is: 1, story: seed", claim="Seven of 9, {it}"))) == {"Seven", "9"}
+
+
+def test_every_sentence_has_its_chinese_with_the_same_values():
+    whole = load_shipped_findings()
+    texts = [
+        whole.warning,
+        whole.introduction,
+        *whole.not_shown,
+        *(conclusion.text for conclusion in whole.conclusions),
+    ]
+    for text in (*texts, *(text for finding in whole.findings for text in finding.iter_texts())):
+        chinese = translate_text(text, "zh")
+        assert not re.search(r"\b(?!ipchain)[a-z]{2}", PLACEHOLDER.sub("", chinese), re.ASCII), text
+        assert chinese != text or PLACEHOLDER.sub("", text) in {"", "Raft", "PBFT"}
+        assert set(PLACEHOLDER.findall(chinese)) == set(PLACEHOLDER.findall(text)), text
+
+
+def test_every_stream_has_findings_and_they_are_numbered_in_order():
+    streams = localize_findings("en").streams
+    assert all(stream.findings for stream in streams)
+    numbers = [finding.number for stream in streams for finding in stream.findings]
+    assert numbers == [*range(1, 7), 15, *range(7, 13), 14], "13 is the harmonisation table, as in release 0.4.0"
+
+
+def test_the_manual_has_the_table_first_and_each_claim_with_what_was_varied():
+    page = (ROOT / "docs/evidence/findings.md").read_text(encoding="utf-8")
+    content = localize_findings("en")
+    first = content.first_finding
+    findings = [first, *(finding for stream in content.remaining_streams for finding in stream.findings)]
+    lines = [" | ".join(row) for row in first.table.rows]
+    lines += [f"{finding.number} | {finding.claim} | {', '.join(finding.varied)} |" for finding in findings]
+
+    assert [line for line in lines if line not in page] == []
+    assert sorted(lines, key=page.index) == lines
+
+
+# ---- the figures -----------------------------------------------------------------------------------
+
+
+def drawn(name, tag):
+    return [one.attrib for one in ET.fromstring(draw_figure(FINDINGS[name], "en")).iter(tag)]
+
+
+def test_the_shapes_of_a_figure_have_the_sizes_of_its_values():
+    stated = {
+        f"{one.id}.{name}": parse_number(text) for one in FINDINGS.values() for name, text in one.stated_values.items()
+    }
+
+    def size(name):
+        return float(stated[name].size)
+
+    def widths(name, tone):
+        return [float(one["width"]) for one in drawn(name, "rect") if one["class"] == tone]
+
+    def filled(name):
+        return sum(one["class"] != "empty" for one in drawn(name, "circle"))
+
+    assert (filled("legal-effect"), len(drawn("legal-effect", "circle"))) == (5, 11)
+    assert filled("lying-office") == size("lying-office.raft") == len(drawn("lying-office", "circle")) / 2
+    share = size("two-constitutions.votes") / size("two-constitutions.all_votes")
+    assert widths("two-constitutions", "good") == [WIDTH * share]
+    (shorter,), (longer,) = widths("quotas", "doubt"), widths("quotas", "bad")
+    assert shorter / longer == pytest.approx(size("quotas.with_quorum") / size("quotas.of_all"), abs=0.01)
+    shown_us = size("second-sale.end") - size("second-sale.cut")
+    assert widths("second-sale", "doubt") == pytest.approx([WIDTH * size("second-sale.waited") / shown_us], abs=1.1)
+
+
+def test_the_figure_of_a_table_has_all_its_cells():
+    finding = localize_findings("en").first_finding
+    texts = [text.text for text in ET.fromstring(finding.figure).iter("text")]
+    assert texts == [finding.table.title, *finding.table.columns, *(cell for row in finding.table.rows for cell in row)]
+
+
+def test_text_stays_text_in_a_figure():
+    figure = ET.fromstring(draw_figure(own("is: <b>, story: seed", claim="<i>&{it}"), "en"))
+    assert [one.text for one in figure.iter("text")] == [figure.get("aria-label")] == ["<i>&<b>"]

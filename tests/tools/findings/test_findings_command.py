@@ -1,0 +1,143 @@
+"""`ipchain findings` prints, checks and writes; its commands repeat the runs."""
+
+import json
+import re
+import shlex
+
+import pytest
+from msgspec.structs import replace
+
+from ipchain.tools.findings import command as verb
+from ipchain.tools.findings.briefing import render_briefing
+from ipchain.tools.findings.file import load_shipped_findings
+from ipchain.tools.findings.harmonisation.search import compute_shipped_table
+from ipchain.tools.findings.harmonisation.texts import localize_table
+from ipchain.tools.findings.shown import localize_findings
+from tests.support.cli.commands import ipchain
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_it_prints_every_finding_beside_what_the_runs_do_not_show(tmp_path, language):
+    done, told = ipchain("findings", "--lang", language, cwd=tmp_path), localize_findings(language)
+    texts = [text for stream in told.streams for one in stream.findings for text in (one.claim, one.limit)]
+    assert done.code == 0
+    assert [text for text in (*texts, *told.not_shown) if text not in done.out] == []
+    assert re.findall(r"(?m)^ ?(\d+)\. ", done.out) == list(map(str, (14, *range(1, 7), 15, *range(7, 14))))
+    assert all(cell in done.out for row in told.first_finding.table.rows for cell in row)
+    assert list(tmp_path.iterdir()) == []
+
+
+@pytest.mark.slow
+def test_a_claim_that_fails_in_a_variation_exits_with_1_and_names_the_run(tmp_path, monkeypatch):
+    whole = load_shipped_findings()
+    finding = next(finding for finding in whole.findings if finding.id == "lying-office")
+    finding = replace(
+        finding,
+        runs=finding.runs[:1],
+        ratios={},
+        in_briefing=True,
+        **dict.fromkeys(("gist", "evidence"), ""),
+        figure=replace(finding.figure, title="", rows=()),
+    )
+    whole = replace(whole, first=finding.id, conclusions=(), findings=(finding,))
+    monkeypatch.setattr(verb, "load_shipped_findings", lambda: whole)
+    assert ipchain("findings", "--vary", "2", cwd=tmp_path).code == 0
+
+    fragile = replace(finding.runs[0], vary={"protocol": ("pbft",)})
+    whole = replace(whole, findings=(replace(finding, runs=(fragile,)),))
+    done = ipchain("findings", "--vary", "2", "--json", cwd=tmp_path)
+    assert done.code == 1
+    assert [value["name"] for value in json.loads(done.out) if not value["holds"]] == ["two_owners", "raft_whole"]
+    assert "--set consensus.protocol=pbft --seed 1001" in done.err
+
+
+@pytest.mark.slow
+def test_a_printed_command_gives_the_printed_value(tmp_path):
+    lines = [line.strip() for line in ipchain("findings", "outdated-answers", cwd=tmp_path).out.splitlines()]
+    place = next(place for place, line in enumerate(lines) if line.startswith("latest = "))
+    ipchain(*shlex.split(lines[place - 1])[2:], cwd=tmp_path)
+    asked = json.loads(ipchain("ask", "latest", "outcome", "at-once", "--json", cwd=tmp_path).out)
+    assert lines[place].split()[2] == asked["value"]["states"]["DE"] == "surrendered"
+
+
+@pytest.mark.slow
+def test_the_command_line_accepts_the_flags_of_every_printed_command(tmp_path):
+    listed = json.loads(ipchain("findings", "--json", cwd=tmp_path).out)
+    commands = [shlex.split(command)[1:] for one in listed for command in one["commands"] if " --" in command]
+    # The first finding repeats one command for every cell and leader; its last stands for all.
+    repeated = [command for command in commands if "ledger-or-database" in command]
+    commands = [command for command in commands if command not in repeated[:-1]]
+    assert len(commands) > 10
+    assert [one for one in commands if ipchain(*one, "--dry-run", cwd=tmp_path).code] == []
+
+
+@pytest.mark.slow
+def test_a_contradiction_exits_with_1_and_no_briefing_is_written(tmp_path, monkeypatch):
+    whole = load_shipped_findings()
+    finding = replace(next(one for one in whole.findings if one.id == "stolen-key"), in_briefing=True)
+    words = ("findings", "--check", "--briefing", "it.html")
+    monkeypatch.setattr(
+        verb, "load_shipped_findings", lambda: replace(whole, first=finding.id, conclusions=(), findings=(finding,))
+    )
+    assert ipchain(*words, cwd=tmp_path).code == 0
+    (tmp_path / "it.html").unlink()
+
+    first, *others = finding.runs
+    values = first.values | {"undecided": replace(first.values["undecided"], stated="aurora")}
+    finding = replace(finding, runs=(replace(first, values=values), *others))
+    done = ipchain(*words, "--json", cwd=tmp_path)
+    assert done.code == 1
+    assert [(one["name"], one["found"]) for one in json.loads(done.out) if not one["holds"]] == [("undecided", "fence")]
+    assert "ipchain run title-restored" in done.err
+    assert list(tmp_path.iterdir()) == []
+
+
+@pytest.mark.slow
+def test_it_writes_the_briefing(tmp_path):
+    done = ipchain("findings", "--briefing", "简报.html", "--lang", "zh", cwd=tmp_path)
+    assert (done.code, done.out) == (0, "简报.html\n")
+    assert (tmp_path / "简报.html").read_bytes() == render_briefing("zh", table=compute_shipped_table())
+    assert ipchain("findings", "--briefing", "简报.html", cwd=tmp_path).code == 0, "its earlier output is replaced"
+
+
+@pytest.mark.slow
+def test_it_prints_the_harmonisation_table_by_number_or_id(tmp_path):
+    table = localize_table(compute_shipped_table(), "en")
+    printed = ipchain("findings", str(table.number), "-v", cwd=tmp_path).out
+    (as_json,) = json.loads(ipchain("findings", "harmonisation", "--json", cwd=tmp_path).out)
+
+    texts = (table.headline, table.madrid.text, table.risks.text, *table.unverified_rules, "under assumed law")
+    assert [text for text in texts if text not in printed] == []
+    assert as_json["headline"] == table.headline
+    assert f"See finding {table.number}." in ipchain("findings", "1", cwd=tmp_path).out
+
+
+@pytest.mark.slow
+def test_it_saves_the_table_with_scenarios_that_run(tmp_path):
+    assert ipchain("findings", "--table", "table", cwd=tmp_path).code == 0
+    assert ipchain("findings", "--table", "table", "--lang", "zh", cwd=tmp_path).code == 0
+    lines = (tmp_path / "table" / "harmonisation.tsv").read_bytes().splitlines()
+
+    assert len(list((tmp_path / "table").glob("*.ipchain.yaml"))) == len(lines) - 1
+    assert ipchain("run", "table/jp-patent-assign.ipchain.yaml", cwd=tmp_path).code == 0
+
+
+@pytest.mark.sampled(4)
+@pytest.mark.parametrize(
+    ("words", "code", "named"),
+    [
+        ("99", 2, "dating-rule"),
+        ("--lang fr", 2, "zh"),
+        ("harmonisation --check", 2, "leave out --check"),
+        ("harmonisation --vary 2", 2, "leave out --vary"),
+        ("--vary 0", 2, "from 1 to"),
+        ("--table no/folder", 4, "--table"),
+        ("--open", 2, "--briefing"),
+        ("1 --briefing it.html", 2, "numbers"),
+        ("--briefing it.pdf", 2, "it.html"),
+        ("--briefing no/folder.html", 4, "--briefing"),
+    ],
+)
+def test_a_mistake_gets_its_remedy(tmp_path, words, code, named):
+    done = ipchain("findings", *words.split(), cwd=tmp_path)
+    assert (done.code, named in done.err, "Traceback" in done.err) == (code, True, False)

@@ -1,0 +1,76 @@
+"""The guide of `docs/operate/gateway.md` as it is printed, and the mistakes of `ipchain gateway`."""
+
+import json
+import os
+import re
+import socket
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from ipchain.node.local_network.gateways import load_or_create_token
+from tests.support.cli.commands import environment, ipchain
+from tests.support.paths import ROOT
+from tests.support.requirements import require
+
+GUIDE = re.findall(
+    r"```sh\n(.*?)```", (ROOT / "docs" / "operate" / "gateway.md").read_text(encoding="utf-8"), re.DOTALL
+)
+
+
+@pytest.mark.slow
+def test_the_guide_runs_as_printed(tmp_path):
+    require("curl")
+    (tmp_path / "examples").symlink_to(ROOT / "examples")
+    known = environment(PATH=f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}")
+    try:
+        script = ["sh", "-ec", "echo; echo =====\n".join(GUIDE)]
+        done = subprocess.run(script, cwd=tmp_path, env=known, capture_output=True, text=True, check=False)
+    finally:
+        ipchain("network", "down", cwd=tmp_path)
+    assert done.returncode == 0, done
+    _, filed, read, checked, stopped = (one.strip() for one in done.stdout.split("=====\n"))
+    assert [json.loads(line)["state"] for line in filed.splitlines()] == ["final", "final"]
+    _, right, document = read.split("\n", 2)
+    assert [owner["share"] for owner in json.loads(right)["owners"]] == ["3/4", "1/4"]
+    assert "AURORA" in document
+    assert checked.startswith("genuine")
+    assert stopped.count("gateway-") == 3
+
+
+def test_mistakes_name_their_remedy(tmp_path):
+    def said(*words):
+        done = ipchain("gateway", "EM", *words, cwd=tmp_path)
+        return done.code, re.findall(r"--[a-z-]+|chmod|delete", done.err)[:1]
+
+    assert said() == (2, ["--folder"])
+    assert said("--folder", ".", "--rate", "0") == (2, ["--rate"])
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        assert said("--folder", ".", "--port", taken.getsockname()[1]) == (4, ["--port"])
+    (tmp_path / "gateway-token").write_text("short")
+    assert said("--folder", ".") == (2, ["delete"])
+    (tmp_path / "gateway-token").chmod(0o644)
+    assert said("--folder", ".") == (2, ["chmod"])
+
+
+def test_an_address_that_cannot_be_written_is_named(tmp_path):
+    (tmp_path / "gateway-address").mkdir()
+    done = ipchain("gateway", "EM", "--folder", ".", "--port", "0", cwd=tmp_path)
+    assert (done.code, "cannot write gateway-address" in done.err) == (4, True), done
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be"])
+def test_a_token_is_read_in_any_usual_encoding(tmp_path, encoding):
+    file = tmp_path / "token"
+    file.touch(0o600)
+    file.write_bytes(f"{'a' * 16}\r\n".encode(encoding))
+    assert load_or_create_token(file) == "a" * 16
+
+
+@pytest.mark.parametrize("command", [("gateway", "EM"), ("network", "up", "cable-cut", "--gateways")])
+def test_without_the_extra_it_says_what_to_install(tmp_path, monkeypatch, command):
+    monkeypatch.setitem(sys.modules, "uvicorn", None)
+    done = ipchain(*command, cwd=tmp_path)
+    assert (done.code, "pip install" in done.err, list(tmp_path.iterdir())) == (4, True, [])

@@ -1,0 +1,167 @@
+"""A bug planted into each protocol is caught within 20 drawn schedules; the unchanged code raises no alarm.
+
+The bugs are those that people really made: a leader that counts acknowledgements of an earlier term (Raft paper,
+figure 8; LogCabin issue 44), a PBFT quorum of 2f, a word that leaves before its record is durable, and a count of
+votes that is off by one.
+"""
+
+from dataclasses import replace
+from itertools import islice
+
+import pytest
+
+from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.core import Broadcast
+from ipchain.consensus.hub import core as hub
+from ipchain.consensus.hub.orderer import Orderer
+from ipchain.consensus.hub.settings import HubSettings
+from ipchain.consensus.quorum import majority
+from ipchain.consensus.raft import rules
+from ipchain.consensus.tendermint import validators
+from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.governance.motions import ExpelOffice
+from ipchain.scenario.sections.faults import Crash, Fault, TargetRole
+from ipchain.scenario.sections.steps import Propose, Vote
+from ipchain.tools.search.fuzz.campaign import find_violations, play
+from ipchain.tools.search.fuzz.schedule import draw_schedule
+from tests.support.mutants.registry import BY_ID
+
+WITHIN = 20
+AT_ONCE = HubSettings(block_interval_us=0)
+
+
+def first_caught(model):
+    """The guarantees that broke in the first schedule that shows the bug to more than the audit; None if none does."""
+    shown = (played.broken for played in find_violations(model, range(WITHIN)))
+    return next((one for one in shown if set(one) - {"messages-keep-rules", "honest-proofs-hold"}), None)
+
+
+@pytest.mark.slow
+def test_a_count_of_offices_that_only_read_is_caught(monkeypatch):
+    """Only schedules in which members come and go can show it."""
+    monkeypatch.setattr(rules, "held_by_quorum", lambda matches, _voters: sorted(matches)[-majority(len(matches))])
+    caught = first_caught("raft")
+
+    assert caught is not None
+    assert "no-final-without-quorum" in caught
+
+
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
+@pytest.mark.parametrize("model", [name for name, model in MODELS.items() if model.next_epoch is not None])
+def test_members_come_and_go_in_a_fifth_of_the_schedules_or_more(model):
+    schedules = [draw_schedule(model, seed) for seed in range(200)]
+    changing = [
+        one
+        for one in schedules
+        if any(isinstance(step.act, Propose) and isinstance(step.act.content, ExpelOffice) for step in one.steps)
+        or len(one.consensus.members) < len(one.offices)
+    ]
+
+    assert len(changing) >= 40
+    assert play(changing[0]).broken == ()
+
+
+@pytest.mark.broad
+def test_a_commit_counted_from_an_old_term_is_caught(monkeypatch):
+    """Three times in a row, each within 20 on average: how long one search takes is luck."""
+    BY_ID["m06"].plant(monkeypatch)
+    shown = (played.broken for played in find_violations("raft", range(3 * WITHIN)) if played.broken)
+    caught = list(islice(shown, 3))
+
+    assert len(caught) == 3
+    assert all("no-final-without-quorum" in broken for broken in caught)
+
+
+def test_a_pbft_quorum_of_2f_is_caught(monkeypatch):
+    BY_ID["m33"].plant(monkeypatch)
+    caught = first_caught("pbft")
+
+    assert caught is not None
+    assert "no-final-without-quorum" in caught
+
+
+@pytest.mark.slow
+def test_half_of_the_offices_taken_for_more_than_half_is_caught(monkeypatch):
+    BY_ID["A01"].plant(monkeypatch)
+    caught = first_caught("authority")
+
+    assert caught is not None
+    assert "no-final-without-quorum" in caught
+
+
+@pytest.mark.slow
+def test_a_hotstuff_decision_over_a_gap_in_the_views_is_caught(monkeypatch):
+    BY_ID["m60"].plant(monkeypatch)
+
+    assert any("protocol-rules" in played.broken for played in find_violations("hotstuff", range(WITHIN)))
+
+
+@pytest.mark.slow
+def test_tendermint_precommits_that_do_not_wait_for_a_quorum_are_caught(monkeypatch):
+    monkeypatch.setattr(validators, "quorum_power", lambda total: 2 * total // 3)
+    caught = {check for played in find_violations("tendermint", range(WITHIN)) for check in played.broken}
+
+    assert {"protocol-rules", "no-final-without-quorum"} <= caught
+
+
+@pytest.mark.slow
+def test_a_hub_that_tells_before_it_writes_down_is_caught(monkeypatch):
+    class TellsTooEarly(Orderer):
+        def request(self, now):
+            return sorted(super().request(now), key=lambda effect: type(effect) is not Broadcast)
+
+        def timeout(self, now, timer):
+            return sorted(super().timeout(now, timer), key=lambda effect: type(effect) is not Broadcast)
+
+    calm = draw_schedule("hub", 0, draw=1)
+    # Irregular times, or the retransmission every two seconds would always meet the next crash.
+    crashes = tuple(
+        Fault(
+            f"crash-{at}",
+            "crash",
+            Crash(TargetRole("leader")),
+            at * (1_127 + 9 * at) * MILLISECOND,
+            None,
+            SECOND // 5,
+            "",
+            0,
+        )
+        for at in range(1, 30)
+    )
+    slow_disk = replace(calm.network, disk_us=50 * MILLISECOND)
+    scenario = replace(calm, consensus=replace(calm.consensus, settings=AT_ONCE), network=slow_disk, faults=crashes)
+
+    assert play(scenario).broken == ()
+    monkeypatch.setattr(hub, "Orderer", TellsTooEarly)
+    assert "same-ledger" in play(scenario).broken
+
+
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
+@pytest.mark.parametrize("seed", range(10))
+@pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "hub", "authority"])
+def test_the_unchanged_code_raises_no_alarm(model, seed):
+    assert play(draw_schedule(model, seed)).broken == ()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["raft", "pbft"])
+def test_a_count_of_votes_that_is_off_by_one_is_caught(monkeypatch, model):
+    BY_ID["G01"].plant(monkeypatch)
+    caught = first_caught(model)
+
+    assert caught is not None
+    assert "decisions-follow-from-ballots" in caught
+
+
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("model", ["raft", "pbft"])
+def test_about_every_second_schedule_has_motions_and_ballots_under_any_model_of_decision(model):
+    schedules = [draw_schedule(model, seed) for seed in range(120)]
+    voting = [one for one in schedules if any(isinstance(step.act, Propose) for step in one.steps)]
+
+    assert 45 <= len(voting) <= 75
+    assert {Propose, Vote} <= {type(step.act) for one in voting for step in one.steps}
+    assert len({one.governance.model for one in voting}) == 5

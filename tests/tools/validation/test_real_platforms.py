@@ -1,0 +1,23 @@
+"""The example that gives our side of the measurements on real etcd and Indy in docs/evidence/validation.md."""
+
+import pytest
+
+import ipchain
+from ipchain.foundation.names import SECOND
+from tests.support.paths import ROOT
+
+EXAMPLE = ROOT / "examples/real-platforms.ipchain.yaml"
+
+
+@pytest.mark.slow
+def test_the_example_gives_the_latencies_that_its_timers_imply():
+    comparison = ipchain.compare(ipchain.load(EXAMPLE).with_seeds([1]), jobs=1)
+    runs = {run["cell"]: run for run in comparison.runs}
+
+    assert comparison.ok
+    assert round(runs["indy+none"]["time_to_final.median"] / SECOND) == 1
+    for fault in ("killed", "frozen"):
+        # The timeout of 60 s begins when the block interval ends, here 2 s after the first request that waits.
+        assert round(runs[f"indy+{fault}"]["time_to_final.max"] / SECOND) == 62
+        # An election begins 5 to 10 s after the last heartbeat, and the next request is due within a second.
+        assert 3.5 < runs[f"etcd+{fault}"]["time_to_final.max"] / SECOND < 10.5
