@@ -1,7 +1,6 @@
 """The invariants of `drawn_entries` hold for random sequences of entries. A planted fault proves each."""
 
 import pytest
-from drawn_entries import FIRST_VERBS, KINDS, OFFICES, play
 
 from ipchain.rights import dealing, parts
 from ipchain.rights import packed_store as shelf
@@ -9,6 +8,7 @@ from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register import Registers
 from ipchain.rights.replica.rule_queries import RuleQueries
+from tests.support.rights.drawn_entries import FIRST_VERBS, KINDS, OFFICES, play
 
 SEEDS = range(12)
 
