@@ -56,21 +56,21 @@ def is_matter_for_wipo(right: Right, office: OfficeId, territory: Collection[Off
 
 def check_change_of_holder(case: RuleContext, right: Right, territory: Collection[OfficeId]) -> Refused | None:
     """Refuse a change of owner that only WIPO can record."""
-    if not case.law.has(clauses.CORRECTIONS_2027_03) or not is_kept_by_wipo(right, case.today):
+    if not case.law.has(clauses.INTERNATIONAL_REGISTER) or not is_kept_by_wipo(right, case.today):
         return None
     return Refused("only-at-wipo") if is_matter_for_wipo(right, case.office, territory, case.today) else None
 
 
 def needs_recordal_at_wipo(case: RuleContext, right: Right) -> bool:
     """Return whether WIPO has yet to record a change of owner that this office enters in the right."""
-    if not case.law.has(clauses.CORRECTIONS_2027_03) or case.office == INTERNATIONAL_BUREAU:
+    if not case.law.has(clauses.INTERNATIONAL_REGISTER) or case.office == INTERNATIONAL_BUREAU:
         return False
     return is_kept_by_wipo(right, case.today) and bool(list_designated_offices(right, case.today))
 
 
 def is_recordal_due_at_wipo(case: RuleContext, right: Right) -> bool:
     """Return whether this office is WIPO, and has yet to record a new holder. It needs no part of its own for that."""
-    if not case.law.has(clauses.CORRECTIONS_2027_03) or right.cross_ledger is not None:
+    if not case.law.has(clauses.INTERNATIONAL_REGISTER) or right.cross_ledger is not None:
         return False
     return case.office == INTERNATIONAL_BUREAU and case.office in right.unrecorded_at
 
@@ -100,7 +100,7 @@ def build_part_at_wipo(act: Action, case: RuleContext, right: Right) -> Register
 def check_register_open(verb: str, case: RuleContext, right: Right, part: RegisterPart) -> Refused | None:
     """Refuse a dealing that comes after the grant, or after opposition, if the office records it only until then."""
     path = f"registers.KIND.records_until.{verb}"
-    limit = case.law.value(path, right.kind) if case.law.has(clauses.CORRECTIONS_2027_03) else None
+    limit = case.law.value(path, right.kind) if case.law.has(clauses.RECORDAL_PERIOD) else None
     granted_on = None if limit is None else find_first_protected_day(part)
     if granted_on is None:
         return None

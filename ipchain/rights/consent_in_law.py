@@ -25,7 +25,7 @@ _REFUSALS_AFTER_TITLE = frozenset({"", "consent-missing", "licence-not-recordabl
 
 def judge_consents(right: Right, acts: Sequence[RecordedAct], profile: LegalProfile) -> dict[str, LegalEffect]:
     """Map the reference of each dealing that lacks a consent to the most effect that it can have at this office."""
-    if not profile.has(clauses.CORRECTIONS_2027_03):
+    if not profile.has(clauses.EFFECT_WITHOUT_CONSENT):
         return {}
     noted_roles = defaultdict(list)
     for note in right.items.missing_facts:

@@ -482,7 +482,7 @@ def end_licence(act: EndLicence, case: RuleContext, right: Right, _part: Registe
 
 def _end_early(licence: Licence, case: RuleContext, right: Right) -> Licence:
     """End a licence today, and note the offices of its territory at which its sub-licences survive."""
-    if not case.law.has(clauses.CORRECTIONS_2027_03):
+    if not case.law.has(clauses.SUBLICENCE_SURVIVAL):
         return replace(licence, until=case.today)
     laws = (case.laws[office] for office in licence.territory if office in case.laws)
     surviving_offices = tuple(law.office for law in laws if law.value(SUBLICENCE_SURVIVES, right.kind))
@@ -494,7 +494,7 @@ def _note_unknown_survival(
 ) -> Right:
     """Return the right with these licences, noting each office whose law does not say if a sub-licence survives."""
     updated_right = replace(right, licences=licences)
-    if not case.law.has(clauses.CORRECTIONS_2027_03):
+    if not case.law.has(clauses.SUBLICENCE_SURVIVAL):
         return updated_right
 
     running_licences = right.list_running_licences(case.today)

@@ -56,7 +56,7 @@ def find_rule(profile: LegalProfile, kind: Kind, path: str) -> Rule:
         return Rule(profile.office, resolve_fact_path(path, kind), fact)
 
     kind_path = f"{path}_by_kind.{kind.value}"
-    if fact is None or (fact.borrowed_from and profile.has(clauses.CORRECTIONS_2027_03)):
+    if fact is None or (fact.borrowed_from and profile.has(clauses.NO_BORROWED_FACTS)):
         return Rule(profile.office, kind_path, None)
     return Rule(profile.office, kind_path if profile.fact(kind_path) else path, fact)
 
@@ -69,7 +69,7 @@ def find_effect_rule(
         return find_rule(profile, kind, PLEDGE_EFFECT)
     if is_succession:
         return find_rule(profile, kind, SUCCESSION_EFFECT)
-    if is_exclusive and profile.has(clauses.CORRECTIONS_2027_03):
+    if is_exclusive and profile.has(clauses.EFFECT_OF_EXCLUSIVE_LICENCE):
         # A file states this only where exclusive licences differ from others.
         rule = find_rule(profile, kind, EXCLUSIVE_LICENCE_EFFECT)
         if rule.fact is not None:

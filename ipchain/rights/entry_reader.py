@@ -118,7 +118,7 @@ def check_request_day(parsed: ParsedEntry, law: OfficeLaw) -> str:
     if parsed.processed_since is None:
         return ""
     is_recordal = isinstance(parsed.action, Assign | License | Record)
-    if not is_recordal or parsed.received_on is not None or not law.has(clauses.CORRECTIONS_2027_04):
+    if not is_recordal or parsed.received_on is not None or not law.has(clauses.RECORDAL_DAY):
         return "unreadable"
     return "" if 1 <= parsed.processed_since <= parsed.legal_date else "date-impossible"
 

@@ -222,7 +222,7 @@ def _list_consent_groups(
     act: OwnersAct, disposal: Disposal, case: RuleContext, right: Right, office: OfficeId
 ) -> Iterator[tuple[str, Iterable[PartyId]]]:
     """Yield each group whose consent this register's law may require: its key in the office files, and its members."""
-    if isinstance(act, Assign) and act.inherited and case.law.has(clauses.CORRECTIONS_2027_03):
+    if isinstance(act, Assign) and act.inherited and case.law.has(clauses.SUCCESSION_WITHOUT_CONSENT):
         return  # a succession is no disposal
 
     # Only the office that enters a sale judges who may sell.

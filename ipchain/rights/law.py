@@ -354,7 +354,7 @@ def _build_kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
 
 
 def _read_madrid_opposition(profile: LegalProfile) -> tuple[Term | str | None, Term | None]:
-    if not profile.has(clauses.CORRECTIONS_2027_03):
+    if not profile.has(clauses.OPPOSITION_TO_DESIGNATION):
         return None, None
     opens = profile.fact(OPPOSITION_OPENS_PATH)
     window = profile.fact(OPPOSITION_WINDOW_PATH)

@@ -48,7 +48,7 @@ def _find_missing_membership(right: Right, profile: LegalProfile, on: date) -> M
 
 def _find_missing_for_upkeep(right: Right, profile: LegalProfile, on: date) -> MissingFacts:
     """Find the missing facts by which a live part may have lapsed, or an ended one may still be live."""
-    if not (right.items.missing_facts or right.items.duties) or not profile.has(clauses.CORRECTIONS_2027_03):
+    if not (right.items.missing_facts or right.items.duties) or not profile.has(clauses.MISSING_MAINTENANCE_FACTS):
         return ()
     part = right.find_part(profile.office, on)
     if part is None:

@@ -34,14 +34,14 @@ def find_overturned_deals(
     corrected_owners = [segment.owners_before for segment in segments[1:]]
     corrected_owners.append(right.title.list_owners())
 
-    is_corrected = profile.has(clauses.CORRECTIONS_2027_03)
-    encumbrance_flaw = "grantor-undone" if is_corrected else "title-lost"
+    undoes_encumbrances = profile.has(clauses.UNDONE_ENCUMBRANCES)
+    encumbrance_flaw = "grantor-undone" if undoes_encumbrances else "title-lost"
     original_owners: Owners = ()
     entered_deals: list[Deal] = []
     for segment, owners in zip(segments, corrected_owners, strict=False):
         original_owners = original_owners or segment.owners_before
         entered_deals += (deal for deal in segment.deals if deal.is_entered)
-        if is_corrected:
+        if undoes_encumbrances:
             entered_deals = sorted((*entered_deals, *segment.refused_licences), key=lambda deal: deal.position)
         is_claimant_sole_owner = len(owners) == 1 and owners[0][0] in claimants
         if is_claimant_sole_owner and build_shares(owners) != segment.shares_after:

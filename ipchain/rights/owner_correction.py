@@ -102,7 +102,7 @@ def _find_acquisition(act: Correct, case: RuleContext, right: Right, chain: Reco
 
 def _is_settled_by_decision(acquisition: Acquisition, case: RuleContext, right: Right) -> bool:
     """Return whether a decision on the whole title follows the entry, even one that awards it to the same party."""
-    if not case.law.has(clauses.CORRECTIONS_2027_04):
+    if not case.law.has(clauses.TITLE_SETTLED_BY_DECISION):
         return False
     decisions = {
         challenge.decision
@@ -122,7 +122,7 @@ def _repeats_error(division_id: RightId, acquisition: Acquisition, case: RuleCon
     division = case.ledger.right(division_id)
     if division is None or _is_settled_by_decision(acquisition, case, division):
         return False
-    if division.divided_from != right.id and case.law.has(clauses.CORRECTIONS_2027_04):
+    if division.divided_from != right.id and case.law.has(clauses.SEPARATE_CORRECTION_OF_DIVISIONS):
         return False  # it was split off this right's parent, and is corrected by itself
     request = Correct(division_id, acquisition.entry.hex(), "", "", "", acquisition.party)
     return bool(_build_present_chain(case, division).list_acquisitions(request))

@@ -77,7 +77,7 @@ def judge_priority_claim(
 def _lacks_co_owners(act: Register, earlier: Right, case: RuleContext) -> bool:
     """Return whether the earlier right has, on the day of this filing, another owner who has not consented."""
     owners = {token.owner for token in earlier.title.tokens}
-    return case.law.has(clauses.CORRECTIONS_2027_03) and not owners <= {act.owner, *act.consent}
+    return case.law.has(clauses.JOINT_PRIORITY) and not owners <= {act.owner, *act.consent}
 
 
 def note_missing_rule_on_co_owners(right: Right, grounds: Grounds, case: RuleContext) -> Right:
@@ -105,7 +105,7 @@ def find_curing_assignment(
     reference, or "" if there is none or the claim was late anyway.
     """
     reason = right.basis.failure_reason if right.basis else ""
-    if reason not in _TITLE_REASONS or not law.has(clauses.CORRECTIONS_2027_03):
+    if reason not in _TITLE_REASONS or not law.has(clauses.PRIORITY_OF_UNRECORDED_ASSIGNEE):
         return ""
     period = periods.find_priority_period(first_filing.kind, first_filing.filed_on, right.kind, law)
     if period is None or period.is_over(right.filed_on):

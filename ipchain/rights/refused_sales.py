@@ -36,7 +36,7 @@ def list_doubtful_sales(
     ranked_references: Collection[str],
 ) -> Iterator[LegalEffect]:
     """Yield the unknown effect of each refused assignment that may have passed the title at this office."""
-    if not profile.has(clauses.CORRECTIONS_2027_03):
+    if not profile.has(clauses.EFFECT_OF_REFUSED_ASSIGNMENT):
         return
     for act, sale in _list_open_refusals(right, acts, profile):
         if act.reference in ranked_references:
@@ -76,7 +76,7 @@ def _list_open_refusals(
             continue
         if act.refusal not in REFUSALS_OF_RECORDAL_ONLY or (sale.assignor, sale.assignee) in entered_later:
             continue
-        if profile.has(clauses.CORRECTIONS_2027_04) and not can_cover(sale, right, office):
+        if profile.has(clauses.SCOPE_OF_REFUSED_DEALING) and not can_cover(sale, right, office):
             continue
         if not 0 < sale.share_numerator <= sale.share_denominator or sale.assignor == sale.assignee:
             continue

@@ -59,7 +59,7 @@ def judge_restoration(case: RuleContext, right: Right, part: RegisterPart) -> Ru
 
 def _restore_under_unknown_law(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """Restore an expired part without a time limit. No term runs under unknown law, so it was imported as expired."""
-    if part.is_live or not case.law.has(clauses.CORRECTIONS_2027_03):
+    if part.is_live or not case.law.has(clauses.RESTORATION_UNDER_UNKNOWN_LAW):
         return Entered(right)
     has_expired = right.find_ending(part).cause is clauses.TERM
     if not has_expired or not part.allows(Event.RESTORE):

@@ -375,8 +375,8 @@ def _register_internationally(right: Right, route: str, case: RuleContext) -> In
     keeper_law = case.laws[keeper].kinds[right.kind]
     law = _build_international_law(route, keeper_law)
     # The term runs from the international registration (Madrid Protocol Art. 6(1); Geneva Act Art. 17(1)).
-    is_corrected = case.law.has(clauses.CORRECTIONS_2027_04)
-    runs_from_filing = keeper == right.origin and (keeper == INTERNATIONAL_BUREAU or not is_corrected)
+    starts_with_extension = case.law.has(clauses.INTERNATIONAL_TERM_START)
+    runs_from_filing = keeper == right.origin and (keeper == INTERNATIONAL_BUREAU or not starts_with_extension)
     term_from = right.filed_on if runs_from_filing else case.today
 
     # Past renewals of the first filing count for both, although its terms may begin on another day.

@@ -28,7 +28,7 @@ def counts_as_recordal(action: Action, register: OfficeId, right: Right, profile
     """Return whether this fact is what makes an accepted entry in another office's register count here."""
     if not isinstance(action, Assign | License) or not accepts_shared_entries(profile):
         return False
-    if register != INTERNATIONAL_BUREAU or not profile.has(clauses.CORRECTIONS_2027_03):
+    if register != INTERNATIONAL_BUREAU or not profile.has(clauses.EFFECT_OF_WIPO_RECORDAL):
         return True
     # For a designation, WIPO's entry may count without it.
     counts_by_treaty = isinstance(action, Assign) or _get_value(IB_LICENCE_EFFECT, right, profile)
@@ -39,7 +39,7 @@ def is_register_open(action: Action, day: date, right: Right, profile: LegalProf
     """Return whether this office still recorded such dealings on that day. Its law may end that with the grant."""
     verb = "license" if isinstance(action, License) else "assign"
     limit = _get_value(f"registers.KIND.records_until.{verb}", right, profile)
-    part = right.find_part(profile.office, day) if limit and profile.has(clauses.CORRECTIONS_2027_03) else None
+    part = right.find_part(profile.office, day) if limit and profile.has(clauses.RECORDAL_PERIOD) else None
     granted_on = find_first_protected_day(part) if part else None
     if part is None or granted_on is None or day < granted_on:
         return True

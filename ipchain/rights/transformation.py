@@ -28,7 +28,7 @@ def judge_transformation(
     `time_limit` runs from the earliest cancellation of a class that the filing claims.
     """
     basic_right = earlier_right
-    if case.law.has(clauses.CORRECTIONS_2027_03):
+    if case.law.has(clauses.TRANSFORMATION_AFTER_ASSIGNMENT):
         basic_right = find_basic_right(earlier_right, case.ledger.right) or earlier_right
 
     part = earlier_right.find_part(case.office, case.today)

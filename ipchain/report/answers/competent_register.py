@@ -15,7 +15,7 @@ from ipchain.simulator.facts.run_law import RightChange
 
 def describe_recordals_in_place_of_wipo(run: RunFacts) -> Iterator[Sentence]:
     """Name the changes of holder that were accepted only because WIPO does not keep the registration in this run."""
-    if not clauses.CORRECTIONS_2027_03.is_in_version(run.scenario.law):
+    if not clauses.INTERNATIONAL_REGISTER.is_in_version(run.scenario.law):
         return
 
     steps_by_article: dict[str, dict[str, Step]] = {}

@@ -141,7 +141,7 @@ def _explain_choice_of_day(
 
 def _note_missing_rule(run: RunFacts, reply: QuestionReply, rule: Rule) -> QuestionReply:
     """List the rule among the open questions of law, unless the run's edition is older than the fact."""
-    if not run.all_profiles[rule.office].legal.has(clauses.CORRECTIONS_2027_04):
+    if not run.all_profiles[rule.office].legal.has(clauses.RECORDAL_DAY):
         return reply
     return replace(reply, missing_facts=tuple(dict.fromkeys((*reply.missing_facts, *rule.missing_facts))))
 
@@ -176,7 +176,7 @@ def _name_dealing(run: RunFacts, act: RecordedAct) -> Sentence:
 
 def _find_day_of_entry(run: RunFacts, act: RecordedAct) -> date:
     """Find the day on which the act was entered. Before the edition 2027-04, the ledger's own day could lag behind."""
-    if run.all_profiles[act.register].legal.has(clauses.CORRECTIONS_2027_04) or act.all_days.counts_from == "entry":
+    if run.all_profiles[act.register].legal.has(clauses.RECORDAL_DAY) or act.all_days.counts_from == "entry":
         return act.all_days.ordered_on
     return run.uncut_run.find_day_of_entry(act.reference) or act.all_days.ordered_on
 

@@ -314,7 +314,7 @@ def _index_changes(run: RunFacts, right_id: str) -> dict[tuple[str, str], RightC
 def _has_rule_for(run: RunFacts, assignment: Step, office: OfficeId) -> bool:
     """Return whether the run's edition can judge this assignee. Before 2027-03, it takes an heir for a purchaser."""
     is_succession = isinstance(assignment.act, Assign) and assignment.act.inherited
-    return not is_succession or run.all_profiles[office].legal.has(clauses.CORRECTIONS_2027_03)
+    return not is_succession or run.all_profiles[office].legal.has(clauses.EFFECT_OF_SUCCESSION)
 
 
 def _overlaps(

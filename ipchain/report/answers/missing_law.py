@@ -67,7 +67,7 @@ def explain_missing_facts(run: RunFacts, missing_facts: MissingFacts) -> Iterato
 
 def find_missing_for_royalty(run: RunFacts, account: DutyAccount) -> MissingFacts:
     """Find the missing facts that decide how much of a royalty is owed, or to whom."""
-    if account.duty != ROYALTY or not run.all_profiles[account.office].legal.has(clauses.CORRECTIONS_2027_03):
+    if account.duty != ROYALTY or not run.all_profiles[account.office].legal.has(clauses.MISSING_ROYALTY_FACTS):
         return ()
 
     missing_facts = []

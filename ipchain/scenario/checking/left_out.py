@@ -507,7 +507,7 @@ def _find_lasting_confidential_texts(story: StepIndex) -> Iterator[Step]:
 LAW_SIMPLIFICATIONS: Final = (
     LawSimplification("duties", _find_unsimulated_duties),
     LawSimplification(
-        "general-effect", _find_dealings_under_general_rule, implementing_clause=clauses.CORRECTIONS_2027_03
+        "general-effect", _find_dealings_under_general_rule, implementing_clause=clauses.NO_BORROWED_FACTS
     ),
     LawSimplification("holidays", _find_possible_holidays),
     LawSimplification("similar-marks", lambda story: _find_rival_marks(story, _are_similar)),

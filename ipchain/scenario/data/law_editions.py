@@ -25,12 +25,12 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.foundation.names import OfficeId
 from ipchain.problems import Position, Problem, ScenarioError, Source, truncate
 from ipchain.rights.clauses import (
-    CORRECTIONS_2027_03,
     EDITION_2027,
     EDITIONS,
     ENTITLEMENT,
     FIRST_EDITION,
     NEWEST_EDITION,
+    NO_BORROWED_FACTS,
 )
 from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -206,7 +206,7 @@ def parse_facts(office: OfficeId, facts: FactsByPath, edition: str, *, is_truste
     profile = parse_legal_profile(office, file, edition) if file else None
     if problems or profile is None:
         raise InvalidLaw(f"the law of {office} is invalid: {problems[0].message}")
-    if profile.has(CORRECTIONS_2027_03):
+    if profile.has(NO_BORROWED_FACTS):
         # Here a borrowed fact counts as missing, which no later change of the installed file may undo.
         return profile
     return msgspec.structs.replace(profile, articles_by_kind=_find_articles_by_kind(facts, installed_facts))

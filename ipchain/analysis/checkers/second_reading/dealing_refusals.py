@@ -32,7 +32,12 @@ from ipchain.analysis.checkers.second_reading.territory import (
 )
 from ipchain.foundation.names import OfficeId
 from ipchain.rights import actions as acts
-from ipchain.rights.clauses import CORRECTIONS_2027_03, LICENCE_ENDS_WITH_RIGHT, SEPARATE_FREEZES
+from ipchain.rights.clauses import (
+    LICENCE_ENDS_WITH_RIGHT,
+    RECORDAL_PERIOD,
+    SEPARATE_FREEZES,
+    SUCCESSION_WITHOUT_CONSENT,
+)
 from ipchain.rights.legal_profile import OppositionMode
 
 Disposal = acts.Assign | acts.License | acts.Pledge | acts.Surrender
@@ -181,7 +186,7 @@ def _check_recordal_period(verb: str, case: EntryContext) -> Reasons:
 
 def is_register_closed(verb: str, case: EntryContext) -> bool | None:
     """Return whether it is too late to record this dealing (EPC Rules 22, 23 and 85). None if that is unknown."""
-    limit = case.get_fact(f"records_until.{verb}") if case.law.has(CORRECTIONS_2027_03) else None
+    limit = case.get_fact(f"records_until.{verb}") if case.law.has(RECORDAL_PERIOD) else None
     if limit is None or case.state_before in PENDING_STATES:
         return False
     if limit == "grant" or case.get_fact("opposition.mode") is not OppositionMode.POST:
@@ -430,7 +435,7 @@ def _check_orders_and_consents(
         yield "insolvent", not acting_owners.isdisjoint(debtors)
 
         # Nobody consents to a death.
-        if getattr(act, "inherited", False) and case.law.has(CORRECTIONS_2027_03):
+        if getattr(act, "inherited", False) and case.law.has(SUCCESSION_WITHOUT_CONSENT):
             continue
 
         groups_without_consent = []

@@ -99,7 +99,7 @@ def begin_periods(book: RecordBook, record: RightState, office: OfficeId, design
             f"{designation.route}.opposition_after_18"
         ):
             dates.opposition_cutoff_day = designation.refusal_end_day
-    if designation.route == "madrid" and facts.profile.has(clauses.CORRECTIONS_2027_03):
+    if designation.route == "madrid" and facts.profile.has(clauses.OPPOSITION_TO_DESIGNATION):
         dates.opposition_opening = facts.value("madrid.opposition_opens")
         dates.opposition_length = facts.value("madrid.opposition_window")
 
@@ -327,7 +327,7 @@ def ensure_international_registration(case: EntryContext, origin: OfficeId, rout
     rules = replace(keeper_rules, term=treaty_term, renewable=True, grace=Term(months=6), most=None, ends="anniversary")
     dates = PartDates(rules)
 
-    if keeper == origin and (origin == WIPO or not case.law.has(clauses.CORRECTIONS_2027_04)):
+    if keeper == origin and (origin == WIPO or not case.law.has(clauses.INTERNATIONAL_TERM_START)):
         dates.begin_term(record.filing_day)
         basis_paid_until = basis.expiry_day if basis.rules.term == treaty_term and basis.expiry_day < NEVER else None
         while _counts_as_renewed(dates, basis_paid_until, case.day):
@@ -341,7 +341,7 @@ def ensure_international_registration(case: EntryContext, origin: OfficeId, rout
         basis,
         origin == WIPO,
         find_independence_day(route, case),
-        falls_with_last_class=case.law.has(clauses.CORRECTIONS_2027_03),
+        falls_with_last_class=case.law.has(clauses.DEPENDENCY_AFTER_ASSIGNMENT),
     )
     return record.international_registration
 
@@ -382,7 +382,7 @@ def relink_international_registration(record: RightState) -> None:
 
 def _stop_tracking_dependants(case: EntryContext) -> None:
     """Stop tracking the rights that rest on this part. It may have lost their last class, which is not tracked."""
-    if not case.law.has(clauses.CORRECTIONS_2027_03):
+    if not case.law.has(clauses.DEPENDENCY_AFTER_ASSIGNMENT):
         return
     for record in case.book.records.values():
         if record.assigned_basic_part is case.part:

@@ -42,7 +42,7 @@ def check_priority_claim(act: acts.Register, first_filing: RightState, case: Ent
     # Edwards v Cook: the applicant must hold the whole right of priority on the day of the later filing.
     silent_owners = first_filing.get_owner_names_at(case.office) - {act.owner, *act.consent}
     needs_all_owners = (
-        case.law.has(clauses.CORRECTIONS_2027_03)
+        case.law.has(clauses.JOINT_PRIORITY)
         and get_fact_value(case.law.fact("registers.KIND.priority.co_owners", kind)) == "all"
     )
     yield "priority-of-co-owners", needs_all_owners and bool(silent_owners)

@@ -41,7 +41,7 @@ from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights.actions import NO_IDENTITY, Action, ContractIdentity, RoyaltyTerms
 from ipchain.rights.calendar import ClosingDays
-from ipchain.rights.clauses import CONTRACT_ONCE, CORRECTIONS_2027_03, Clause
+from ipchain.rights.clauses import CONTRACT_ONCE, INTERNATIONAL_REGISTER, SUBLICENCE_SURVIVAL, UNITARY_RIGHT, Clause
 from ipchain.rights.legal_profile import Kind, LegalProfile, RegisterMode
 
 WIPO: Final = OfficeId("IB")
@@ -553,7 +553,7 @@ class RecordBook:
         states_by_office = {}
         for office, profile in {**self.foreign_profiles, **self.profiles}.items():
             states = get_fact_value(profile.fact("territory.states"))
-            if states and profile.has(CORRECTIONS_2027_03):
+            if states and profile.has(UNITARY_RIGHT):
                 states_by_office[office] = states
         return states_by_office
 
@@ -875,7 +875,7 @@ class EntryContext(Struct):
         offices = set()
         for office, law in self.book.profiles.items():
             fact = law.fact("registers.KIND.rank.sublicence_survives", self.record.kind)
-            if fact is not None and fact.value and self.law.has(CORRECTIONS_2027_03):
+            if fact is not None and fact.value and self.law.has(SUBLICENCE_SURVIVAL):
                 offices.add(office)
         return offices
 
@@ -903,7 +903,7 @@ class EntryContext(Struct):
         """Whether WIPO alone records a new holder of the right's designations, as it does if it takes part."""
         record = self.record
         wipo_law = self.book.laws.get(WIPO)
-        if wipo_law is None or not record.treaty_route or not self.law.has(CORRECTIONS_2027_03):
+        if wipo_law is None or not record.treaty_route or not self.law.has(INTERNATIONAL_REGISTER):
             return False
         has_ended_at_wipo = WIPO in record.parts and WIPO not in self.live_offices
         return record.kind in wipo_law.rules_by_kind and not has_ended_at_wipo

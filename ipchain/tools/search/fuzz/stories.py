@@ -125,7 +125,7 @@ def with_story(
         story.add_misplaced_acts(RandomStream(scenario.seed, "fuzz:misplaced"), repeats_amounts=repeats_amounts)
     if clauses.CORRECTION_OF_OWNER.is_in_version(law):
         story.add_holder_acts(RandomStream(scenario.seed, "fuzz:holders"))
-    if clauses.CORRECTIONS_2027_03.is_in_version(law):
+    if clauses.INTERNATIONAL_REGISTER.is_in_version(law):
         story.add_dealings(RandomStream(scenario.seed, "fuzz:dealings"))
     if clauses.CONTRACT_ONCE.is_in_version(law):
         story.add_contracts(RandomStream(scenario.seed, "fuzz:contracts"))
