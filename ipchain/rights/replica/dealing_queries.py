@@ -103,6 +103,6 @@ class DealingQueries:
         if sale.is_award or (isinstance(sale.action, Assign) and not sale.action.territory):
             acts += (act for act in parent_acts[division_index:] if isinstance(act.action, Record))
         acts += own_acts
-        if self._store.law.has(clauses.CORRECTIONS_2027_04):
+        if self._store.law.has(clauses.CLAIM_TO_DIVISION):
             acts += list_claims_to_division(right, sale, parent_acts[division_index + 1 :])
         return acts

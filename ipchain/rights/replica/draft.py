@@ -106,7 +106,9 @@ class Draft:
     def follow_basic_mark(self, basic_right: Right, right: Right) -> Right:
         """Return the dependent right with the losses of its basic mark, under this ledger's law."""
         right = follow_basic_mark(basic_right, right)
-        return cancel_with_last_class(right, self.find_right) if self.law.has(clauses.CORRECTIONS_2027_03) else right
+        if self.law.has(clauses.DEPENDENCY_AFTER_ASSIGNMENT):
+            return cancel_with_last_class(right, self.find_right)
+        return right
 
     # ---- shared records -------------------------------------------------------------------------
 
@@ -177,4 +179,4 @@ class Draft:
 
     def _restrict_to_edition(self, act: RecordedAct) -> RecordedAct:
         """Leave out what older editions do not publish, because the state root covers published records."""
-        return act if self.law.has(clauses.CORRECTIONS_2027_04) else replace(act, days=None)
+        return act if self.law.has(clauses.RECORDAL_DAY) else replace(act, days=None)
