@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import clauses, register, restoration
+from ipchain.rights import clauses, restoration
 from ipchain.rights.law import KindLaw, OfficeLaw
 from ipchain.rights.replica import executor, rule_queries
 from ipchain.rights.right import Right
@@ -48,7 +48,7 @@ def without(clause):
 
 
 def unread(field):
-    def misread(entry, read=register.parse_entry):
+    def misread(entry, read=executor.parse_entry):
         parsed = read(entry)
         has_field = hasattr(parsed.action, field)
         return replace(parsed, action=replace(parsed.action, **{field: ()})) if has_field else parsed
