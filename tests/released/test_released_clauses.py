@@ -1,4 +1,4 @@
-"""Planted bugs: without any one clause of a released edition, a stored ledger or an outcome differs."""
+"""Planted bugs: without any one clause of a released edition, a stored ledger, an outcome or an answer differs."""
 
 from contextlib import contextmanager
 
@@ -6,6 +6,8 @@ import pytest
 from msgspec.structs import force_setattr
 
 from ipchain.rights import clauses
+from tests.support.paths import ROOT
+from tests.support.released.clause_cases import CASE_FILES, compute_answer, read_released_answer
 from tests.support.released.outcomes import describe_outcome, read_snapshot
 from tests.support.released.releases import LAWS
 from tests.support.released.stored_ledgers import find_divergences
@@ -48,13 +50,31 @@ DETECTED_BY_LEDGER = {
     # 2027-03
     "change-of-name": "cases/interests/madrid-change-of-name",
     "correction-of-owner": "cases/interests/de-applicant-corrected",
-    "corrections-2027-03": "cases/interests/jp-co-owner-dies",
+    "international-register": "cases/interests/us-designation-sold-at-uspto",
+    "joint-priority": "cases/routes/gb-priority-of-one-co-owner",
+    "opposition-to-designation": "cases/periods/em-designation-opposed",
+    "recordal-period": "cases/interests/ep-pledge-after-grant",
+    "restoration-under-unknown-law": "cases/restoration/withdrawn-application-not-restored",
+    "sublicence-survival": "cases/interests/de-exclusive-sublicence-survives",
+    "succession-without-consent": "cases/interests/jp-co-owner-dies",
+    "transformation-after-assignment": "cases/routes/sold-class-falls-with-basic-mark",
+    "unitary-right": "cases/interests/em-licence-for-one-state",
     # 2027-04
-    "corrections-2027-04": "clauses/processed",
+    "international-term-start": "cases/routes/madrid-term-without-wipo",
+    "recordal-day": "clauses/processed",
 }
 DETECTED_BY_OUTCOME = {
+    # 2027-02
     "forged-sale": "cases/challenges/de-forged-sale-undone",
     "lapse-day": "cases/duties/gb-lapse-day",
+    # 2027-03
+    "dependency-after-assignment": "cases/routes/sold-class-falls-with-basic-mark",
+    "effect-of-succession": "cases/interests/jp-co-owner-dies",
+    "effect-of-wipo-recordal": "cases/interests/madrid-sale-spares-basic-mark",
+    "effect-without-consent": "cases/interests/de-co-owner-licence",
+    "licence-rank": "cases/interests/cn-two-exclusive-licences",
+    # 2027-04
+    "late-encumbrances": "cases/interests/em-licence-recorded-after-the-sale",
 }
 NOT_PLANTED = {
     "dependency": "only names the grounds of a ruling",
@@ -66,14 +86,9 @@ NOT_PLANTED = {
     "time-to-refuse": "decides what a client submits, not how it is executed",
     "unique-references": "no stored ledger repeats a reference",
 }
-CITED_BY_CORRECTIONS = (
-    "central-change-of-name",
-    "international-register",
-    "joint-priority",
-    "recordal-period",
-    "unitary-right",
-)
-"""These only name the grounds of a ruling, which `change-of-name` or `corrections-2027-03` switches on."""
+ONLY_CITED = ("central-change-of-name",)
+"""This names the grounds of a ruling that `change-of-name` switches on."""
+ONLY_RELEASED_NAMES = ("corrections-2027-03", "corrections-2027-04")
 
 
 def find_release(clause):
@@ -96,8 +111,9 @@ def disabled(name):
 def test_every_clause_that_a_released_edition_added_is_listed():
     later_editions = set(LAWS.values()) - {clauses.FIRST_EDITION}
     added = [name for name, clause in CLAUSES.items() if clause.first_edition in later_editions]
+    planted = [*DETECTED_BY_LEDGER, *DETECTED_BY_OUTCOME, *CASE_FILES]
 
-    assert sorted([*DETECTED_BY_LEDGER, *DETECTED_BY_OUTCOME, *NOT_PLANTED, *CITED_BY_CORRECTIONS]) == sorted(added)
+    assert sorted([*planted, *NOT_PLANTED, *ONLY_CITED, *ONLY_RELEASED_NAMES]) == sorted(added)
     assert all(CLAUSES[name].first_edition < clauses.EDITION_2027_02 for name in NOT_PLANTED)
 
 
@@ -118,3 +134,18 @@ def test_an_outcome_needs_the_clause(scenarios_of, clause, name):
 
     with disabled(clause):
         assert describe_outcome(witness) != expected
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("clause", CASE_FILES)
+def test_a_released_answer_needs_the_clause(clause):
+    expected = read_released_answer(clause)
+    assert compute_answer(clause) == expected
+
+    with disabled(clause):
+        assert compute_answer(clause) != expected
+
+
+def test_no_rule_reads_a_switch_for_a_whole_edition():
+    files = [file for file in (ROOT / "ipchain").rglob("*.py") if b"CORRECTIONS_20" in file.read_bytes()]
+    assert files == [ROOT / "ipchain/rights/clauses.py"]
