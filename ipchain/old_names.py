@@ -4,6 +4,7 @@
 
 A finder makes each old path an alias of the module of today, so that assigning through it works too.
 It gives no warning, because a program that treats warnings as errors must keep working too.
+Type checkers cannot see aliases, so `hatch_build.py` adds stubs to the wheel.
 """
 
 import sys
@@ -15,6 +16,68 @@ from importlib.machinery import ModuleSpec, PathFinder
 from importlib.util import find_spec
 from types import MappingProxyType, ModuleType
 from typing import Final
+
+_LAYERED: Final = {
+    "checkers": "analysis.checkers",
+    "diagram": "analysis.diagram",
+    "metrics": "analysis.metrics",
+    "audit": "consensus.audit",
+    "child_processes": "foundation.child_processes",
+    "choices": "foundation.choices",
+    "encoding": "foundation.encoding",
+    "folder_search": "foundation.folder_search",
+    "names": "foundation.names",
+    "plugins": "foundation.plugins",
+    "portable_math": "foundation.portable_math",
+    "random_streams": "foundation.random_streams",
+    "run_clock": "foundation.run_clock",
+    "spelling": "foundation.spelling",
+    "structs": "foundation.structs",
+    "suggestions": "foundation.suggestions",
+    "text_files": "foundation.text_files",
+    "trace": "foundation.trace",
+    "user_files": "foundation.user_files",
+    "vocabulary": "foundation.vocabulary",
+    "voting_days": "foundation.voting_days",
+    "adversary": "office.adversary",
+    "recovery": "office.recovery",
+    "answers": "report.answers",
+    "register_files": "rights.register_files",
+    "scenario_driver": "scenario.driver",
+    "experiment": "simulator",
+    "ecosystem": "simulator.linked_ledgers",
+    "live": "simulator.live",
+    "simulation": "simulator.virtual",
+    "experiment.advice": "tools.advice",
+    "report.comparison.advised": "tools.advice.advised",
+    "api.advice": "tools.advice.api",
+    "cli.advise_command": "tools.advice.arguments",
+    "cli.advise": "tools.advice.command",
+    "scenario.needs": "tools.advice.needs",
+    "report.advice": "tools.advice.report",
+    "report.archive": "tools.archive",
+    "cli.archive": "tools.archive.command",
+    "cli.reproduce": "tools.archive.reproduce",
+    "report.findings": "tools.findings",
+    "cli.findings_command": "tools.findings.arguments",
+    "cli.findings": "tools.findings.command",
+    "cli.harmonisation": "tools.findings.harmonisation.command",
+    "gateway": "tools.gateway",
+    "cli.gateway": "tools.gateway.command",
+    "cli.tokens": "tools.gateway.tokens_command",
+    "search": "tools.search",
+    "cli.explore": "tools.search.exploration.command",
+    "cli.fuzz_command": "tools.search.fuzz.arguments",
+    "cli.fuzz": "tools.search.fuzz.command",
+    "cli.fuzz_options": "tools.search.fuzz.options",
+    "cli.shrink_command": "tools.search.shrinking.arguments",
+    "cli.shrink": "tools.search.shrinking.command",
+    "experiment.validation": "tools.validation",
+    "cli.validate": "tools.validation.command",
+    "report.validation": "tools.validation.report",
+    "workbench": "tools.workbench",
+}
+"""The paths of version 0.5 that are now inside a layer or a tool."""
 
 _REGROUPED: Final = {
     ("scenario", "scenario.reading"): "binding corrections figures overrides parsed reader repair scalars",
@@ -65,64 +128,7 @@ MOVED: Final = MappingProxyType(
             f"ipchain.checkers.{name}": (f"ipchain.analysis.checkers.second_reading.{name.split('.')[-1]}", {})
             for name in _OF_LAW
         },
-        "ipchain.names": ("ipchain.foundation.names", {}),
-        "ipchain.encoding": ("ipchain.foundation.encoding", {}),
-        "ipchain.random_streams": ("ipchain.foundation.random_streams", {}),
-        "ipchain.run_clock": ("ipchain.foundation.run_clock", {}),
-        "ipchain.voting_days": ("ipchain.foundation.voting_days", {}),
-        "ipchain.portable_math": ("ipchain.foundation.portable_math", {}),
-        "ipchain.suggestions": ("ipchain.foundation.suggestions", {}),
-        "ipchain.structs": ("ipchain.foundation.structs", {}),
-        "ipchain.text_files": ("ipchain.foundation.text_files", {}),
-        "ipchain.spelling": ("ipchain.foundation.spelling", {}),
-        "ipchain.vocabulary": ("ipchain.foundation.vocabulary", {}),
-        "ipchain.trace": ("ipchain.foundation.trace", {}),
-        "ipchain.plugins": ("ipchain.foundation.plugins", {}),
-        "ipchain.audit": ("ipchain.consensus.audit", {}),
-        "ipchain.register_files": ("ipchain.rights.register_files", {}),
-        "ipchain.adversary": ("ipchain.office.adversary", {}),
-        "ipchain.recovery": ("ipchain.office.recovery", {}),
-        "ipchain.scenario_driver": ("ipchain.scenario.driver", {}),
-        "ipchain.checkers": ("ipchain.analysis.checkers", {}),
-        "ipchain.metrics": ("ipchain.analysis.metrics", {}),
-        "ipchain.diagram": ("ipchain.analysis.diagram", {}),
-        "ipchain.experiment": ("ipchain.simulator", {}),
-        "ipchain.simulation": ("ipchain.simulator.virtual", {}),
-        "ipchain.live": ("ipchain.simulator.live", {}),
-        "ipchain.ecosystem": ("ipchain.simulator.linked_ledgers", {}),
-        "ipchain.answers": ("ipchain.report.answers", {}),
-        "ipchain.experiment.advice": ("ipchain.tools.advice", {}),
-        "ipchain.scenario.needs": ("ipchain.tools.advice.needs", {}),
-        "ipchain.report.advice": ("ipchain.tools.advice.report", {}),
-        "ipchain.report.comparison.advised": ("ipchain.tools.advice.advised", {}),
-        "ipchain.api.advice": ("ipchain.tools.advice.api", {}),
-        "ipchain.cli.advise": ("ipchain.tools.advice.command", {}),
-        "ipchain.report.findings": ("ipchain.tools.findings", {}),
-        "ipchain.cli.findings": ("ipchain.tools.findings.command", {}),
-        "ipchain.cli.harmonisation": ("ipchain.tools.findings.harmonisation.command", {}),
-        "ipchain.experiment.validation": ("ipchain.tools.validation", {}),
-        "ipchain.report.validation": ("ipchain.tools.validation.report", {}),
-        "ipchain.cli.validate": ("ipchain.tools.validation.command", {}),
-        "ipchain.report.archive": ("ipchain.tools.archive", {}),
-        "ipchain.cli.archive": ("ipchain.tools.archive.command", {}),
-        "ipchain.cli.reproduce": ("ipchain.tools.archive.reproduce", {}),
-        "ipchain.search": ("ipchain.tools.search", {}),
-        "ipchain.cli.fuzz": ("ipchain.tools.search.fuzz.command", {}),
-        "ipchain.cli.shrink": ("ipchain.tools.search.shrinking.command", {}),
-        "ipchain.cli.explore": ("ipchain.tools.search.exploration.command", {}),
-        "ipchain.gateway": ("ipchain.tools.gateway", {}),
-        "ipchain.cli.gateway": ("ipchain.tools.gateway.command", {}),
-        "ipchain.workbench": ("ipchain.tools.workbench", {}),
-        "ipchain.child_processes": ("ipchain.foundation.child_processes", {}),
-        "ipchain.choices": ("ipchain.foundation.choices", {}),
-        "ipchain.folder_search": ("ipchain.foundation.folder_search", {}),
-        "ipchain.user_files": ("ipchain.foundation.user_files", {}),
-        "ipchain.cli.advise_command": ("ipchain.tools.advice.arguments", {}),
-        "ipchain.cli.findings_command": ("ipchain.tools.findings.arguments", {}),
-        "ipchain.cli.fuzz_command": ("ipchain.tools.search.fuzz.arguments", {}),
-        "ipchain.cli.fuzz_options": ("ipchain.tools.search.fuzz.options", {}),
-        "ipchain.cli.shrink_command": ("ipchain.tools.search.shrinking.arguments", {}),
-        "ipchain.cli.tokens": ("ipchain.tools.gateway.tokens_command", {}),
+        **{f"ipchain.{old}": (f"ipchain.{new}", {}) for old, new in _LAYERED.items()},
         "ipchain.experiment.split": ("ipchain.analysis.metrics.forks", {}),
         "ipchain.experiment.facts.split": ("ipchain.analysis.metrics.forks", {}),
         "ipchain.report.answer": ("ipchain.report.answers", {}),
@@ -248,9 +254,11 @@ class OldNames(MetaPathFinder, Loader):
         new_path = _find_new_path(old_path)
         if new_path is None:
             offer_old_modules(old_path)
-        elif old_path in SPLIT_OFF or (old_path in MOVED and MOVED[old_path][1]):
-            module.__class__ = _Proxy
-        else:
+            return
+
+        # Also for an alias: a thread that imports the same path meanwhile is given this object.
+        module.__class__ = _Proxy
+        if list_new_modules(old_path) == [(new_path, {})]:
             # The import system returns whatever is in `sys.modules` once the loader is done.
             sys.modules[old_path] = import_module(new_path)
 
@@ -279,8 +287,7 @@ class _Proxy(ModuleType):
         return sorted({name for module, renamed in self._list_targets() for name in (*dir(module), *renamed)})
 
     def _list_targets(self) -> list[tuple[ModuleType, Mapping[str, str]]]:
-        entries = (table[self.__name__] for table in (MOVED, SPLIT_OFF) if self.__name__ in table)
-        return [(import_module(path), renamed) for path, renamed in entries]
+        return [(import_module(path), renamed) for path, renamed in list_new_modules(self.__name__)]
 
     def _locate(self, name: str) -> tuple[ModuleType, str]:
         """Return the module that has the name now, and what it is called there. A new name goes to the first."""
@@ -290,6 +297,15 @@ class _Proxy(ModuleType):
                 return module, renamed.get(name, name)
         deleted: dict[str, tuple[ModuleType, str]] = vars(self).get("__deleted__", {})
         return deleted.get(name, (targets[0][0], name))
+
+
+def list_new_modules(old_path: str) -> list[tuple[str, Mapping[str, str]]]:
+    """List the paths that have the contents of a moved module today, each with the names that changed."""
+    if old_path in MOVED:
+        return [table[old_path] for table in (MOVED, SPLIT_OFF) if old_path in table]
+    package, _, name = old_path.rpartition(".")
+    new_package, _ = list_new_modules(package)[0]
+    return [(f"{new_package}.{name}", {})]
 
 
 def _find_new_path(old_path: str) -> str | None:
@@ -310,7 +326,9 @@ def offer_old_modules(package: str) -> None:
 
 def old_module(package: str, name: str) -> ModuleType:
     """Import the module that a release had under this name in the package. Raises AttributeError."""
-    former_paths = (old for old in sorted(_PATHS) if _find_new_path(old) == package)
+    former_paths = (
+        old + package.removeprefix(new) for old, (new, _) in MOVED.items() if f"{package}.".startswith(f"{new}.")
+    )
     for parent in (package, *former_paths):
         if f"{parent}.{name}" in _PATHS:
             return import_module(f"{parent}.{name}")
