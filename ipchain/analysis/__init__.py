@@ -1,1 +1,4 @@
-"""Verdicts, metrics and message diagrams from the trace of a run."""
+"""Verdicts, metrics and message diagrams from the trace of a run.
+
+Read `checkers.judge` first, then `metrics.table`.
+"""

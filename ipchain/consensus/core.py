@@ -13,7 +13,7 @@ The contract between core and host:
 4. Bad input from a peer gives an `Observe(Rejected(...))`. An exception is a bug in ipchain.
 5. The same seat and the same inputs give the same effects.
 
-Not here: blocks (`ledger`), hosts (`simulation`, `node`), the list of protocols (`catalogue`).
+Not here: blocks (`ledger`), hosts (`simulator.virtual`, `node`), the list of protocols (`catalogue`).
 """
 
 from collections.abc import Callable, Sequence

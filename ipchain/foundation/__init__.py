@@ -1,1 +1,4 @@
-"""What every part uses: names, encoding, random streams, the trace and plugins."""
+"""What every part uses: names, encoding, random streams, the trace and plugins.
+
+Read `names` first, then `trace.events`.
+"""

@@ -3,7 +3,7 @@
 All processes of a computer share that clock, so their events are ordered, and it ignores changes of the date. A run can
 be faster than real time: a timer of one second then fires after 1 / `speed` seconds.
 
-Not here: legal dates (`scenario_driver`), and timers (`host`).
+Not here: legal dates (`scenario.driver`), and timers (`host`).
 """
 
 import time

@@ -447,7 +447,7 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
 
 
 class EndStateReply(Struct, frozen=True, array_like=True, tag=216):
-    """The events of `scenario_driver.end_state` for this office, in order."""
+    """The events of `scenario.driver.end_state` for this office, in order."""
 
     call: int
     events: tuple[bytes, ...]

@@ -13,7 +13,7 @@ Inputs are plain values, so a recording of them reproduces the run (`recording`)
 
 A host serves one start of one office. It belongs to one event loop; no method blocks or is thread-safe.
 
-Not here: sending (`mqtt.port`), writing (`record_writer`), steps and faults of a scenario (`scenario_driver`).
+Not here: sending (`mqtt.port`), writing (`record_writer`), steps and faults of a scenario (`scenario.driver`).
 """
 
 import asyncio

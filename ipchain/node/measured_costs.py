@@ -3,7 +3,7 @@
 A scenario takes these measurements as `costs`, and as `network: {disk: ..., handling: ...}`. Each is a median, because
 load makes some rounds slow.
 
-Not here: comparing simulated and live runs (`experiment.calibration`).
+Not here: comparing simulated and live runs (`simulator.calibration`).
 """
 
 import asyncio

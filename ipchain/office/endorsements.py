@@ -9,7 +9,7 @@ It covers the submitting office, the reference and the act, and is valid for one
 A change of an endorser's key outdates its endorsement. From edition 2027-05, the entry is then void, and so is the rest
 of its sequence, which keeps their order. The office signs them all again once it has new endorsements.
 
-Not here: gathering them (`scenario_driver.endorsing`, `node.endorsing`, `simulation.refounding`).
+Not here: gathering them (`scenario.driver.endorsing`, `node.endorsing`, `simulator.virtual.refounding`).
 """
 
 from collections.abc import Callable, Collection, Iterable

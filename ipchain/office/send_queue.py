@@ -5,7 +5,7 @@ still queued or in transit, and for a timeout afterwards. That timeout is long i
 Otherwise it starts short and doubles with every loss, like TCP's retransmission timer (RFC 6298, section 5). Dropping
 is safe, because every protocol tolerates lost messages.
 
-Not here: when the link can take the next message (`node.mqtt.pacing`, `scenario_driver.flow_control`).
+Not here: when the link can take the next message (`node.mqtt.pacing`, `scenario.driver.flow_control`).
 """
 
 from collections import deque

@@ -15,6 +15,7 @@ Read `loader` first.
 | completing | what the file leaves unsaid: guarantees, captions, existing rights |
 
 `describing` goes the other way: a scenario or the format itself as text.
+`driver` carries out the steps, load and faults of a scenario, in simulated and live runs.
 """
 
 from ipchain.old_names import offer_old_modules

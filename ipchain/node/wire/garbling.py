@@ -3,7 +3,7 @@
 A simulated message has no bytes. When a fault garbles one, it is sealed into a real frame, one to eight bits are
 flipped, and a real opener must reject it. It is sealed without checks, because it may come from a Byzantine office.
 
-Not here: which messages are garbled (`scenario_driver`); live runs, whose relays change the bytes themselves.
+Not here: which messages are garbled (`scenario.driver`); live runs, whose relays change the bytes themselves.
 """
 
 from dataclasses import replace

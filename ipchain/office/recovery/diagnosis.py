@@ -6,7 +6,7 @@ as unknown, not as absent (Alagappan et al., "Protocol-Aware Recovery for Consen
 The *witness* is a separate file with the position and chain value of the last record that sent messages may depend on.
 A *promise* is a safety record, such as a vote: one that peers rely on and cannot restore.
 
-Not here: reading records and carrying out the action (`node.storage.opening`, `simulation.faulty_disk`).
+Not here: reading records and carrying out the action (`node.storage.opening`, `simulator.virtual.faulty_disk`).
 """
 
 from collections.abc import Callable

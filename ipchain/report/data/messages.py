@@ -281,9 +281,9 @@ class MessageLog:
     """The messages of a run with their outcomes. There is one row per receiver, with the fields of `MessageColumns`.
 
     A message to a stopped office is usually lost at its arrival time. With `may_wait` it can be lost later: a live run
-    handles it slightly late, a simulated office may have a queue (`simulation.service_queue`), and a skip of quiet time
-    postpones it. If several messages wait, the last one is taken as lost. With `is_partial`, the log begins in the
-    middle of the run.
+    handles it slightly late, a simulated office may have a queue (`simulator.virtual.service_queue`), and a skip of
+    quiet time postpones it. If several messages wait, the last one is taken as lost. With `is_partial`, the log begins
+    in the middle of the run.
     """
 
     def __init__(

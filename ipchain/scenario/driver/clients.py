@@ -395,7 +395,7 @@ class Clients:
             else:
                 self._voting_jumps.begin(now, step)
             return
-        assert not isinstance(act, Recognise), step  # the package `ecosystem` runs this step
+        assert not isinstance(act, Recognise), step  # the package `linked_ledgers` runs this step
         self._check_upgrade_waits(now)
         if isinstance(act, Vote):
             self._vote(now, step, act, due)

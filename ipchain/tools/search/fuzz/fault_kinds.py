@@ -1,7 +1,7 @@
 """Draw the faults of a schedule, which is a random scenario of the fuzzer. Its phase of faults is called the storm.
 
 Each schedule first draws which kinds are enabled and how many faults it has (swarm testing, Groce et al. 2012), because
-a mix of all kinds hides bugs that one kind alone exposes. The kinds come from `scenario_driver.random_faults`, with
+a mix of all kinds hides bugs that one kind alone exposes. The kinds come from `scenario.driver.random_faults`, with
 times scaled to the consortium's timeouts.
 
 The faults that remain after the storm are drawn in `schedule`.
