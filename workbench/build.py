@@ -50,7 +50,7 @@ PYTHON = ("ipchain", "libraries", "stdlib")
 UNUSED = re.compile(
     r"/tests/|-linux-|/RECORD$|\.pyi$|\.dist-info/sboms/"
     r"|^ipchain/(cli/|testing/|report/page/\w+/network\.)"
-    r"|^ipchain/tools/((findings|gateway|search|validation)/|\w+/(arguments|command|reproduce)\.)"
+    r"|^ipchain/tools/((findings|gateway|search|validation)/|\w+/(arguments|command|reproduce|\w+_handler)\.)"
     r"|^(_pyrepl|unittest|xmlrpc|wsgiref|pydoc|pdb|doctest|mailbox|imaplib)[/.]"
     r"|^(bdb|pstats|c?[pP]rofile|trace|pickletools|modulefinder|optparse|plistlib|smtplib|poplib|ftplib|wave)\.py"
     r"|^(http/(server|cookie)|logging/(config|handlers)|xml/(dom|sax)/)"

@@ -13,6 +13,7 @@ from ipchain.cli.diagnostics import ProblemFormat, print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, AllowLarge, OutputOptions, flag
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
+from ipchain.cli.tool_inputs import NEEDS_FILES, FileOutline
 from ipchain.errors import NothingToRun
 from ipchain.foundation.user_files import Output, write_files
 from ipchain.problems import SPELLING_CODE, Problem, has_errors, in_order
@@ -29,13 +30,9 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_tolerance_by_ledger
 from ipchain.scenario.reading.repair import rewrite_with_fixes
 from ipchain.scenario.sections.comparison import describe_comparison
-from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.simulator.plan import find_scenario_files
-from ipchain.tools.advice.needs.model import Needs
-from ipchain.tools.advice.needs.reading import examine_needs
-from ipchain.tools.advice.needs.table import NEEDS
 
 
 def check(
@@ -55,7 +52,7 @@ def check(
         raise NothingToRun(f"no scenario below {' '.join(files)}")
 
     problems: list[Problem] = []
-    valid_files: list[tuple[str, Scenario | Needs]] = []
+    valid_files: list[tuple[str, Scenario | FileOutline]] = []
     for name in names:
         content, file_problems = _examine_file(name, allow_large=allow_large)
         if fix and _fix_file(name, file_problems):
@@ -71,8 +68,8 @@ def check(
     print_problems(in_order(problems), form or _choose_format(output), contracts)
     if form is None and not output.json and not output.quiet:
         for name, content in valid_files:
-            if isinstance(content, Needs):
-                _print_needs_summary(name, content)
+            if isinstance(content, FileOutline):
+                print(escape_controls(f"{name}: no errors; {content.description}"))
             else:
                 _print_scenario_summary(name, content, matches[name])
 
@@ -85,11 +82,6 @@ def _choose_format(output: OutputOptions) -> ProblemFormat:
     if output.json:
         return "json"
     return "github" if is_github_actions(os.environ) else "text"
-
-
-def _print_needs_summary(name: str, needs: Needs) -> None:
-    requirements = "; ".join(NEEDS[need].describe(value) for need, value in needs.requirements.items()) or "no need"
-    print(escape_controls(f"{name}: no errors; {format_count(len(needs.members), 'office')}; {requirements}."))
 
 
 def _print_scenario_summary(name: str, scenario: Scenario, matches: Sequence[ContractMatch]) -> None:
@@ -110,10 +102,10 @@ def _print_scenario_summary(name: str, scenario: Scenario, matches: Sequence[Con
         print(escape_controls(f"  {sentence}"))
 
 
-def _examine_file(name: str, *, allow_large: bool) -> tuple[Scenario | Needs | None, tuple[Problem, ...]]:
+def _examine_file(name: str, *, allow_large: bool) -> tuple[Scenario | FileOutline | None, tuple[Problem, ...]]:
     """Load a scenario or needs file. Return its content, or None if it is invalid, and its problems."""
     file = find_scenario(name)
-    return examine_needs(file) if is_needs_file(file) else examine(file, allow_large=allow_large)
+    return NEEDS_FILES.load().examine(file) if is_needs_file(file) else examine(file, allow_large=allow_large)
 
 
 def _fix_file(name: str, problems: Sequence[Problem]) -> bool:

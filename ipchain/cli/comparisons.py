@@ -17,9 +17,11 @@ from typing import Final
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings, locate_scenario_file
 from ipchain.cli.printer import RunPrinter, print_kept_edits
+from ipchain.cli.tool_inputs import ADVICE_FOLDERS
 from ipchain.foundation.names import Micros
 from ipchain.report.comparison import progress
 from ipchain.report.comparison.alerts import find_cell_alerts
+from ipchain.report.comparison.conclusion import Conclude, Conclusion, StoredConclusion
 from ipchain.report.comparison.folder import SavedComparison, build_comparison_junit, save_comparison
 from ipchain.report.comparison.github import format_annotations
 from ipchain.report.comparison.kept_runs import plan_rerun_jobs, remove_staging_folder, rerun_and_store
@@ -37,8 +39,7 @@ from ipchain.report.comparison.terminal.output import (
     format_verdict,
 )
 from ipchain.report.comparison.terminal.view import ComparisonView
-from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
-from ipchain.report.folder import PAGE
+from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
 from ipchain.report.junit import add_wall_time
 from ipchain.report.markdown import describe_differences
@@ -54,9 +55,6 @@ from ipchain.simulator.comparisons.comparison import Comparison, Standing, compa
 from ipchain.simulator.comparisons.finished_runs import RunCache
 from ipchain.simulator.comparisons.workers import WorkerPool, map_in_parallel
 from ipchain.simulator.plan import PlannedComparison
-from ipchain.tools.advice.advice import Advice
-from ipchain.tools.advice.report.sheet import render_advice_lines
-from ipchain.tools.advice.report.wording import describe_recommendation
 from ipchain.version import code_sha256
 
 CACHE_FOLDER: Final = ".finished"
@@ -80,24 +78,29 @@ class ExecutionOptions:
 
 
 def run_comparison(
-    planned: PlannedComparison, settings: RunSettings, options: ExecutionOptions, printer: RunPrinter
+    planned: PlannedComparison,
+    settings: RunSettings,
+    options: ExecutionOptions,
+    printer: RunPrinter,
+    stored_conclusion: StoredConclusion | None = None,
 ) -> FinishedComparison:
     """Run, save and print one comparison."""
+    conclude = _choose_conclude(planned, stored_conclusion)
     quiet = printer.output.quiet
     draw = printer.terminal.print_blocks
     printer.announce_duration(settings, planned.scenario.duration_us * planned.run_count)
     rerun_command = planned.command or format_comparison_command(planned, settings)
     language = settings.language or language_or_english(planned.scenario.language)
     with open_progress_display(printer, "comparing", language) as on_progress:
-        comparison, saved, elapsed_us = _run_and_save(planned, settings, options, rerun_command, on_progress)
+        comparison, saved, elapsed_us = _run_and_save(planned, settings, options, rerun_command, on_progress, conclude)
 
     summary = saved.summary
     exit_code = find_comparison_exit_code(summary)
-    junit = build_comparison_junit(summary, saved.advice, planned.name_or_path, rerun_command)
+    junit = build_comparison_junit(summary, saved.conclusion, planned.name_or_path, rerun_command)
     junit = add_wall_time(junit, elapsed_us)
     markdown = format_comparison_markdown(summary, rerun_command, language)
-    if saved.advice is not None:
-        exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)
+    if saved.conclusion is not None:
+        exit_code = print_tool_conclusion(saved.conclusion, saved.folder, settings.language, printer)
         return FinishedComparison(saved.folder, exit_code, summary, junit, markdown)
 
     assert saved.page_data is not None
@@ -124,6 +127,13 @@ def run_comparison(
             draw([HangingLine("  ", summary.note)])
     closing_lines = format_register_warning(summary, language)
     return FinishedComparison(saved.folder, exit_code, summary, junit, markdown, closing_lines, alerts)
+
+
+def _choose_conclude(planned: PlannedComparison, stored_conclusion: StoredConclusion | None) -> Conclude | None:
+    """Choose the function that draws a tool's conclusion. None for an ordinary comparison, which loads no tool."""
+    if stored_conclusion is not None:
+        return stored_conclusion.conclude
+    return ADVICE_FOLDERS.load().conclude if planned.plan.needs else None
 
 
 def _format_storage_notes(
@@ -163,16 +173,10 @@ def open_progress_display(
     return progress.show_progress_lines(sys.stderr, name, language)
 
 
-def print_advice(advice: Advice, folder: Path, language: Language | None, printer: RunPrinter) -> Exit:
-    """Print saved advice, and return its exit code: success if a configuration fits, even if other trials failed."""
-    language = language or language_or_english(advice.language)
-    if not printer.output.quiet or not advice.fits:
-        recommendation = describe_recommendation(advice).text(language)
-        printer.terminal.print_blocks([HangingLine("", StyledText(recommendation, "strong" if advice.fits else "bad"))])
-    if not printer.output.quiet:
-        printer.terminal.print_blocks(render_advice_lines(advice, language))
-        printer.terminal.print_blocks([Paragraph(f"  {folder / PAGE}")])
-    return Exit.SUCCESS if advice.fits else Exit.FAILURE
+def print_tool_conclusion(conclusion: Conclusion, folder: Path, language: Language | None, printer: RunPrinter) -> Exit:
+    """Print the conclusion of the comparison that is saved in `folder`, and return its exit code."""
+    printer.terminal.print_blocks(conclusion.format_output(folder, language, quiet=printer.output.quiet))
+    return Exit.SUCCESS if conclusion.holds else Exit.FAILURE
 
 
 def _run_and_save(
@@ -181,6 +185,7 @@ def _run_and_save(
     options: ExecutionOptions,
     rerun_command: str,
     on_progress: Callable[[Standing], None],
+    conclude: Conclude | None,
 ) -> tuple[Comparison, SavedComparison, Micros]:
     """Run what is not cached, evaluate all runs, and write the folder. Ctrl-C and SIGTERM keep the results so far.
 
@@ -225,7 +230,7 @@ def _run_and_save(
             rerun_command,
             full_runs_folder,
             settings.language,
-            planned.advice,
+            conclude,
         )
     finally:
         remove_staging_folder(staging_folder)

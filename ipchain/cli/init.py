@@ -9,6 +9,7 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
 from ipchain.cli.scenarios import SCHEMA_FILE, build_files_with_schema, read_example
+from ipchain.cli.tool_inputs import NEEDS_FILES
 from ipchain.errors import UsageError
 from ipchain.foundation.user_files import Output, write_files
 from ipchain.scenario.files import NEEDS_SUFFIX
@@ -54,35 +55,6 @@ expect:                          # what must hold; see: ipchain list checks
     outcome: {step: sale, is: committed}
     within: 1 min                # try 10 s to see a check fail
 """
-
-_NEEDS_TEMPLATE: Final = b"""\
-title: Which configuration should we choose?
-filings: {JP: 160000, KR: 250000, GB: 150000, SG: 30000}  # per year; see: ipchain list offices
-# joining: {AU: 80000}     # offices that join later
-entry: 2 KB                # the size of a filing
-# central: GB              # who would host a central database
-# validators: 3            # only the largest offices take part in consensus
-# rule: {quota: 2/3, quota_of: cast, participation_quorum: 1/2}  # your own voting rule
-needs:                     # each is optional
-  down: 1                  # offices that may be down at the same time
-  wait: 3 s                # latency until a filing is committed, without faults
-  wait_in_trouble: 30 s    # the same during faults
-  storage: 10 GB           # per year, at the smallest office
-  traffic: 50 GB
-  fewest_to_block: 2       # nobody blocks a decision alone
-  # dishonest: 1           # Byzantine offices to tolerate
-  # at_once: yes           # crashes and Byzantine faults at the same time
-  # cut_off: [SG]          # the others keep working during this partition
-  # region_goes_on: yes    # and so do the offices that are cut off
-  # least_power: 5 %       # small offices count
-  # filings_behind: 20 %   # large ones too
-  # adopted: 50 %          # of the motions that most members want
-  # rewrite_noticed: 6 h   # even if all members collude
-"""
-_BUILT_IN_TEMPLATES: Final = {
-    "": (_DEFAULT_SCENARIO_FILE, _DEFAULT_SCENARIO),
-    "needs": (f"our{NEEDS_SUFFIX}", _NEEDS_TEMPLATE),
-}
 
 _README: Final = """\
 # An ipchain scenario
@@ -146,7 +118,7 @@ def init(
     force: Force = False,
 ) -> Exit:
     """Create a folder with a short example scenario."""
-    file, content = _BUILT_IN_TEMPLATES.get(template) or read_example(template)
+    file, content = _read_template(template)
     if folder.exists() and not folder.is_dir():
         raise UsageError(f"{folder} is a file; name a folder to make")
 
@@ -162,3 +134,12 @@ def init(
     print(escape_controls(f"Created {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))
     print(escape_controls(f"Next: ipchain run {shlex.quote(str(folder / file))} --open"))
     return Exit.SUCCESS
+
+
+def _read_template(name: str) -> tuple[str, bytes]:
+    """Return the file name and content of a template. Raises UsageError if it is unknown."""
+    if not name:
+        return _DEFAULT_SCENARIO_FILE, _DEFAULT_SCENARIO
+    if name == "needs":
+        return NEEDS_FILES.load().template
+    return read_example(name)

@@ -43,7 +43,13 @@ from ipchain.node.local_network.folder import (
     has_test_keys,
     set_up_network,
 )
-from ipchain.node.local_network.gateways import TOKEN_FILE, format_gateway_name, read_gateway_address, start_gateways
+from ipchain.node.local_network.gateways import (
+    TOKEN_FILE,
+    format_gateway_name,
+    read_gateway_address,
+    require_gateway_extra,
+    start_gateways,
+)
 from ipchain.node.local_network.health import TIMEOUT_S, Statuses, check_health, collect_statuses, find_observers
 from ipchain.node.local_network.offices import (
     build_node_arguments,
@@ -64,7 +70,6 @@ from ipchain.node.presence import is_present
 from ipchain.scenario.loader import load, load_in_continuous_time
 from ipchain.scenario.unsupported import refuse_for_real_offices
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.tools.gateway.command import require_gateway_extra
 
 DEFAULT_FOLDER: Final = Path("network")
 

@@ -30,6 +30,7 @@ from ipchain.simulator.runner import Progress, RunObserver, Signatures, run
 from ipchain.simulator.transports import Speed, Transport, compute_budget_us
 
 if TYPE_CHECKING:
+    from ipchain.report.comparison.conclusion import StoredConclusion
     from ipchain.report.comparison.summary import ComparisonSummary
 
 KeepTrace = Literal["all", "failures", "none"]
@@ -77,12 +78,14 @@ class RunBatch(Struct, frozen=True):
     """Runs and comparisons with the same settings.
 
     `compare_with_stored` checks a repetition's folder against the stored one.
+    `stored_conclusion` is that of a repeated comparison, such as its advice.
     """
 
     runs: Plan
     comparisons: tuple[PlannedComparison, ...]
     settings: RunSettings
     compare_with_stored: Callable[[Path], Iterable[str]] | None = None
+    stored_conclusion: "StoredConclusion | None" = None
 
 
 ShouldStop = Callable[[FinishedRun], bool]

@@ -11,14 +11,16 @@ from msgspec.structs import replace
 
 from ipchain.cli.diagnostics import print_warnings
 from ipchain.cli.play import RunBatch, RunSettings
+from ipchain.cli.tool_inputs import ADVICE_FOLDERS
 from ipchain.report.answers.model import OutcomeDifference
+from ipchain.report.comparison.conclusion import StoredConclusion
 from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
-from ipchain.report.outcomes import compare_advice, compare_outcomes, encode_cell_verdicts
+from ipchain.report.outcomes import compare_outcomes
 from ipchain.report.provenance import Provenance
-from ipchain.report.result_folder import DamagedRun, ResultFolder, is_comparison
+from ipchain.report.result_folder import ADVICE_JSON, ResultFolder, is_comparison
 from ipchain.report.run_folder import EVENTS, load_scenario_to_repeat, read_summary
 from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.report.summary import Summary
@@ -26,9 +28,6 @@ from ipchain.scenario.checking.single_seed import SINGLE_SEED_CODE, drop_single_
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.simulator.plan import PlannedComparison, PlannedRun, RunSelection
-from ipchain.tools.advice.advice import Advice
-from ipchain.tools.advice.replays import is_replay
-from ipchain.tools.advice.report.sheet import ADVICE_JSON, render_advice_page
 
 
 class StoredRun:
@@ -94,20 +93,14 @@ class StoredRun:
         command = self._files.read(COMPARISON_PAGE_DATA_FILE, msgspec.json.decode)["command"]
         selection = RunSelection(overrides=origin.overrides, allow_large=True)
         comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, origin.seeds, selection, command)
-        if self._has_advice:
-            keys = (summary.runs_sha256, encode_cell_verdicts(summary))
-            comparison = replace(comparison, advice=dict.fromkeys(keys, self._stored_advice))
-        return RunBatch((), (comparison,), settings, self.compare_with_repetition)
+        return RunBatch((), (comparison,), settings, self.compare_with_repetition, self._conclusion)
 
     @cached_property
-    def _stored_advice(self) -> Advice:
-        """The stored advice, without files that advice never writes. Raises DamagedRun if it cannot be shown."""
-        advice = self._files.json(ADVICE_JSON, Advice)
-        try:
-            render_advice_page(advice)
-        except (LookupError, ValueError, TypeError, ArithmeticError, AssertionError) as error:
-            raise DamagedRun(f"{self._name} is damaged: {ADVICE_JSON} holds no advice that can be shown") from error
-        return replace(advice, replays={path: text for path, text in advice.replays.items() if is_replay(path)})
+    def _conclusion(self) -> StoredConclusion | None:
+        """The stored advice; None for a run or an ordinary comparison. Raises DamagedRun."""
+        if isinstance(self._summary, Summary) or ADVICE_JSON not in self._provenance.files_sha256:
+            return None
+        return ADVICE_FOLDERS.load().read(self._files, self._summary, self._name)
 
     def _scenario(self) -> Scenario:
         summary = self._summary
@@ -138,7 +131,7 @@ class StoredRun:
         if not differences and not is_same_trace:
             subject = "step outcomes and verdicts" if isinstance(self._summary, Summary) else "verdicts of all cells"
             yield f"  The {subject} are the same."
-        if not is_same_trace and self._has_advice and repetition._has_advice:
+        if not is_same_trace and self._conclusion and repetition._conclusion:
             yield "  Where this version would ask for other trials, the advice and its metrics are the stored ones."
 
         old_versions = self._collect_versions()
@@ -151,15 +144,10 @@ class StoredRun:
         """Return the outcomes in which the repetition in `folder` differs."""
         repetition = StoredRun(folder)
         differences = compare_outcomes(self._summary, repetition._summary)
-        if self._has_advice:
-            differences += compare_advice(
-                self._stored_advice, repetition._stored_advice if repetition._has_advice else None
-            )
+        if self._conclusion:
+            repeated_choices = repetition._conclusion.choices if repetition._conclusion else {}
+            differences += self._conclusion.compare_choices(repeated_choices)
         return differences
-
-    @property
-    def _has_advice(self) -> bool:
-        return isinstance(self._summary, ComparisonSummary) and ADVICE_JSON in self._provenance.files_sha256
 
     def _collect_versions(self) -> dict[str, str]:
         provenance = self._provenance

@@ -9,6 +9,7 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.messages import print_message
 from ipchain.cli.options import Force, RunsFolder, flag
+from ipchain.cli.tool_inputs import ADVICE_FOLDERS
 from ipchain.errors import UsageError
 from ipchain.foundation.choices import Reader
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
@@ -31,10 +32,13 @@ def report(
     runs: RunsFolder = DEFAULT_RUNS,
 ) -> Exit:
     """Regenerate a run's HTML report for another language or audience."""
+    from ipchain.report.result_folder import ADVICE_JSON  # noqa: PLC0415 - not for --help
     from ipchain.report.rewrite import regenerate_report  # noqa: PLC0415 - not for --help
 
     language = parse_language(lang) if lang else None
-    path = regenerate_report(find_run_folder(run, runs), language, reader, output, force=force)
+    folder = find_run_folder(run, runs)
+    render_conclusion = ADVICE_FOLDERS.load().render_page if (folder / ADVICE_JSON).is_file() else None
+    path = regenerate_report(folder, language, reader, output, force=force, render_conclusion=render_conclusion)
     print(escape_controls(str(path)))
     if open_it:
         open_in_browser(path)

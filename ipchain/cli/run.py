@@ -7,7 +7,7 @@ from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from ipchain.cli.batch_printer import BatchPrinter
 from ipchain.cli.ci_reports import CiReports
@@ -22,6 +22,7 @@ from ipchain.cli.run_modes import check_flags, check_live_runs
 from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
 from ipchain.cli.run_plan import print_plan
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
+from ipchain.cli.tool_inputs import ARCHIVES, Reproduction
 from ipchain.errors import UsageError
 from ipchain.foundation.folder_search import is_archive, is_stored_run
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
@@ -33,10 +34,6 @@ from ipchain.sentences.visible_text import encode_json_file
 from ipchain.simulator.cpu_count import count_usable_cpus
 from ipchain.simulator.plan import Plan, RunSelection, parse_seeds, plan_runs
 from ipchain.simulator.transports import PROCESS_TRANSPORTS, Speed, Transport
-
-if TYPE_CHECKING:
-    from ipchain.tools.archive.reproduce import ArchiveReproduction
-
 
 SLOWEST: Final = Fraction(1, 100)
 FASTEST: Final = Fraction(1000)
@@ -198,13 +195,9 @@ def _plan_batches(names: Sequence[str], choice: SelectionFlags, settings: RunSet
         yield StoredRun(Path(name)).plan_repetition(settings)
 
 
-def _open_archive(
-    name: str, choice: SelectionFlags, settings: RunSettings, exit_stack: ExitStack
-) -> "ArchiveReproduction":
-    from ipchain.tools.archive.reproduce import open_reproduction  # noqa: PLC0415 - loads the code of comparisons
-
+def _open_archive(name: str, choice: SelectionFlags, settings: RunSettings, exit_stack: ExitStack) -> Reproduction:
     _refuse_changes(name, choice)
-    return exit_stack.enter_context(open_reproduction(name, settings, allow_large=choice.allow_large))
+    return exit_stack.enter_context(ARCHIVES.load().open_reproduction(name, settings, allow_large=choice.allow_large))
 
 
 def _refuse_changes(name: str, choice: SelectionFlags) -> None:
@@ -234,7 +227,9 @@ def _run_batches(
             work = ExecutionOptions(
                 flags.jobs, flags.scheduler, deadline.compute_remaining_us(), flags.fail_fast, fresh
             )
-            compared = printer.print_comparison(partial(run_comparison, planned, batch.settings, work, printer))
+            compared = printer.print_comparison(
+                partial(run_comparison, planned, batch.settings, work, printer, batch.stored_conclusion)
+            )
             yield compared
             printer.print_repetition(batch, compared.folder)
             is_stopped = flags.should_stop_after(compared)
@@ -292,7 +287,7 @@ def _decide_exit_code(
 
 
 def _find_problems(
-    reports: CiReports, run_count: int, comparison_count: int, archives: Iterable["ArchiveReproduction"]
+    reports: CiReports, run_count: int, comparison_count: int, archives: Iterable[Reproduction]
 ) -> Iterator[str]:
     """Yield the reasons for a non-zero exit code that the checks of the finished runs may not show."""
     if len(reports.runs) < run_count:

@@ -10,19 +10,17 @@ from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force
+from ipchain.cli.tool_inputs import NEEDS_FILES
 from ipchain.errors import UsageError
 from ipchain.foundation.suggestions import did_you_mean
 from ipchain.foundation.user_files import Output, recognise, write_files
-from ipchain.scenario.describing.json_schema import SCHEMA_ID, build_scenario_schema
+from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.files import NEEDS_SUFFIX, list_shipped_cases, list_shipped_needs, list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.sentences.visible_text import escape_controls
-from ipchain.tools.advice.needs import reading
 
 SCHEMA_FILE: Final = "ipchain.schema.json"
 
-_NEEDS_SCHEMA_FILE: Final = "ipchain.needs.schema.json"
-_SCHEMA_IDS: Final = {SCHEMA_FILE: SCHEMA_ID, _NEEDS_SCHEMA_FILE: reading.SCHEMA_ID}
 _HOW_TO_COPY: Final = re.compile(rb"\A# To change this scenario: .*\n")
 
 
@@ -45,14 +43,16 @@ def read_example(name: str) -> tuple[str, bytes]:
 def build_files_with_schema(target: Path, scenario: bytes, *, is_needs: bool = False) -> dict[Output, bytes]:
     """Return the files to write: the scenario or needs file, whose first line names its schema, and that schema."""
     if is_needs:
-        schema_name, schema = _NEEDS_SCHEMA_FILE, reading.build_needs_schema()
+        handler = NEEDS_FILES.load()
+        schema_name, schema = handler.schema_file, handler.build_schema()
     else:
         schema_name, schema = SCHEMA_FILE, build_scenario_schema()
 
     schema_comment = f"# yaml-language-server: $schema=./{schema_name}\n".encode()
     schema_text = json.dumps(schema, ensure_ascii=False, indent=1) + "\n"
     # A folder's scenarios share the schema, so an earlier one is replaced.
-    is_our_schema = recognise(re.escape(f'"$id": "{_SCHEMA_IDS[schema_name]}"'))
+    schema_id = schema["$id"]
+    is_our_schema = recognise(re.escape(f'"$id": "{schema_id}"'))
     return {
         Output(target, follows_link=False, may_replace_scenario=True): schema_comment + _HOW_TO_COPY.sub(b"", scenario),
         Output(target.with_name(schema_name), is_own=is_our_schema, follows_link=False): schema_text.encode(),

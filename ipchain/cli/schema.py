@@ -8,6 +8,7 @@ import msgspec
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
+from ipchain.cli.tool_inputs import ADVICE_FOLDERS, NEEDS_FILES
 
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
@@ -26,13 +27,6 @@ def build_comparison_schema() -> dict[str, Any]:
 
     generated = msgspec.json.schema(ComparisonSummary)
     return {"$schema": DIALECT, "$id": comparison_summary.FORMAT, "title": "What a comparison showed", **generated}
-
-
-def build_advice_schema() -> dict[str, Any]:
-    """Build the schema of data/advice.json from the types that write it."""
-    from ipchain.tools.advice import advice  # noqa: PLC0415 - not for --help
-
-    return {"$schema": DIALECT, "$id": advice.FORMAT, "title": "Advice", **msgspec.json.schema(advice.Advice)}
 
 
 def build_event_schema() -> dict[str, Any]:
@@ -54,16 +48,18 @@ def schema(what: Literal["scenario", "summary", "comparison", "events", "needs",
     `comparison` is the summary.json of a comparison, `needs` a needs file, and `advice` the answer to one.
     """
     from ipchain.scenario.describing.json_schema import build_scenario_schema  # noqa: PLC0415 - not for --help
-    from ipchain.tools.advice.needs.reading import build_needs_schema  # noqa: PLC0415
 
     builders = {
         "scenario": build_scenario_schema,
         "summary": build_summary_schema,
         "comparison": build_comparison_schema,
         "events": build_event_schema,
-        "needs": build_needs_schema,
-        "advice": build_advice_schema,
     }
-    json_schema = builders[what]()
+    if what == "needs":
+        json_schema = NEEDS_FILES.load().build_schema()
+    elif what == "advice":
+        json_schema = ADVICE_FOLDERS.load().build_schema()
+    else:
+        json_schema = builders[what]()
     print_json(msgspec.json.format(msgspec.json.encode(json_schema), indent=2))
     return Exit.SUCCESS

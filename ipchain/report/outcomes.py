@@ -10,9 +10,8 @@ from typing import Final, NamedTuple
 from ipchain.report.answers.model import OutcomeDifference
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.summary import Summary
-from ipchain.tools.advice.advice import Advice
 
-_ABSENT: Final = "absent"
+ABSENT: Final = "absent"
 
 
 class _Outcome(NamedTuple):
@@ -43,29 +42,13 @@ def compare_outcomes(
     for before in _list_outcomes(stored):
         after = unmatched.pop((before.kind, before.name), None)
         if after is None:
-            differences.append(before.describe_change(_ABSENT))
+            differences.append(before.describe_change(ABSENT))
         elif not _is_equivalent(before, after):
             differences.append(before.describe_change(after.value))
 
     added = (outcome for outcome in unmatched.values() if not outcome.is_built_in)
-    differences += (OutcomeDifference(outcome.kind, outcome.name, _ABSENT, outcome.value) for outcome in added)
+    differences += (OutcomeDifference(outcome.kind, outcome.name, ABSENT, outcome.value) for outcome in added)
     return tuple(differences)
-
-
-def compare_advice(stored: Advice, repeated: Advice | None) -> tuple[OutcomeDifference, ...]:
-    """Return the choices that differ. `repeated` is None if the repetition gives no advice."""
-    differences = []
-    for name in ("register", "decisions"):
-        before = getattr(stored, name).choice or "none"
-        after = _ABSENT if repeated is None else (getattr(repeated, name).choice or "none")
-        if after != before:
-            differences.append(OutcomeDifference("advice", name, before, after))
-    return tuple(differences)
-
-
-def encode_cell_verdicts(summary: ComparisonSummary) -> str:
-    """Return a key that is equal for comparisons whose cells have the same verdicts."""
-    return " ".join(f"{cell.name}={cell.verdict}" for cell in summary.cells)
 
 
 def _is_equivalent(before: _Outcome, after: _Outcome) -> bool:

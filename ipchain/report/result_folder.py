@@ -22,6 +22,8 @@ from ipchain.scenario.files import names_a_folder
 Decoded = TypeVar("Decoded")
 
 RUN_RECORDS_FILE: Final = "data/records.jsonl"
+ADVICE_JSON: Final = "data/advice.json"
+"""Marks the folder of a comparison whose runs are the trials of `ipchain advise`."""
 RERUN_ADVICE: Final = "run the scenario again"
 _CHUNK_BYTES: Final = 1 << 20
 _DECODING_ERRORS: Final = (msgspec.MsgspecError, UnicodeDecodeError, RecursionError)

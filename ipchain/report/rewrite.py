@@ -4,6 +4,7 @@ Such a report gets its own file name beside the original, which keeps its checks
 """
 
 import hashlib
+from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
@@ -22,8 +23,6 @@ from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import Reader
 from ipchain.report.result_folder import ResultFolder, is_comparison
 from ipchain.sentences.catalogue import Language
-from ipchain.tools.advice.advice import Advice
-from ipchain.tools.advice.report.sheet import ADVICE_JSON, render_advice_page
 from ipchain.version import code_sha256
 
 _PageData = ComparisonPageData | ledgers.LedgersData | RunData
@@ -31,12 +30,19 @@ _ALTERNATIVE: Final = "another file with --output"
 
 
 def regenerate_report(
-    path: Path, language: Language | None, reader: Reader | None, into: Path | None, *, force: bool = False
+    path: Path,
+    language: Language | None,
+    reader: Reader | None,
+    into: Path | None,
+    *,
+    force: bool = False,
+    render_conclusion: Callable[[ResultFolder, Language], bytes] | None = None,
 ) -> Path:
     """Write the report of the folder `path`, and return the report's path. `language` defaults to the original's.
 
     For a run with several ledgers, each ledger's report is written too. If `into` names another destination, only the
-    main report is written, without links to them. Raises UsageError and ComputerError.
+    main report is written, without links to them. `render_conclusion` renders the page of a comparison that has a
+    tool's conclusion. Raises UsageError and ComputerError.
     """
     folder = ResultFolder(path)
     data: _PageData
@@ -54,8 +60,8 @@ def regenerate_report(
 
     def render(data_file: str, data: _PageData, page_name: str) -> bytes:
         match data:
-            case ComparisonPageData() if (path / ADVICE_JSON).is_file():
-                return render_advice_page(folder.json(ADVICE_JSON, Advice), page_language)
+            case ComparisonPageData() if render_conclusion is not None:
+                return render_conclusion(folder, page_language)
             case ComparisonPageData():
                 return render_comparison_page(data, page_language)
             case ledgers.LedgersData():

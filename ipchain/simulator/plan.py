@@ -4,9 +4,9 @@ All candidate files are loaded before the first run, so an error in any of them 
 """
 
 import os
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from msgspec import Struct
 
@@ -26,9 +26,6 @@ from ipchain.scenario.reading.scalars import parse_seed_range
 from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.cells import applies_to_cell
 from ipchain.scenario.sections.comparison import Cell, ComparisonPlan
-
-if TYPE_CHECKING:  # `check` plans without loading the metrics
-    from ipchain.tools.advice.advice import Advice
 
 MAX_SEEDS: Final = 10_000
 MAX_RUNS: Final = 10_000
@@ -70,8 +67,6 @@ class PlannedComparison(Struct, frozen=True):
     selection: RunSelection
     command: str = ""
     """For a repeated comparison: the command that originally produced it."""
-    advice: Mapping[str, "Advice"] = {}
-    """For repeated advice: the earlier advice, keyed by the hash of its runs and by the verdicts of its cells."""
 
     @property
     def run_count(self) -> int:

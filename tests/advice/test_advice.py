@@ -12,11 +12,11 @@ from msgspec.structs import replace
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.cli.schema import build_advice_schema
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.loader import load_text
 from ipchain.simulator.comparisons.comparison import compare
 from ipchain.simulator.comparisons.workers import WorkerPool
+from ipchain.tools.advice.folder_handler import build_advice_schema
 from ipchain.tools.advice.needs.model import Trial
 from ipchain.tools.advice.needs.reading import parse_needs
 from ipchain.tools.advice.needs.trials import build_comparison_text

@@ -12,7 +12,7 @@ import pytest
 from commands import environment, ipchain
 from tools import require
 
-from ipchain.node.local_network.gateways import load_or_create_token
+from ipchain.tools.gateway.tokens import load_or_create_token
 
 ROOT = Path(__file__).parents[2]
 GUIDE = re.findall(

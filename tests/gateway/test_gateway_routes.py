@@ -18,11 +18,11 @@ from gateway_harness import API, BEARER, TOKEN, Answer, blocks_in, gateway_of, m
 from node_network import mark, open_network
 
 from ipchain.node.listening import raise_open_file_limit
-from ipchain.node.local_network.gateway_tokens import AcceptedTokens
 from ipchain.office.confidential_request import confidential_request, deposit_request
 from ipchain.office.obligations import format_answer_reference
 from ipchain.tools.gateway.link import OfficeConnection, wait_for_blocks
 from ipchain.tools.gateway.server import MAX_CONNECTIONS, MAX_HEAD_BYTES, MAX_OPEN, Gateway
+from ipchain.tools.gateway.tokens import AcceptedTokens
 from ipchain.tools.gateway.write_log import WriteLog
 from ipchain.version import VERSION
 

@@ -12,8 +12,8 @@ from node_network import PATIENCE_S, open_network
 
 from ipchain.cli.app import main
 from ipchain.node.keys.key_store import make_keys
-from ipchain.node.local_network.gateway_tokens import TOKENS_FILE, create_token, read_tokens
 from ipchain.node.local_network.state import STATE_FILE
+from ipchain.tools.gateway.tokens import TOKENS_FILE, create_token, read_tokens
 from ipchain.tools.gateway.write_log import WriteLog
 
 

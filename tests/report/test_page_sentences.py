@@ -39,7 +39,7 @@ from ipchain.sentences.catalogue import load_catalogue
 from ipchain.sentences.sentence import PLACEHOLDER
 from ipchain.simulator.runner import Ended
 from ipchain.simulator.transports import Transport
-from ipchain.tools.advice.advice import Reason
+from ipchain.tools.advice.model import Reason
 from ipchain.tools.advice.needs.model import MODELS_BY_PREFERENCE, LinkLimit, Remedy
 from ipchain.tools.advice.needs.rules import COMMON_RULES, LEAD_OFFICE_RULE, OWN_RULE, parse_rule_name
 from ipchain.tools.advice.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed

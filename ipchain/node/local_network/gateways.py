@@ -1,21 +1,18 @@
-"""Starts one gateway for each office of a network, and stores each gateway's token and address."""
+"""Starts one gateway for each office of a network, and stores each gateway's address."""
 
-import re
 import socket
 import time
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Final
 
-from nacl.bindings import randombytes
-
-from ipchain.errors import ComputerError, UsageError
+from ipchain.errors import ComputerError
 from ipchain.foundation.names import OfficeId
-from ipchain.foundation.text_files import decode_text
 from ipchain.node.local_network.brokers import is_process_running
 from ipchain.node.local_network.offices import build_early_exit_error, start_tracked_process
 from ipchain.node.local_network.state import NetworkState, list_certified_offices
 from ipchain.node.storage.atomic_files import put_file
-from ipchain.node.storage.disk import FolderOnDisk, describe_exposure
+from ipchain.node.storage.disk import FolderOnDisk
 
 LOOPBACK: Final = "127.0.0.1"
 TOKEN_FILE: Final = "gateway-token"  # noqa: S105 - the name of its file
@@ -25,19 +22,10 @@ _TIMEOUT_S: Final = 120
 _POLL_S: Final = 0.05
 
 
-def load_or_create_token(file: Path) -> str:
-    """Read the token from a private file, creating the file if it is missing. Raises UsageError, ComputerError."""
-    try:
-        if not file.exists():
-            put_file(FolderOnDisk(file.parent), file.name, f"{randombytes(32).hex()}\n".encode())
-        if problem := describe_exposure(file):
-            raise UsageError(problem)
-        token = decode_text(file.read_bytes()).strip()
-    except OSError as error:
-        raise ComputerError(f"cannot use {file}: {error.strerror or error}; name another --token-file") from error
-    if not re.fullmatch("[!-~]{16,1000}", token):
-        raise UsageError(f"{file} is no token; write 16 or more letters and digits, or delete it to get a new one")
-    return token
+def require_gateway_extra() -> None:
+    """Raise ComputerError unless the libraries of a gateway are installed."""
+    if not all(map(find_spec, ("starlette", "uvicorn"))):
+        raise ComputerError("a gateway needs the extra 'gateway': pip install starlette uvicorn")
 
 
 def publish_address(home: Path, listening: socket.socket) -> str:

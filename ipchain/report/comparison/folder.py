@@ -6,7 +6,8 @@
     data/cells.svg  data/latency.svg  data/plot-1.svg ...        its tables and charts
     raft+equal/scenario.resolved.yaml                            one folder for each cell (combination of variants)
     raft+equal/seed-07/ ...                                      runs that were requested with --trace
-    data/advice.json  exclusions/  choice.yaml                   only if its runs are trials for a needs file
+
+A tool's `Conclusion` replaces the verdict, the page and its charts, and may add files.
 
 A resumed comparison replaces the one that was interrupted or ran out of budget. One with more cells or seeds replaces a
 subset of itself. A subset never replaces a complete comparison.
@@ -14,7 +15,6 @@ subset of itself. A subset never replaces a complete comparison.
 The records and the scenario suffice to analyse the comparison again, with another baseline or other metrics.
 """
 
-from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -27,6 +27,7 @@ from ipchain.errors import UsageError
 from ipchain.foundation.user_files import Output, write_files
 from ipchain.problems import ScenarioError
 from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.conclusion import Conclude, Conclusion
 from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
 from ipchain.report.comparison.junit import format_comparison_junit
 from ipchain.report.comparison.markdown import format_comparison_markdown
@@ -42,7 +43,6 @@ from ipchain.report.folder import (
     write_folder,
 )
 from ipchain.report.folder_names import choose_folder
-from ipchain.report.outcomes import encode_cell_verdicts
 from ipchain.report.page.sheet import export_sheet_figures, render_sheet_page
 from ipchain.report.provenance import Invocation, append_provenance
 from ipchain.report.result_folder import RUN_RECORDS_FILE, ResultFolder, read_chunks, read_unverified_json
@@ -63,10 +63,6 @@ from ipchain.simulator.comparisons.finished_runs import (
     decode_cache_line,
     encode_cache_line,
 )
-from ipchain.tools.advice.advice import Advice
-from ipchain.tools.advice.advised import apply_advice_to_summary, format_advice_junit
-from ipchain.tools.advice.report.sheet import render_advice_files
-from ipchain.tools.advice.search import derive_advice
 
 COMPARISON_PAGE_DATA_FILE: Final = "data/comparison.json"
 
@@ -78,7 +74,7 @@ class SavedComparison:
     folder: Path
     outcome: WriteOutcome
     summary: ComparisonSummary
-    advice: Advice | None = None
+    conclusion: Conclusion | None = None
     differences: tuple[str, ...] = ()
     page_data: ComparisonPageData | None = None
 
@@ -90,23 +86,17 @@ def save_comparison(
     reproduce: str,
     staging_folder: Path | None = None,
     language: Language | None = None,
-    stored: Mapping[str, Advice] | None = None,
+    conclude: Conclude | None = None,
 ) -> SavedComparison:
     """Write the comparison's folder below `runs_folder`, atomically. Raises ComputerError if writing fails.
 
     `staging_folder` holds the single runs to include, as `<cell>/seed-<seed>`. `language` is that of the page, by
-    default the scenario's. `stored` holds earlier advice, keyed by the hash of its runs or by `encode_cell_verdicts`.
-    It is used if this version would need other runs to give advice.
+    default the scenario's. `conclude` lets a tool supply the verdict and further files.
     """
     base_summary = summarize_comparison(comparison)
-    stored = stored or {}
-    advice = (
-        derive_advice(comparison)
-        or stored.get(base_summary.runs_sha256)
-        or stored.get(encode_cell_verdicts(base_summary))
-    )
-    if advice is not None:
-        base_summary = apply_advice_to_summary(base_summary, advice)
+    conclusion = conclude(comparison, base_summary) if conclude else None
+    if conclusion is not None:
+        base_summary = conclusion.apply_to_summary(base_summary)
 
     while True:
         target = choose_folder(runs_folder, comparison.scenario.name, None, partial(_may_replace, base_summary))
@@ -115,21 +105,23 @@ def save_comparison(
         summary = msgspec.structs.replace(base_summary, beside=earlier_folder_name)
         staged_runs = _find_staged_runs(comparison, staging_folder)
         page_data = gather_comparison(comparison, summary, reproduce, staged_runs, language)
-        files = _list_all_files(comparison, page_data, staging_folder, advice)
+        files = _list_all_files(comparison, page_data, staging_folder, conclusion)
         contents = append_provenance(files, invocation, comparison.scenario, summary.runs_sha256)
         try:
             return SavedComparison(
-                target.folder, write_folder(target, contents), summary, advice, differences, page_data
+                target.folder, write_folder(target, contents), summary, conclusion, differences, page_data
             )
         except FolderNameTaken:
             continue
 
 
-def build_comparison_junit(summary: ComparisonSummary, advice: Advice | None, file: str, reproduce: str) -> bytes:
-    """Build the JUnit file of a comparison, or of its advice if it gives any."""
-    if advice is None:
+def build_comparison_junit(
+    summary: ComparisonSummary, conclusion: Conclusion | None, file: str, reproduce: str
+) -> bytes:
+    """Build the JUnit file of a comparison, or of its conclusion if it has one."""
+    if conclusion is None:
         return format_comparison_junit(summary, file, reproduce)
-    return format_advice_junit(summary, advice, file, reproduce)
+    return conclusion.format_junit(summary, file, reproduce)
 
 
 def write_analysis(
@@ -297,25 +289,25 @@ def _list_result_files(page_data: ComparisonPageData) -> FolderContents:
     yield COMPARISON_PAGE_DATA_FILE, (encode_json_file(page_data, indented=False),)
 
 
-def _list_advice_files(page_data: ComparisonPageData, advice: Advice) -> FolderContents:
-    """Yield the result files of a comparison that gives advice. The advice's page replaces the comparison's."""
-    for name, content in render_advice_files(advice, page_data.language):
+def _list_conclusion_files(page_data: ComparisonPageData, conclusion: Conclusion) -> FolderContents:
+    """Yield the result files of a comparison with a conclusion, whose page replaces the comparison's."""
+    for name, content in conclusion.render_files(page_data.language):
         yield name, (content,)
     yield SUMMARY, (encode_json_file(page_data.summary),)
     yield COMPARISON_PAGE_DATA_FILE, (encode_json_file(page_data, indented=False),)
 
 
 def _list_all_files(
-    comparison: Comparison, page_data: ComparisonPageData, staging_folder: Path | None, advice: Advice | None
+    comparison: Comparison, page_data: ComparisonPageData, staging_folder: Path | None, conclusion: Conclusion | None
 ) -> FolderContents:
     scenario = comparison.scenario
-    if advice is None:
+    if conclusion is None:
         yield from _list_result_files(page_data)
     else:
-        yield from _list_advice_files(page_data, advice)
+        yield from _list_conclusion_files(page_data, conclusion)
     yield (
         "junit.xml",
-        (build_comparison_junit(page_data.summary, advice, PurePath(scenario.path).name, page_data.command),),
+        (build_comparison_junit(page_data.summary, conclusion, PurePath(scenario.path).name, page_data.command),),
     )
     yield from list_scenario_files(scenario, dump_resolved_yaml(scenario).encode())
 

@@ -15,12 +15,12 @@ from collections.abc import Callable
 from typing import Final
 
 from ipchain.foundation.vocabulary import to_name
+from ipchain.scenario.reading.binding import KeyGroup
 from ipchain.scenario.reading.edits import is_editable
 from ipchain.scenario.reading.translation import translate_tree
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.scenario.yaml.tree import MapNode, ScalarNode, iter_scalar_nodes, parse_tree
-from ipchain.tools.advice.needs.reading import NEEDS_FILE
 
 _BYTE_ORDER_MARK: Final = "\ufeff"
 _LINE: Final = re.compile(r"[^\r\n]*(?:\r\n?|\n|\Z)")
@@ -29,9 +29,10 @@ _ALIGNED_COMMENT: Final = re.compile(r"[\]},: ]*?( {3,})#")
 _MIN_COMMENT_GAP: Final = 2
 
 
-def reword_text(text: str, lookup: Callable[[str, str], str] = to_name) -> str:
-    """Return the text of a scenario or needs file with names in place of ids, or the reverse with `to_id`.
+def reword_text(text: str, lookup: Callable[[str, str], str] = to_name, keys: KeyGroup = TOP_LEVEL_KEYS) -> str:
+    """Return the text of a scenario with names in place of ids, or the reverse with `to_id`.
 
+    For another kind of file, `keys` gives its top-level keys.
     Invalid YAML is returned unchanged. A file that it `extends` is not read, so the plugins of that one are unknown.
     """
     body = text.removeprefix(_BYTE_ORDER_MARK)
@@ -39,8 +40,7 @@ def reword_text(text: str, lookup: Callable[[str, str], str] = to_name) -> str:
     if not isinstance(tree, MapNode):
         return text
 
-    is_needs_file = tree.get("filings") is not None and tree.get("offices") is None
-    reworded_tree = translate_tree(tree, NEEDS_FILE if is_needs_file else TOP_LEVEL_KEYS, lookup)
+    reworded_tree = translate_tree(tree, keys, lookup)
     scalars_by_line: defaultdict[int, list[tuple[ScalarNode, str]]] = defaultdict(list)
     for scalar, reworded in zip(iter_scalar_nodes(tree), iter_scalar_nodes(reworded_tree), strict=True):
         if scalar.text or scalar.quoted:

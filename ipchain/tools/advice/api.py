@@ -27,8 +27,9 @@ from ipchain.scenario.yaml.writing import format_yaml_document
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.comparisons.finished_runs import RunCache
-from ipchain.tools.advice import advice as advice_model
+from ipchain.tools.advice import model as advice_model
 from ipchain.tools.advice import search
+from ipchain.tools.advice.conclusion import conclude_with_advice
 from ipchain.tools.advice.needs.reading import load_needs
 from ipchain.tools.advice.report.sheet import render_advice_page
 from ipchain.tools.advice.report.wording import describe_recommendation
@@ -207,7 +208,10 @@ class Advice:
         comparison = self._advised.build_comparison()
         command = self._invocation.command[0]
         page_language = parse_language(language) if language else None
-        return save_comparison(comparison, Path(runs), self._invocation, command, language=page_language).folder
+        saved = save_comparison(
+            comparison, Path(runs), self._invocation, command, language=page_language, conclude=conclude_with_advice
+        )
+        return saved.folder
 
     def __repr__(self) -> str:
         return f"Advice({self.data.name}: {self.answer})"

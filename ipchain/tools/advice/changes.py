@@ -10,7 +10,7 @@ from fractions import Fraction
 from typing import Protocol
 
 from ipchain.sentences.amounts import truncate_metric_value
-from ipchain.tools.advice.advice import Change, Value
+from ipchain.tools.advice.model import Change, Value
 from ipchain.tools.advice.needs.model import Needs, NeedValue
 from ipchain.tools.advice.needs.table import NEEDS, Need, WitnessNeed
 

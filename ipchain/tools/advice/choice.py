@@ -13,10 +13,10 @@ from msgspec.structs import asdict, replace
 
 from ipchain.governance.power import count_fewest_to_decide
 from ipchain.tools.advice import replays
-from ipchain.tools.advice.advice import FORMAT, Advice, Change, Close, Question, Result, Row
 from ipchain.tools.advice.changes import find_changes, find_conflict, to_json_value
 from ipchain.tools.advice.decisions import VotingRuleEvaluator
 from ipchain.tools.advice.judge import CandidateJudge
+from ipchain.tools.advice.model import FORMAT, Advice, Change, Close, Question, Result, Row
 from ipchain.tools.advice.needs.model import CandidateDesign, Remedies, Remedy
 from ipchain.tools.advice.needs.rules import build_governance_keys
 from ipchain.tools.advice.needs.table import MIN_ADOPTED_SHARE, NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from ipchain.cli.comparisons import build_cache_path, open_progress_display, print_advice
+from ipchain.cli.comparisons import build_cache_path, open_progress_display, print_tool_conclusion
 from ipchain.cli.deadline import treat_termination_as_interrupt
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit
@@ -26,6 +26,7 @@ from ipchain.sentences.visible_text import encode_json_file
 from ipchain.simulator.comparisons.finished_runs import RunCache
 from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.tools.advice import search
+from ipchain.tools.advice.conclusion import AdviceConclusion, conclude_with_advice
 from ipchain.tools.advice.needs.reading import examine_needs
 
 
@@ -68,12 +69,14 @@ def recommend_configuration(
     invocation = stopwatch.build_invocation("ipchain", *sys.argv[1:])
     seed_option = () if seed is None else ("--seed", str(seed))
     rerun_command = shlex.join(["ipchain", "advise", file, *seed_option])
-    saved = save_comparison(result.build_comparison(), runs, invocation, rerun_command, language=language)
+    saved = save_comparison(
+        result.build_comparison(), runs, invocation, rerun_command, language=language, conclude=conclude_with_advice
+    )
     folder = saved.folder
     print_kept_edits(folder, saved.outcome)
     update_latest_link(runs, folder.name)
 
-    exit_code = print_advice(result.advice, folder, language, printer)
+    exit_code = print_tool_conclusion(AdviceConclusion(result.advice), folder, language, printer)
     if output.json:
         print_json(encode_json_file(result.advice))
     if open_it:

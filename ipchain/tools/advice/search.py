@@ -16,8 +16,8 @@ from ipchain.scenario.loader import load_text
 from ipchain.simulator.comparisons.comparison import Comparison, Standing, compare, rebuild_comparison
 from ipchain.simulator.comparisons.finished_runs import FinishedRun, RunCache
 from ipchain.simulator.comparisons.workers import WorkerPool
-from ipchain.tools.advice.advice import Advice
 from ipchain.tools.advice.choice import Adviser
+from ipchain.tools.advice.model import Advice
 from ipchain.tools.advice.needs.model import CandidateDesign, Needs, Trial
 from ipchain.tools.advice.needs.reading import parse_needs
 from ipchain.tools.advice.needs.trials import build_comparison_text

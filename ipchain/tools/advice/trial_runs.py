@@ -17,7 +17,7 @@ from ipchain.analysis.metrics.yearly import YearlyUsage, extrapolate_year
 from ipchain.foundation.names import SECOND, YEAR, OfficeId
 from ipchain.scenario.sections.metric_words import YEARLY_METRIC_NAMES
 from ipchain.simulator.comparisons.finished_runs import FinishedRun
-from ipchain.tools.advice.advice import Reason
+from ipchain.tools.advice.model import Reason
 from ipchain.tools.advice.needs.model import Needs, Trial
 from ipchain.tools.advice.needs.trials import (
     IN_TIME_CHECK_ID,

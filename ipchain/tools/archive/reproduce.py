@@ -19,6 +19,7 @@ from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.messages import print_message
 from ipchain.cli.play import RunBatch, RunSettings
 from ipchain.cli.repeat import StoredRun
+from ipchain.cli.tool_inputs import ArchiveHandler
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.problems import ScenarioError
 from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
@@ -217,19 +218,19 @@ class ArchiveReproduction:
         command = shlex.join(("ipchain", "run", self._name))
 
         # This build recomputes its own advice. Another build's advice may rest on other runs, and can only be shown.
-        comparisons = list(batch.comparisons)
-        if not stored.other_build:
-            comparisons = [replace(comparison, advice={}) for comparison in comparisons]
-        self._shows_advice |= any(comparison.advice for comparison in comparisons)
+        stored_advice = batch.stored_conclusion if stored.other_build else None
+        self._shows_advice |= stored_advice is not None
 
         renamed_runs = tuple((replace(planned, scenario=self._name), scenario) for planned, scenario in batch.runs)
         renamed_comparisons = tuple(
             replace(
                 comparison, name_or_path=self._name, command=command + " --allow-code" * comparison.scenario.has_code
             )
-            for comparison in comparisons
+            for comparison in batch.comparisons
         )
-        return RunBatch(renamed_runs, renamed_comparisons, batch.settings, partial(self._compare, run, stored))
+        return RunBatch(
+            renamed_runs, renamed_comparisons, batch.settings, partial(self._compare, run, stored), stored_advice
+        )
 
     def _compare(self, run: str, stored: ArchivedRun, folder: Path) -> list[str]:
         lines = list(stored.compare_with_repetition(folder))
@@ -290,3 +291,6 @@ def open_reproduction(name: str, settings: RunSettings, *, allow_large: bool) ->
                 raise
             raise UsageError(str(error).replace(str(scratch), name)) from error
         yield planned
+
+
+HANDLER: Final = ArchiveHandler(open_reproduction)

@@ -3,7 +3,6 @@
 import os
 import socket
 from functools import partial
-from importlib.util import find_spec
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -12,11 +11,11 @@ from ipchain.cli.hangup import survive_hangup
 from ipchain.cli.options import flag
 from ipchain.cli.running_office import Data, Folder, Running, parse_office_code, resolve_data_folder
 from ipchain.errors import ComputerError, UsageError, require_posix
-from ipchain.node.local_network.gateway_tokens import AcceptedTokens
-from ipchain.node.local_network.gateways import LOOPBACK, TOKEN_FILE, load_or_create_token, publish_address
+from ipchain.node.local_network.gateways import LOOPBACK, TOKEN_FILE, publish_address, require_gateway_extra
 from ipchain.node.log import LogStream
 from ipchain.scenario.files import names_a_folder
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.tools.gateway.tokens import AcceptedTokens, load_or_create_token
 from ipchain.tools.gateway.write_log import WriteLog
 
 _STDERR_FILENO: Final = 2
@@ -74,12 +73,6 @@ def gateway(
             print(_OPEN_READS_NOTICE, flush=True)
         serve(link, listener, tokens, WriteLog(log.write), rate, reads_need_token=reads_need_token)
     return Exit.SUCCESS
-
-
-def require_gateway_extra() -> None:
-    """Raise ComputerError unless the libraries of a gateway are installed."""
-    if not all(map(find_spec, ("starlette", "uvicorn"))):
-        raise ComputerError("a gateway needs the extra 'gateway': pip install starlette uvicorn")
 
 
 def _reload_tokens(tokens: AcceptedTokens, office_folder: Path, log: LogStream) -> None:

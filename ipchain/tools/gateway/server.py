@@ -27,7 +27,6 @@ from ipchain.errors import ComputerError
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.freshness import OFFICE_GONE
 from ipchain.node.listening import ConnectionLimiter, raise_open_file_limit
-from ipchain.node.local_network.gateway_tokens import AcceptedTokens, NamedToken, TokenScope
 from ipchain.node.wire.rate_limit import Rate, TokenBucket
 from ipchain.problems import truncate
 from ipchain.scenario.data.offices import list_real_offices
@@ -50,6 +49,7 @@ from ipchain.tools.gateway.routes import (
     find_requested_height,
     prefers_media_type,
 )
+from ipchain.tools.gateway.tokens import AcceptedTokens, NamedToken, TokenScope
 from ipchain.tools.gateway.write_log import WriteLog
 
 MAX_OPEN: Final = {"requests": 200, "streams": 32}

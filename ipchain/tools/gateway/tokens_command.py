@@ -11,10 +11,10 @@ from ipchain.cli.options import flag
 from ipchain.cli.running_office import Folder, parse_office_code, resolve_data_folder
 from ipchain.errors import UsageError
 from ipchain.node.keys.key_file import find_keys_owner
-from ipchain.node.local_network.gateway_tokens import create_token, read_tokens, revoke_token
 from ipchain.node.local_network.state import STATE_FILE
 from ipchain.node.storage.disk import check_access
 from ipchain.scenario.files import names_a_folder
+from ipchain.tools.gateway.tokens import create_token, read_tokens, revoke_token
 
 tokens = App(
     name="tokens",

@@ -28,7 +28,7 @@ from ipchain.sentences.clauses import as_clause, as_sentence
 from ipchain.sentences.localized import LocalizedText, with_translations
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.simulator.facts.run_facts import RunFacts
-from ipchain.tools.advice.advice import Advice
+from ipchain.tools.advice.model import Advice
 from ipchain.tools.advice.needs.model import Needs
 from ipchain.tools.advice.report.wording import describe_recommendation, describe_run_count, list_key_facts
 from ipchain.tools.workbench import expectations

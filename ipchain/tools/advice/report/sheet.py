@@ -33,18 +33,18 @@ from ipchain.report.folder import PAGE
 from ipchain.report.page.frame import PageHeader, PageSection
 from ipchain.report.page.sheet import SheetPage, export_sheet_figures, render_sheet_page
 from ipchain.report.page.words import Localizer
+from ipchain.report.result_folder import ADVICE_JSON
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.sentence import Count, Sentence, format_argument
 from ipchain.sentences.translation import translate_text
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.tools.advice.advice import Advice, Question, Result, Row
+from ipchain.tools.advice.model import Advice, Question, Result, Row
 from ipchain.tools.advice.needs.rules import OWN_RULE
 from ipchain.tools.advice.needs.table import NEEDS, VotingNeed, WitnessNeed, advice_sentence
 from ipchain.tools.advice.needs.trials import MOTION_COUNT
 from ipchain.tools.advice.replays import CHOICE_FILE, describe_candidate, format_replay_path
 from ipchain.tools.advice.report import wording
 
-ADVICE_JSON: Final = "data/advice.json"
 _MAX_IDENTICAL_ROWS: Final = 5
 
 

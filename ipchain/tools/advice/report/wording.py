@@ -7,7 +7,7 @@ from typing import Final
 from ipchain.foundation.vocabulary import to_name
 from ipchain.sentences.amounts import Amount, Unit, format_truncated_number
 from ipchain.sentences.sentence import Count, Sentence
-from ipchain.tools.advice.advice import Advice, Close, Result, Row
+from ipchain.tools.advice.model import Advice, Close, Result, Row
 from ipchain.tools.advice.needs.model import MAX_VALIDATORS, MODELS_BY_PREFERENCE, LinkLimit
 from ipchain.tools.advice.needs.rules import parse_rule_name
 from ipchain.tools.advice.needs.table import NEEDS, PowerNeed, SimulatedNeed, VotingNeed, WitnessNeed, advice_sentence

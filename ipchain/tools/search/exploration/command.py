@@ -87,7 +87,7 @@ def explore(
 def _find_plugin(model: str) -> Plugin | None:
     if model in MODELS:
         return None
-    from ipchain.scenario.plugins.reference import load_protocol_scenario, names_plugin  # noqa: PLC0415 - slow to load
+    from ipchain.tools.search.protocol_plugins import load_protocol_scenario, names_plugin  # noqa: PLC0415 - slow to load
 
     return load_protocol_scenario(model).consensus.plugin if names_plugin(model) else None
 

@@ -21,7 +21,6 @@ from ipchain.scenario.driver.gc_pause import gc_deferred
 from ipchain.scenario.loader import load, load_cell, load_in_continuous_time, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario.plugins.reference import load_protocol_scenario, names_plugin
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.scenario.unsupported import refuse_dates
@@ -54,6 +53,7 @@ from ipchain.tools.search.fuzz.schedule import (
 )
 from ipchain.tools.search.fuzz.settings import maybe_draw_settings_schedule
 from ipchain.tools.search.fuzz.tuning import ModelName
+from ipchain.tools.search.protocol_plugins import load_protocol_scenario, names_plugin
 from ipchain.tools.search.shrinking.reproduction import classify_failure
 from ipchain.version import VERSION
 

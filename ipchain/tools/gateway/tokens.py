@@ -1,6 +1,6 @@
-"""The named tokens of a gateway, and the file in the office's folder that lists them.
+"""The tokens of a gateway: its main token, and the named ones, which a file in the office's folder lists.
 
-The file has only hashes. A token is 256 random bits, so plain SHA-256 protects it as well as a password hash would.
+That file has only hashes. A token is 256 random bits, so plain SHA-256 protects it as well as a password hash would.
 """
 
 import fcntl
@@ -18,6 +18,7 @@ from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError, UsageError
 from ipchain.foundation.suggestions import did_you_mean
+from ipchain.foundation.text_files import decode_text
 from ipchain.node.local_network.gateways import TOKEN_FILE
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk, describe_exposure, find_other_owner
@@ -64,6 +65,21 @@ class AcceptedTokens:
 
 def _hash_token(secret: bytes) -> str:
     return hashlib.sha256(secret).hexdigest()
+
+
+def load_or_create_token(file: Path) -> str:
+    """Read the token from a private file, creating the file if it is missing. Raises UsageError, ComputerError."""
+    try:
+        if not file.exists():
+            put_file(FolderOnDisk(file.parent), file.name, f"{randombytes(32).hex()}\n".encode())
+        if problem := describe_exposure(file):
+            raise UsageError(problem)
+        token = decode_text(file.read_bytes()).strip()
+    except OSError as error:
+        raise ComputerError(f"cannot use {file}: {error.strerror or error}; name another --token-file") from error
+    if not re.fullmatch("[!-~]{16,1000}", token):
+        raise UsageError(f"{file} is no token; write 16 or more letters and digits, or delete it to get a new one")
+    return token
 
 
 def read_tokens(folder: Path) -> tuple[NamedToken, ...]:
