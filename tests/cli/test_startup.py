@@ -13,6 +13,7 @@ from tools import require
 import ipchain as package
 from ipchain.cli import run_options
 from ipchain.cli.app import VERBS
+from ipchain.cli.tool_inputs import ADVICE_FOLDERS, ARCHIVES, NEEDS_FILES
 
 HEAVY = (
     "cyclopts",
@@ -96,6 +97,44 @@ def test_run_parses_its_options_without_the_loader(tmp_path):
     commands = [["run", "--help"], ["run", "crash-recovery", "--out", "x"], ["run", "own.ipchain.yaml", "--out", "x"]]
     for words, _, modules in list_loaded_modules(commands, tmp_path):
         assert {*RUNNERS, "ipchain.scenario.loader"}.isdisjoint(modules), words
+
+
+def list_tools(modules):
+    return {name.split(".")[2] for name in modules if name.startswith("ipchain.tools.")}
+
+
+@pytest.mark.slow
+def test_general_commands_load_no_tool_for_scenarios_and_their_results(tmp_path):
+    write(tmp_path, own=HEALTHY, two=HEALTHY + "compare: {axes: {consensus: [raft, hub]}, seeds: 1-2}\n")
+    commands = [
+        "--help",
+        "run --help",
+        "network up --help",
+        "init",
+        "list protocols",
+        "schema",
+        "check own.ipchain.yaml",
+        "run own.ipchain.yaml",
+        "run latest",
+        "run two.ipchain.yaml --jobs 1",
+        "run latest --jobs 1",
+        "report latest",
+        "export latest",
+    ]
+    for words, code, modules in list_loaded_modules([command.split() for command in commands], tmp_path):
+        assert (code, list_tools(modules)) == (0, set()), words
+
+
+@pytest.mark.slow
+def test_checking_a_needs_file_loads_only_advice_and_no_runner(tmp_path):
+    [(_, code, modules)] = list_loaded_modules([["check", "six-offices"]], tmp_path)
+    assert (code, list_tools(modules)) == (0, {"advice"})
+    assert RUNNERS.isdisjoint(modules)
+
+
+@pytest.mark.parametrize("kind", [NEEDS_FILES, ADVICE_FOLDERS, ARCHIVES], ids=lambda kind: kind.handler_type.__name__)
+def test_each_kind_of_input_has_a_handler(kind):
+    assert isinstance(kind.load(), kind.handler_type)
 
 
 @pytest.mark.slow

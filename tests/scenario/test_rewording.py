@@ -13,7 +13,7 @@ from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_
 from ipchain.scenario.loader import load, load_text, to_scenario_text
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, read_tree
-from ipchain.tools.advice.needs.reading import parse_needs
+from ipchain.tools.advice.needs.reading import NEEDS_FILE, parse_needs
 from ipchain.tools.search.fuzz.campaign import play, schedule_of
 
 WITH_IDS = """\
@@ -140,7 +140,7 @@ def test_a_shipped_scenario_is_the_same_in_either_spelling(name):
 def test_a_shipped_needs_file_is_the_same_when_reworded(name, file):
     text = file.read_text(encoding="utf-8")
     needs, _ = parse_needs(text, name)
-    reworded, problems = parse_needs(reword_text(text), name)
+    reworded, problems = parse_needs(reword_text(text, keys=NEEDS_FILE), name)
     assert not problems
     assert (reworded.requirements, reworded.voters) == (needs.requirements, needs.voters)
 
