@@ -11,6 +11,7 @@ WRITERS = (
     "ipchain.report.folder",  # whole result folders
     "ipchain.node",  # stores, keys and a network's own folder
     "ipchain.cli.backups",
+    "ipchain.tools.gateway.tokens",  # a lock file in the office's own folder
     "ipchain.simulator.live.processes",  # a temporary folder
     "ipchain.tools.archive.reading",  # a temporary folder
     "ipchain.report.comparison.kept_runs",  # a hidden staging folder
