@@ -7,13 +7,13 @@ import subprocess
 import sys
 
 import pytest
-from commands import HEALTHY, environment, ipchain, process, write
-from tools import require
 
 import ipchain as package
 from ipchain.cli import run_options
 from ipchain.cli.app import VERBS
 from ipchain.cli.tool_inputs import ADVICE_FOLDERS, ARCHIVES, NEEDS_FILES
+from tests.support.cli.commands import HEALTHY, environment, ipchain, process, write
+from tests.support.requirements import require
 
 HEAVY = (
     "cyclopts",
