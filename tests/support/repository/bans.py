@@ -5,6 +5,18 @@ A name is followed to what was imported: `from time import monotonic as now` is 
 
 import ast
 
+COMMANDS = (
+    "ipchain.cli",
+    "ipchain.tools.archive.command",
+    "ipchain.tools.findings.command",
+    "ipchain.tools.gateway.command",
+    "ipchain.tools.gateway.tokens_command",
+    "ipchain.tools.search.exploration.command",
+    "ipchain.tools.search.fuzz.command",
+    "ipchain.tools.search.shrinking.command",
+    "ipchain.tools.validation.command",
+)
+
 CLOCK = (
     "ipchain.node",
     "ipchain.simulator.live",
@@ -14,12 +26,12 @@ CLOCK = (
     "ipchain.simulator.comparisons.comparison",
     "ipchain.simulator.comparisons.workers",
     "ipchain.foundation.plugins.child",
-    "ipchain.cli",
+    *COMMANDS,
     "ipchain.report",
 )
 """May read a clock of this computer: to show progress, to keep a budget, to date a provenance."""
 
-WORDS = ("ipchain.cli", "ipchain.report")
+WORDS = (*COMMANDS, "ipchain.report")
 """May print."""
 
 YAML_PARSER = "ipchain.scenario.yaml.parser"
