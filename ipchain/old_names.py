@@ -49,7 +49,8 @@ _LAYERED: Final = {
     "live": "simulator.live",
     "simulation": "simulator.virtual",
     "experiment.advice": "tools.advice",
-    "report.comparison.advised": "tools.advice.advised",
+    "report.comparison.advised": "tools.advice.conclusion",
+    "experiment.advice.advice": "tools.advice.model",
     "api.advice": "tools.advice.api",
     "cli.advise_command": "tools.advice.arguments",
     "cli.advise": "tools.advice.command",
@@ -64,12 +65,14 @@ _LAYERED: Final = {
     "cli.harmonisation": "tools.findings.harmonisation.command",
     "gateway": "tools.gateway",
     "cli.gateway": "tools.gateway.command",
+    "node.local_network.gateway_tokens": "tools.gateway.tokens",
     "cli.tokens": "tools.gateway.tokens_command",
     "search": "tools.search",
     "cli.explore": "tools.search.exploration.command",
     "cli.fuzz_command": "tools.search.fuzz.arguments",
     "cli.fuzz": "tools.search.fuzz.command",
     "cli.fuzz_options": "tools.search.fuzz.options",
+    "scenario.plugins.reference": "tools.search.protocol_plugins",
     "cli.shrink_command": "tools.search.shrinking.arguments",
     "cli.shrink": "tools.search.shrinking.command",
     "experiment.validation": "tools.validation",
@@ -77,7 +80,7 @@ _LAYERED: Final = {
     "report.validation": "tools.validation.report",
     "workbench": "tools.workbench",
 }
-"""The paths of version 0.5 that are now inside a layer or a tool."""
+"""The packages and modules that moved into a layer or a tool, with their new paths."""
 
 _REGROUPED: Final = {
     ("scenario", "scenario.reading"): "binding corrections figures overrides parsed reader repair scalars",
