@@ -8,28 +8,7 @@ from unittest import mock
 import pytest
 
 from ipchain.old_names import MOVED
-
-DOCUMENTED_IMPORTS = """
-from ipchain.consensus.raft.core import RaftCore
-from ipchain.experiment.fuzz.campaign import find_violations
-from ipchain.experiment.fuzz.hunting import hunt
-from ipchain.experiment.validation.decisions import decisions
-from ipchain.experiment.validation.elections import Elections
-from ipchain.experiment.validation.running import Running, usual
-from ipchain.experiment.validation.seats import Lines
-from ipchain.extend import SECOND, Batch, Broadcast, Commit, CoreStatus, Send, SetTimer, Value, events
-from ipchain.extend import normal_delay, poisson, weighted
-from ipchain.node.control_client import connect
-from ipchain.office.confided import confided
-from ipchain.office.confidential_request import confidential_request
-from ipchain.office.queries import RightQuery
-from ipchain.runtime.broker.running import running_broker
-from ipchain.runtime.node.caller import calling
-from ipchain.scenario.problems import ScenarioError
-from ipchain.staging.stage import RightWanted
-from ipchain.testing.plugin import WishUnmet
-"""
-"""Every import in the documents of the releases."""
+from tests.support.released.module_paths import DOCUMENTED_IMPORTS
 
 BY_ATTRIBUTES = """
 import functools, sys
@@ -46,6 +25,17 @@ for path in ipchain.old_names.MOVED:
         assert module.__name__ in (path, ipchain.old_names.MOVED[path][0])
     except AttributeError as error:
         sys.exit(f"{error}: call offer_old_modules in its __init__.py")
+"""
+
+IN_THREADS = """
+from concurrent.futures import ThreadPoolExecutor
+import ipchain
+
+def import_run(_):
+    from ipchain.experiment.runner import run
+    return run
+
+assert set(ThreadPoolExecutor(4).map(import_run, range(4))) == {ipchain.simulator.runner.run}
 """
 
 
@@ -65,6 +55,11 @@ def test_every_old_module_is_an_attribute_of_its_package_before_it_is_imported()
 
 
 @pytest.mark.slow
+def test_threads_can_import_an_old_path_at_the_same_time():
+    python(IN_THREADS)
+
+
+@pytest.mark.slow
 def test_a_folder_that_an_old_package_left_behind_does_not_hide_it(tmp_path):
     (tmp_path / "study" / "__pycache__").mkdir(parents=True)
     python(f"import ipchain; ipchain.__path__.append({str(tmp_path)!r}); import ipchain.study; ipchain.study.result")
@@ -77,7 +72,7 @@ def test_a_folder_that_an_old_package_left_behind_does_not_hide_it(tmp_path):
         ("runtime.node.caller.Declined", "node.control_client.RequestRefused"),
         ("staging.stage.RightWanted", "office.queries.RightQuery"),
         ("scenario.problems.ScenarioError", "problems.ScenarioError"),
-        ("experiment.fuzz.hunting.hunt", "search.fuzz.campaign.find_violations"),
+        ("experiment.fuzz.hunting.hunt", "tools.search.fuzz.campaign.find_violations"),
         ("study.result.Result", "api.result.Result"),
     ],
 )
@@ -89,9 +84,17 @@ def test_an_old_name_is_the_object_of_today(old, new):
     assert named(old) is named(new)
 
 
-def test_a_module_that_only_moved_is_the_module_of_today():
-    assert import_module("ipchain.study.result") is import_module("ipchain.api.result")
-    assert import_module("ipchain.api.result").__spec__.name == "ipchain.api.result"
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("study.result", "api.result"),
+        ("checkers.consensus.safety", "analysis.checkers.consensus.safety"),
+        ("experiment.validation.seats", "tools.validation.seats"),
+    ],
+)
+def test_a_module_that_only_moved_is_the_module_of_today(old, new):
+    assert import_module(f"ipchain.{old}") is import_module(f"ipchain.{new}")
+    assert import_module(f"ipchain.{new}").__spec__.name == f"ipchain.{new}"
 
 
 @pytest.mark.parametrize(
@@ -99,7 +102,7 @@ def test_a_module_that_only_moved_is_the_module_of_today():
     [
         ("study.result.facts_of", "api.result.facts_of"),
         ("runtime.node.caller.calling", "node.control_client.connect"),
-        ("staging.stage.StopRun", "scenario_driver.host.StopRun"),
+        ("staging.stage.StopRun", "scenario.driver.host.StopRun"),
     ],
 )
 def test_assigning_through_an_old_path_changes_the_module_of_today(old, new):
@@ -139,4 +142,4 @@ def test_a_module_that_never_was_is_not_found():
 
 def test_under_pytest_a_module_of_a_moved_package_is_not_loaded_twice():
     """The plugin's finder comes first, and the old package leads it to today's file."""
-    assert import_module("ipchain.experiment.fuzz.campaign") is import_module("ipchain.search.fuzz.campaign")
+    assert import_module("ipchain.experiment.fuzz.campaign") is import_module("ipchain.tools.search.fuzz.campaign")

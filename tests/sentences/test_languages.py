@@ -175,8 +175,8 @@ s = "{count} sec."
 files = "{party} dépose la {kind:kind} {called}"
 [word-kind]
 trade-mark = "marque"
-[required]
-ends-final = "« {step} » devient définitif"
+[check-subject]
+outcome = "résultat de {step}"
 [observed]
 held = "à tout moment ({checks:c})"
 [page]
@@ -219,7 +219,7 @@ def test_a_third_language_is_one_file_and_its_gaps_are_english(tmp_path):
         '<html lang="fr"',
         "Aller au verdict",
         "dépose la marque",
-        "devient définitif",
+        "résultat de",
         "9 sec.",
         "contrôles)",
         "Le registre commun.",

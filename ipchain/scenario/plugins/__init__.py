@@ -2,3 +2,7 @@
 
 Read `naming` first.
 """
+
+from ipchain.old_names import offer_old_modules
+
+offer_old_modules(__name__)
