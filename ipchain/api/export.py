@@ -70,4 +70,4 @@ def table(result: Result, name: TableName) -> Table:
         "interests": build_interests_table,
         "duties": build_duties_table,
     }[name]
-    return Table(mark(build_table(facts.registers.extracts, facts.registers.party_names)))
+    return Table(mark(build_table(facts.law.registers.extracts, facts.law.registers.party_names)))

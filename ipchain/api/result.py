@@ -496,7 +496,7 @@ class Result:
     @property
     def request_counts(self) -> RequestCounts:
         """How many requests were offered, and how many of them were committed, refused, lost or still pending."""
-        return self._facts.request_counts
+        return self._facts.requests.counts
 
     @cached_property
     def events(self) -> Table:
@@ -623,7 +623,7 @@ class Result:
         from ipchain.api.plots.of_run import plot_run  # noqa: PLC0415 - an optional dependency
 
         requests = self.requests
-        faults = [(span.from_us, span.until_us) for span in self._facts.faults]
+        faults = [(span.from_us, span.until_us) for span in self._facts.faults.spans]
         return plot_run(
             requests, faults, self.ended_at_us, require_one_of(kind, "kind", ("timeline", "distribution")), by
         )

@@ -116,7 +116,7 @@ def right_of(result: Result, story: Story, name: str) -> Right:
 
     run = RunFacts(result)
     ledgers_without_title = {
-        event.ledger for _, event in run.list_events(TitleShown) if event.right == name and event.title == "elsewhere"
+        event.ledger for _, event in run.events.select(TitleShown) if event.right == name and event.title == "elsewhere"
     }
     ledger_names = sorted(run.ledgers, key=lambda ledger: ledger in ledgers_without_title)  # the title's ledger first
     ledgers = [run.ledgers[ledger] for ledger in ledger_names] or [run]

@@ -41,7 +41,7 @@ def caption_finished_step(run: RunFacts, step: Step) -> LocalizedText:
     if step.repeats:
         return caption_added_steps(run, (step,))
     caption = caption_step(step, run.scenario, run.names, find_ballot_outcomes(run, step))
-    if not caption.own and not step.by_thief and run.is_further_request(step.id):
+    if not caption.own and not step.by_thief and run.law.is_further_request(step.id):
         offices = (run.names.office(step.office),)
         return Section("caption")("added-recordal", dealings=(run.names.act(step),), offices=offices).localize()
 

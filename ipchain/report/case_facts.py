@@ -69,10 +69,10 @@ def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence,
     facts = []
     for step in sorted(steps, key=lambda step: _find_request_time(run, step)):
         line, _ = step_outcomes[step.id]
-        if run.step_results[step.id].reason == "consent-missing":
+        if run.requests.step_results[step.id].reason == "consent-missing":
             line = _drop_clause(line, "consent-lacking")  # the refusal names the consent
         outcome, notes = describe_outcome(run, step, line)
-        due_us = run.step_results[step.id].due_us
+        due_us = run.requests.step_results[step.id].due_us
         submitted_on = None if due_us is None else run.calendar.date_at(due_us)
         day = find_earlier_request_day(run, step) or submitted_on
         caption = caption_finished_step(run, step)
@@ -95,12 +95,12 @@ def gather_case_facts(run: RunFacts, step_outcomes: Mapping[str, tuple[Sentence,
 
 def _is_among_ballots(run: RunFacts, step: Step) -> bool:
     """Return whether the tables of ballots show this step. They lack a motion that was refused or is pending."""
-    return step.verb == "vote" or (step.verb == "propose" and step.id in run.find_ledger(step).motions)
+    return step.verb == "vote" or (step.verb == "propose" and step.id in run.find_ledger(step).motions.by_id)
 
 
 def _find_request_time(run: RunFacts, step: Step) -> int:
     """Find when the office received the step. One that was never submitted comes after the end."""
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     if result.due_us is None:
         return run.end_us + 1
     return result.due_us if result.received_us is None else result.received_us
@@ -134,7 +134,7 @@ def _describe_other_days(run: RunFacts, step: Step, day: date | None, caption: L
     signed_on = step.act.signed if isinstance(step.act, Assign | License | Pledge) else None
     if signed_on and signed_on != day and not caption.own and not step.repeats:
         yield FactResult(case_clause("contract-of", day=format_short_date(signed_on)).localize())
-    decided_on = run.step_results[step.id].decided_on
+    decided_on = run.requests.step_results[step.id].decided_on
     if day and decided_on and decided_on > day:
         yield FactResult(case_clause("decided-on", day=format_short_date(decided_on)).localize())
 

@@ -58,7 +58,7 @@ def _name_ambiguous_act(run: RunFacts, transactions: Sequence[Transaction]) -> L
     if step is None or step.verb not in ("assign", "license"):
         return None
     has_namesake = any(
-        other.verb == step.verb and other is not step and not run.is_further_request(other.id)
+        other.verb == step.verb and other is not step and not run.law.is_further_request(other.id)
         for other in run.steps.values()
     )
     return run.names.act(step).localize() if has_namesake else None

@@ -97,7 +97,7 @@ def build_run_export(summary: Summary, run: RunFacts | None, export_format: Expo
         notes = [f"not written: {names}; {without_events}" for names in missing_tables]
         return Export(build_table_export(build_run_tables(summary, None), export_format).files, notes)
 
-    day, extracts, names, omitted = run.registers
+    day, extracts, names, omitted = run.law.registers
     if export_format == "st96":
         export = build_st96_export(extracts, day, names, is_assumed=run.scenario.is_law_assumed)
     else:

@@ -56,7 +56,9 @@ def measure_links(run: RunFacts) -> tuple[LinkMeasured, ...]:
     """Measure both directions of every link between ledgers. Empty if the scenario has no links."""
     if not run.scenario.links:
         return ()
-    return tuple(_measure_direction(run, direction) for direction in list_directions(run.scenario, run.packet_journeys))
+    return tuple(
+        _measure_direction(run, direction) for direction in list_directions(run.scenario, run.requests.packet_journeys)
+    )
 
 
 def _measure_direction(run: RunFacts, direction: LinkDirection) -> LinkMeasured:

@@ -49,16 +49,19 @@ _OFFICE_COLUMNS = (
 
 def build_series_table(run: RunFacts) -> Table:
     """Build a table with a row for each office and each second that was simulated, wholly or in part."""
-    entries = run.apply_fold(FinalEntries())
+    entries = run.events.apply_fold(FinalEntries())
     submission_times: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
     decision_times: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
-    for now, request in run.list_events(Requested):
+    for now, request in run.events.select(Requested):
         if request.verb not in VERBS_WITHOUT_ENTRY:
             submission_times.setdefault(request.office, []).append(now)
-            if (request.office, request.request) in run.executions_at_signer:
-                insort(decision_times[request.office], run.executions_at_signer[request.office, request.request][0])
-            elif request.step and run.get_step_outcome(request.request) == "refused":
-                insort(decision_times[request.office], run.step_results[request.request].decided_us or now)
+            if (request.office, request.request) in run.requests.executions_at_signer:
+                insort(
+                    decision_times[request.office],
+                    run.requests.executions_at_signer[request.office, request.request][0],
+                )
+            elif request.step and run.requests.get_step_outcome(request.request) == "refused":
+                insort(decision_times[request.office], run.requests.step_results[request.request].decided_us or now)
     message_counts = Counter[tuple[OfficeId, int]]()
     for now, event in run.trace:
         if type(event) is Sent:
@@ -75,7 +78,7 @@ def build_series_table(run: RunFacts) -> Table:
         backlog = submitted_by_end - bisect_left(decision_times[office], end_us)
         submitted = submitted_by_end - bisect_left(submission_times[office], start_us)
         committed = committed_by_end - bisect_left(commit_times, start_us)
-        is_leader = _is_leader(run.leadership, office, end_us - 1)
+        is_leader = _is_leader(run.faults.leadership, office, end_us - 1)
         return office, second, lag, backlog, submitted, committed, message_counts[office, second], is_leader
 
     seconds = list(_list_simulated_seconds(run))
@@ -86,7 +89,7 @@ def build_series_table(run: RunFacts) -> Table:
 def _list_simulated_seconds(run: RunFacts) -> Iterator[int]:
     """Yield the seconds of the run, except those that lie wholly within a skipped idle period."""
     next_second = 0
-    for now, skip in run.list_events(QuietSkipped):
+    for now, skip in run.events.select(QuietSkipped):
         yield from range(next_second, now // SECOND + 1)
         next_second = max(now // SECOND + 1, skip.until // SECOND)
     yield from range(next_second, run.end_us // SECOND + 1)
@@ -94,14 +97,14 @@ def _list_simulated_seconds(run: RunFacts) -> Iterator[int]:
 
 def build_offices_table(run: RunFacts) -> Table:
     """Build a table with a row for each office: its votes and power, its activity, its faults and its costs."""
-    entries = run.apply_fold(FinalEntries())
+    entries = run.events.apply_fold(FinalEntries())
     power = _compute_voting_power(run.scenario.governance.constitution)
     costs = tabulate_office_payments(run.result)
-    requests = Counter(event.office for _, event in run.list_events(Requested))
+    requests = Counter(event.office for _, event in run.events.select(Requested))
     stops = (event for _, event in run.trace.only(OfficeStopped) if type(event) is OfficeStopped)
     crashes = Counter(stop.office for stop in stops if stop.why == "crash")
-    faults = Counter(office for fault in run.faults for office in fault.targets)
-    equivocations = Counter(event.against for _, event in run.list_events(Contradicted))
+    faults = Counter(office for fault in run.faults.spans for office in fault.targets)
+    equivocations = Counter(event.against for _, event in run.events.select(Contradicted))
     rows: tuple[tuple[Value, ...], ...] = tuple(
         (
             code,
@@ -112,7 +115,7 @@ def build_offices_table(run: RunFacts) -> Table:
             crashes[code],
             faults[code],
             equivocations[code],
-            run.time_as_leader_us[code],
+            run.faults.time_as_leader_us[code],
             *map(costs[code].get, OFFICE_COST_METRICS),
         )
         for code, office in run.profiles.items()

@@ -55,19 +55,21 @@ _DECISION_COLUMNS = (
 
 def build_votes_table(run: RunFacts) -> Table:
     """Build a table with one row for each ballot, accepted or refused, in ledger order."""
-    weights_by_motion = {name: dict(motion.opened.entitled) for name, motion in run.motions.items()}
+    weights_by_motion = {name: dict(motion.opened.entitled) for name, motion in run.motions.by_id.items()}
 
     def build_row(ballot: Ballot) -> tuple[Value, ...]:
         weight = weights_by_motion.get(ballot.motion, {}).get(ballot.voter, 0)
         outcome = "taken" if ballot.choice else "refused"
         return ballot.motion, ballot.voter, ballot.choice, weight, outcome, ballot.reason, ballot.height, ballot.at_us
 
-    return Table("votes", "ballot", _VOTE_COLUMNS, tuple(map(build_row, run.ballots)))
+    return Table("votes", "ballot", _VOTE_COLUMNS, tuple(map(build_row, run.motions.ballots)))
 
 
 def build_decisions_table(run: RunFacts) -> Table:
     """Build a table with one row for each motion that was opened, in ledger order."""
-    return Table("decisions", "decision", _DECISION_COLUMNS, tuple(map(_build_decision_row, run.motions.values())))
+    return Table(
+        "decisions", "decision", _DECISION_COLUMNS, tuple(map(_build_decision_row, run.motions.by_id.values()))
+    )
 
 
 def _build_decision_row(motion: Motion) -> tuple[Value, ...]:
@@ -171,7 +173,8 @@ def _build_unmarked_tables(summary: Summary, run: RunFacts | None) -> tuple[Tabl
     if run.ledgers:
         event_tables.append(build_packets_table(run))
     register_tables = (
-        build_table(run.registers.extracts, run.registers.party_names) for build_table in REGISTER_TABLE_BUILDERS
+        build_table(run.law.registers.extracts, run.law.registers.party_names)
+        for build_table in REGISTER_TABLE_BUILDERS
     )
     return build_runs_table(summary), *event_tables, build_expectations_table(summary), *register_tables
 
@@ -189,7 +192,7 @@ def build_packets_table(run: RunFacts) -> Table:
     """Build a table with one row for each packet between ledgers, in the order of sending."""
     links = {link.id: link for link in run.scenario.links}
     rows: list[tuple[Value, ...]] = []
-    for journey in run.packet_journeys:
+    for journey in run.requests.packet_journeys:
         packet = journey.sent
         rows.append(
             (
@@ -252,22 +255,22 @@ def build_runs_table(summary: Summary) -> Table:
 def build_requests_table(run: RunFacts) -> Table:
     """Build a table with one row for each request of a step or of background load, in the order of submission."""
     submitted: dict[tuple[OfficeId, str], tuple[Micros, Requested]] = {}
-    for now, event in run.list_events(Requested):
+    for now, event in run.events.select(Requested):
         submitted.setdefault((event.office, event.request), (now, event))
     ledger_requests = [key for key, (_, event) in submitted.items() if event.verb not in VERBS_WITHOUT_ENTRY]
-    timings = dict(zip(ledger_requests, run.request_timings, strict=True))
-    faults_by_moment = _format_active_faults(run.faults, (event.due for _, event in submitted.values()))
+    timings = dict(zip(ledger_requests, run.requests.timings, strict=True))
+    faults_by_moment = _format_active_faults(run.faults.spans, (event.due for _, event in submitted.values()))
 
     rows: list[tuple[Value, ...]] = []
     for key, (now, event) in submitted.items():
         result: tuple[Value, ...] = (None, None, "", "")
         if (timing := timings.get(key)) is not None:
-            _, entry = run.executions_at_signer.get(key, (None, None))
+            _, entry = run.requests.executions_at_signer.get(key, (None, None))
             outcome_and_reason = (name_outcome(entry.outcome, entry.reason), entry.reason) if entry else ("", "")
-            if entry is None and timing.decided_at is not None and event.request in run.step_results:
-                outcome_and_reason = (timing.outcome, run.step_results[event.request].reason)
+            if entry is None and timing.decided_at is not None and event.request in run.requests.step_results:
+                outcome_and_reason = (timing.outcome, run.requests.step_results[event.request].reason)
             result = (timing.decided_at, timing.last_executed_at, *outcome_and_reason)
-        elif (step := run.step_results.get(event.request)) is not None:
+        elif (step := run.requests.step_results.get(event.request)) is not None:
             result = (step.decided_us, None, step.outcome, step.reason)
         faults = faults_by_moment[event.due]
         rows.append((event.request, event.step, event.verb, event.right, event.office, event.due, now, *result, faults))

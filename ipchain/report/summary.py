@@ -408,7 +408,7 @@ def _summarise_ledger(run: RunFacts) -> LedgerRun:
         verdict=CHECK_VERDICT_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
         trace_sha256=result.digest,
         metrics=_summarise_metrics(result),
-        requests=run.request_counts,
+        requests=run.requests.counts,
     )
 
 
@@ -425,7 +425,7 @@ def summarise(
     lost_vote_messages = (
         add_dates(notice, run.clock)
         for ledger in ledger_runs
-        for notice in describe_lost_votes(ledger.scenario, ledger.trace, ledger.lost_votes)
+        for notice in describe_lost_votes(ledger.scenario, ledger.trace, ledger.faults.lost_votes)
     )
     first_ledger = next(iter(result.parts.values()), result)
     skipped_us = _sum_skipped_time(first_ledger)  # all ledgers of a run skip together
@@ -463,13 +463,13 @@ def summarise(
         differs=differs,
         faults=tuple(_summarise_faults(run)),
         live=None if result.live is None else _summarise_lateness(result.live),
-        lost_votes=tuple(vote for ledger in ledger_runs for vote in ledger.lost_votes),
+        lost_votes=tuple(vote for ledger in ledger_runs for vote in ledger.faults.lost_votes),
         notices=tuple(map(str, (*lost_vote_messages, *skip_notices))),
         skipped_us=skipped_us,
         timeline=build_timeline(run, draft.step_outcomes, answer.step),
         measures=describe_measures(run),
         bottlenecks=list_bottlenecks(run),
-        requests=run.request_counts,
+        requests=run.requests.counts,
         warnings=collect_warnings(scenario.whole, origin.transport),
         case_facts=gather_case_facts(run, draft.step_outcomes),
         setup=summarise_setup(run),
@@ -558,14 +558,14 @@ def _summarise_step(run: RunFacts, step: Step) -> StepTaken:
     if is_unsent(run, step):
         caption = caption_finished_step(run, step).en
         return StepTaken(id=step.id, say=caption, outcome=name_unsent_outcome(run.scenario), reason="", decided_us=None)
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     return StepTaken(
         id=step.id, say=step.say, outcome=result.outcome, reason=result.reason, decided_us=result.decided_us
     )
 
 
 def _summarise_faults(run: RunFacts) -> Iterator[FaultStruck]:
-    first_spans = {span.fault.id: (span.from_us, span.ended_us, span.targets) for span in reversed(run.faults)}
+    first_spans = {span.fault.id: (span.from_us, span.ended_us, span.targets) for span in reversed(run.faults.spans)}
     for fault in run.scenario.faults:
         began_us, ended_us, offices = first_spans.get(fault.id, (None, None, ()))
         yield FaultStruck(id=fault.id, say=fault.say, began_us=began_us, ended_us=ended_us, offices=offices)

@@ -27,13 +27,15 @@ from ipchain.scenario.loader import build_question
 from ipchain.scenario.sections.questions import encode_question
 from ipchain.sentences import clauses, sentence
 from ipchain.sentences.clauses import question_clause, with_as_of_date
+from ipchain.simulator.facts.history_facts import HistoryFacts
+from ipchain.simulator.facts.law_facts import LawFacts
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.facts.run_law import LegalState
 
 
 def list_notes_on_owners(run):
     """The report's notes on owners in law. The remarks leave them out where an answer says the same."""
-    notes = (note for right in run.registered_items for note in describe_items(run, right))
+    notes = (note for right in run.law.registered_items for note in describe_items(run, right))
     keys = {"in-law", "in-law-unknown", "for-lack-of-recordal"}
     return [with_as_of_date(note, run.end_date) for note in notes if note.key in keys]
 
@@ -74,7 +76,7 @@ def falsehoods_in(result, seen, story=None):
     With the `story` of the result, the model can play it on, and questions are also put for another day.
     """
     run, dice = RunFacts(result), random.Random(f"questions {result.scenario.seed}")
-    if not all(part.legal_state.is_known for part in run.ledgers.values() or (run,)):
+    if not all(part.law.state.is_known for part in run.ledgers.values() or (run,)):
         yield "the replay judges an entry otherwise than the run"
     model = _model_of(result, story)
     yield from contradicted(model, clauses_of(run), seen)
@@ -202,11 +204,11 @@ def _after_all_terms(story, run):
     """Nothing is renewed often enough to outlive a last jump of 60 years; an application may wait that long."""
     last = story["steps"][-1]
     is_waiting = any(
-        part.is_live for right in run.legal_state.rights.values() for part in right.list_parts_on(run.end_date)
+        part.is_live for right in run.law.state.rights.values() for part in right.list_parts_on(run.end_date)
     )
-    if last.get("jump") != "60 years" or not run.get_step_outcome(last["id"]) or is_waiting:
+    if last.get("jump") != "60 years" or not run.requests.get_step_outcome(last["id"]) or is_waiting:
         return
-    for step in run.legal_effects:
+    for step in run.law.effects:
         reply = reply_to(run, build_question({"legal_effect": step}, run.scenario))
         if "in-effect" in (reply.value or {}).values():
             yield f"in effect after all terms: {reply.question}"
@@ -221,14 +223,14 @@ def _after_all_terms(story, run):
 
 def _changed_by_splitting(one, two, seen):
     """Unless the answer warns of the law across ledgers, both runs give an act the same effect at an office."""
-    if two.crossed_steps or any("across ledgers" in said.en for said in build_answer(two).left_out):
+    if two.law.crossed_steps or any("across ledgers" in said.en for said in build_answer(two).left_out):
         return
-    for step in one.legal_effects.keys() & two.legal_effects.keys():
-        if one.step_results[step].reason != two.step_results[step].reason:
+    for step in one.law.effects.keys() & two.law.effects.keys():
+        if one.requests.step_results[step].reason != two.requests.step_results[step].reason:
             seen["(steps with another outcome on two ledgers)"] += 1
             continue
-        said = {row.office: (row.has_effect, row.since) for row in one.legal_effects[step]}
-        for row in two.legal_effects[step]:
+        said = {row.office: (row.has_effect, row.since) for row in one.law.effects[step]}
+        for row in two.law.effects[step]:
             seen["(effects on two ledgers)"] += 1
             if said.get(row.office, (row.has_effect, row.since)) != (row.has_effect, row.since):
                 yield f"{step} at {row.office}: {said[row.office]} on one ledger, {row.has_effect} on two"
@@ -267,9 +269,10 @@ def _of_all(read, run, question):
 def _holders(run, question, read=on_run.answer_confidential):
     """Whoever holds the entry counts as a reader."""
     tried = {
-        step: [structs.replace(one, came_of_it="read") for one in some] for step, some in run.read_attempts.items()
+        step: [structs.replace(one, came_of_it="read") for one in some]
+        for step, some in run.requests.read_attempts.items()
     }
-    with patch.dict(run.read_attempts, tried):
+    with patch.dict(run.requests.read_attempts, tried):
         return read(run, question)
 
 
@@ -293,7 +296,7 @@ def _in_chinese(language, section, key, find=sentence.find_template):
 
 
 WRONG_ANSWERS = {
-    "owner": lambda: patch.object(RunFacts, "list_with_divisions", lambda run, name: [run.legal_state.rights[name]]),
+    "owner": lambda: patch.object(LawFacts, "list_with_divisions", lambda law, name: [law.state.rights[name]]),
     "status": lambda: patch.object(on_rights, "find_status", _with_longer_grace),
     "holder_name": lambda: patch.object(on_rights.holder_names, "list_names", lambda *_: {"ann": "Nobody"}),
     "licensees": lambda: patch.object(on_rights.licensees, "list_current_licences", lambda *_: []),
@@ -329,7 +332,7 @@ MISTAKES = {
     "licence-of-expired-mark": lambda: patch.object(recorded_dealings, "_find_end", lambda *_: None),
     "forged-sale-has-effect": lambda: patch.object(FlawedEntries, "find_flaws_by_step", lambda *_: {}),
     "yes-after-new-title": lambda: patch.object(compose, "reply_to", _yes_by_the_title),
-    "no-filing-was-entered": lambda: patch.object(RunFacts, "_longest_copy", lambda _: []),
+    "no-filing-was-entered": lambda: patch.object(HistoryFacts, "select_longest_copy", lambda _: []),
     "stale-certificate-valid": lambda: patch.object(LegalState, "explain_outdated_certificate", lambda *_: None),
     "stale-answer": lambda: patch.object(queries, "_describe_staleness", lambda *_: None),
     "effect-at-wipo": lambda: patch.object(recorded_dealings, "INTERNATIONAL_BUREAU", "nowhere"),

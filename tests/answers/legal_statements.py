@@ -507,7 +507,7 @@ def derive_ends_of_licences(statements, run):
     """An entered licence has ended at an office exactly when the exports show its end there, in all divisions."""
     for step_id, office in statements.list_keys("reason"):
         step = run.steps[step_id]
-        if step.verb != "license" or run.get_step_or_entry_outcome(step_id) != "final":
+        if step.verb != "license" or run.requests.get_step_or_entry_outcome(step_id) != "final":
             continue
         keys = (key for key in statements.list_keys("licence in register") if key[2:] == (step.act.licensee, office))
         rows = [statements.get("licence in register", *key) for key in keys]
@@ -525,7 +525,7 @@ def derive_ends_of_licences(statements, run):
 def _is_ineffective_even_if_surviving(statements, run, step, office):
     """Return whether a sub-licence of unknown survival is only said to be ineffective, which holds in either case."""
     subject = (step.id, office)
-    notes = run.legal_state.rights[step.right].items.missing_facts
+    notes = run.law.state.rights[step.right].items.missing_facts
     return (
         any(note.office == office and note.path.endswith(".sublicence_survives") for note in notes)
         and step.act.licensor != run.names.filings[ROOT].owner
@@ -588,8 +588,8 @@ def read_end_of_run(run, copies, dice):
     story = Story(steps=tuple(_list_steps(run)), faults=(), keys=(), background=(), requests=0)
     read_report(statements, run, story)
     read_python(statements, run.result, story, dice)
-    read_tables(statements, run.registers.extracts)
-    read_st96(statements, run.registers.extracts)
+    read_tables(statements, run.law.registers.extracts)
+    read_st96(statements, run.law.registers.extracts)
     derive_ends_of_licences(statements, run)
     derive_ends_with_right(statements)
     return statements
@@ -614,7 +614,7 @@ def read_other_day(run, copies, day):
 def list_contracts(run):
     """List the dealings that state the day of their contract, each with the day on which it was decided."""
     steps = (step for step in run.steps.values() if getattr(step.act, "signed", None))
-    return [(step, day) for step in steps if (day := run.step_results[step.id].decided_on)]
+    return [(step, day) for step in steps if (day := run.requests.step_results[step.id].decided_on)]
 
 
 def choose_past_day(run, dice):

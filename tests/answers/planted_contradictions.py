@@ -52,7 +52,7 @@ def report_first_copy():
     """Let the report read the copy of the first office, although that may be behind."""
 
     def find_in_first_copy(run, right_id):
-        for _, snapshot in run.list_events(report_rights.RegisterShown):
+        for _, snapshot in run.events.select(report_rights.RegisterShown):
             if snapshot.right == right_id:
                 statuses = dict(snapshot.statuses)
                 return report_rights.FinalState(snapshot.kind, snapshot.owners, snapshot.licensees, statuses)

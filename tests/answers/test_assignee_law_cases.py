@@ -118,15 +118,15 @@ def test_a_recorded_licence_binds_only_those_who_acquire_what_it_covers(terms, s
 )
 def test_an_assignment_of_the_remainder_has_effects_only_where_something_remained(first, second, expected):
     facts = run_in("GB", MARK, assign(territory=["GB"], **first), MONTH, assign("ann", "dan", ELSEWHERE, **second))
-    assert [row.office for row in facts.legal_effects["to-dan"]] == expected
-    assert [row.office for row in facts.legal_effects["to-bob"]] == ["GB"]
+    assert [row.office for row in facts.law.effects["to-dan"]] == expected
+    assert [row.office for row in facts.law.effects["to-bob"]] == ["GB"]
     for office in (ELSEWHERE, "GB"):
         assert find_falsehoods(facts, legal_effect={"of": "to-dan", "at_office": office}) == []
 
 
 def test_an_assignment_keeps_its_effect_in_a_country_that_is_assigned_separately_afterwards():
     facts = run_in("GB", MARK, assign(), MONTH, assign("bob", "dan", territory=["GB"]))
-    assert [row.office for row in facts.legal_effects["to-bob"]] == [ELSEWHERE, "GB"]
+    assert [row.office for row in facts.law.effects["to-bob"]] == [ELSEWHERE, "GB"]
 
 
 def test_a_licence_does_not_reach_a_division_that_was_split_off_before_it():

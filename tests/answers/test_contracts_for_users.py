@@ -125,23 +125,23 @@ def test_further_recordals_and_forwarded_ends_draw_no_warning():
 def test_a_repetition_meets_repeated_and_the_refusal_that_releases_gave(story):
     unmet_ids = [verdict.id for _, verdict in story.expectation_verdicts if verdict.finding is not Finding.HOLDS]
 
-    assert story.get_step_outcome("again") == "repeated"
+    assert story.requests.get_step_outcome("again") == "repeated"
     assert unmet_ids == ["wrong-reason", "not-repeated"]
-    assert story.request_counts.refused == 1
+    assert story.requests.counts.refused == 1
 
 
 def test_the_run_agrees_with_check(story):
     matches = list_contract_matches(story.scenario)
 
-    assert [story.get_step_outcome(match.step) for match in matches] == [match.outcome for match in matches]
-    assert list(filter(story.is_further_request, story.steps)) == ["licence-gb", "pledge-gb", "sale-gb", "again"]
+    assert [story.requests.get_step_outcome(match.step) for match in matches] == [match.outcome for match in matches]
+    assert list(filter(story.law.is_further_request, story.steps)) == ["licence-gb", "pledge-gb", "sale-gb", "again"]
 
 
 def test_answers_and_exports_have_each_contract_once(story):
-    assert [sale.id for sale in list_assignments(story, story.legal_state.rights["nova"])] == ["sale", "other"]
+    assert [sale.id for sale in list_assignments(story, story.law.state.rights["nova"])] == ["sale", "other"]
     assert [licence.licensee for licence in list_current_licences(story, "nova", "")] == ["Lea", "Cy"]
-    assert [effect.office for effect in story.legal_effects["pledge"]] == ["EM", "GB"]
-    assert [len(extract.licences) for extract in story.registers.extracts] == [2, 2]
+    assert [effect.office for effect in story.law.effects["pledge"]] == ["EM", "GB"]
+    assert [len(extract.licences) for extract in story.law.registers.extracts] == [2, 2]
 
 
 def test_metrics_count_a_further_request_as_a_recordal(story):
@@ -149,7 +149,7 @@ def test_metrics_count_a_further_request_as_a_recordal(story):
     law = LawAtEnd([FinalEffects(FinalLedger(story.scenario, records))], ())
 
     groups = {group.acts[0].id: [request.id for request in group.recordals] for group in group_requests(law.requests)}
-    conflicts = find_licence_conflicts(records, further_entries=story.further_entries)
+    conflicts = find_licence_conflicts(records, further_entries=story.law.further_entries)
 
     assert groups == {
         "extension": [],
@@ -170,7 +170,7 @@ def test_the_timeline_has_the_entries_of_a_retry_storm():
 
     rows = [(row.kind, row.outcome) for row in timeline.rows if row.kind == "recordal" or row.subject == "sale"]
     assert rows == [("recordal", "refused"), ("step", "final"), ("recordal", "final")]
-    assert [entry.signer for entry, _ in facts.get_step_receipts("nova", "sale")] == ["EM"]
+    assert [entry.signer for entry, _ in facts.law.get_step_receipts("nova", "sale")] == ["EM"]
 
 
 CERTIFIED_STORIES = {
@@ -199,7 +199,7 @@ CERTIFIED_STORIES = {
 @pytest.mark.parametrize("name", CERTIFIED_STORIES)
 def test_a_certificate_is_genuine_after_a_request_about_a_contract(name):
     facts = run_text(CERTIFIED_STORIES[name])
-    assert facts.request_counts.refused == 0
+    assert facts.requests.counts.refused == 0
 
     (exported,) = export_certificates(facts.scenario, "nova")
 

@@ -54,7 +54,7 @@ def effects(*steps, law="2027-02", **wanted):
         }
     )
     run = RunFacts(result)
-    assert {step: run.legal_effects[step][0].has_effect for step in wanted} == wanted
+    assert {step: run.law.effects[step][0].has_effect for step in wanted} == wanted
     assert [one.finding for one in result.verdicts[: len(wanted)]] == [Finding.HOLDS] * len(wanted)
     assert list(falsehoods_in(result, Counter())) == []
     return run

@@ -158,7 +158,7 @@ def test_a_request_protects_the_first_buyer_although_another_office_entered_the_
 )
 def test_a_dealing_has_its_three_days_and_takes_effect_on_the_one_that_the_law_names(office, since):
     facts = sell_with_receipt(office)
-    (effect,) = facts.legal_effects["sale"]
+    (effect,) = facts.law.effects["sale"]
 
     assert (effect.contract_on, effect.received_on, effect.ordered_on) == ("2029-04-03", "2029-08-28", "2029-09-04")
     assert effect.since == since
@@ -166,21 +166,21 @@ def test_a_dealing_has_its_three_days_and_takes_effect_on_the_one_that_the_law_n
 
 
 def test_an_entry_that_an_outage_delays_on_an_idle_ledger_has_the_day_of_its_block():
-    (_, in_china) = run_text(OUTAGE.replace("GB", "CN")).legal_effects["sale"]
+    (_, in_china) = run_text(OUTAGE.replace("GB", "CN")).law.effects["sale"]
     assert in_china.since == "2027-04-03"
 
 
 def test_a_recordal_at_wipo_counts_from_its_request_even_where_the_designated_office_counts_from_the_entry():
     extension = "extend: {right: luna, at_office: DE, to: [IB, JP]}"
     facts = run_at_hub("DE, IB, JP", extension, SEPTEMBER, f"received_on: 2029-08-28, {deal('assign', 'IB')}")
-    assert {effect.office: effect.since for effect in facts.legal_effects["sale"]}["JP"] == "2029-08-28"
+    assert {effect.office: effect.since for effect in facts.law.effects["sale"]}["JP"] == "2029-08-28"
 
 
 @pytest.mark.parametrize(("office", "first"), [("GB", "Bob"), ("EM", "Cem")])
 def test_pledges_rank_by_the_day_that_the_law_names(office, first):
     early = f"received_on: 2029-08-28, {deal('pledge', office, name='early')}"
     late = deal("pledge", office, "signed: 2029-09-01", name="late", parties="from: Ann, to: Cem")
-    interests = run_at_hub(office, SEPTEMBER, early, late).registered_items["luna"].interests
+    interests = run_at_hub(office, SEPTEMBER, early, late).law.registered_items["luna"].interests
     assert [holder for *_, holder, rank in interests if rank == 1] == [first]
 
 
@@ -231,7 +231,7 @@ steps:
   - {{id: renewal, at: 2036-07-10 10:00, renew: {{right: luna, at_office: GB}}}}
 {more}
 """)
-    assert facts.get_step_outcome("renewal") == "refused"
+    assert facts.requests.get_step_outcome("renewal") == "refused"
     assert rule in join_grounds(ask(facts, outcome="renewal"))
     assert rule in join_grounds(ask(facts, status="luna"))
 
@@ -246,7 +246,7 @@ def test_between_contract_and_entry_the_ledger_shows_the_seller_and_the_law_deci
     assert find_owners(facts, as_of=JUNE) == ("Ann", {office: owner})
     assert find_owners(facts, as_of="2029-04-02") == ("Ann", {office: "Ann"})
     assert "4 September 2029" in join_grounds(ask(facts, owner={"right": "luna", "as_of": JUNE}))
-    assert facts.as_of(date(2029, 4, 3)).pending_dealings.keys() == {"sale"}
+    assert facts.as_of(date(2029, 4, 3)).law.pending_dealings.keys() == {"sale"}
 
 
 @pytest.mark.parametrize(
@@ -281,7 +281,7 @@ def test_a_resale_that_was_signed_before_the_purchase_takes_effect_with_the_purc
     resale = deal("assign", "DE", "signed: 2029-03-01", name="resale", parties="from: Bob, to: Cem")
     facts = run_at_hub("DE", SEPTEMBER, deal("assign", "DE"), resale)
 
-    assert facts.legal_effects["resale"][0].since == "2029-04-03"
+    assert facts.law.effects["resale"][0].since == "2029-04-03"
     assert ask(facts, legal_effect={"of": "resale", "as_of": "2029-04-02"}).value == {"DE": "no-effect"}
 
 
@@ -359,7 +359,7 @@ steps:
   - {{at: 25 s, {SEPTEMBER}}}
   - {{at: 30 s, received_on: 2029-08-28, {deal("assign", "EM")}}}
 """)
-    assert {effect.office: effect.since for effect in facts.legal_effects["sale"]} == {"EM": since, "DE": "2029-04-03"}
+    assert {effect.office: effect.since for effect in facts.law.effects["sale"]} == {"EM": since, "DE": "2029-04-03"}
     assert find_owners(facts, as_of=JUNE) == ("Ann", {"EM": "Bob", "DE": "Bob"})
     assert "28 August 2029" in join_grounds(ask(facts, legal_effect={"of": "sale", "at_office": "EM"}))
 

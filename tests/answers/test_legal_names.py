@@ -70,7 +70,7 @@ TO_CEM = act("assign", from_="ann", to="cem")
 )
 def test_a_refusal_names_the_party_the_right_and_the_day(steps, reason):
     run = run_story(*steps)
-    sentence = describe_refusal_reason(run, run.steps["last"], run.step_results["last"].reason)
+    sentence = describe_refusal_reason(run, run.steps["last"], run.requests.step_results["last"].reason)
 
     assert sentence.startswith(reason)
     assert "NOVA" in sentence.text("zh")
@@ -206,7 +206,7 @@ def test_a_licence_that_is_recorded_despite_a_conflict_cites_the_rule():
 
 def test_a_missing_recordal_is_named_with_the_offices():
     run = run_story(act("extend", to=["JP"]), TO_BOB, offices=["DE", "JP"])
-    right, clause = run.legal_state.rights["nova"], name_place(run, "JP")
+    right, clause = run.law.state.rights["nova"], name_place(run, "JP")
 
     assert add_missing_recordals(run, clause, right, ["JP"]).endswith(
         "JPO has not recorded the assignment of NOVA to Bob"

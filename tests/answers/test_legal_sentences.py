@@ -545,7 +545,7 @@ def test_a_certificate_is_checked_against_the_step_before_unless_the_office_is_c
     customs = {"id": "customs", "verify": {"certificate_of": "paper", "at_office": "CN"}}
     steps = act("paper", "certify"), act("end", "surrender") | {"at": "20 s"}, customs
     result = played(story(*steps, faults=faults, consensus={"model": "raft", "first_leader": "EM"}))
-    assert RunFacts(result).get_step_outcome("customs") == outcome
+    assert RunFacts(result).requests.get_step_outcome("customs") == outcome
     is_unaware = wording("answer.line-unaware", office="CNIPA") in lines_of(answer_to(result))["customs"]
     assert is_unaware == (outcome == "valid")
 
@@ -569,7 +569,7 @@ def test_a_word_of_lawyers_in_the_wrong_place_gets_its_remedy(step, remedy):
 def test_an_order_of_a_court_counts_in_the_replay():
     offices = {"EM": {}, "DE": {}, "QP": {"name": "Court", "near": "EM", "role": "court"}}
     result = played(story(licence(), act("order", "freeze", "QP"), sale(), offices=offices))
-    assert RunFacts(result).step_results["sale"].reason == "frozen"
+    assert RunFacts(result).requests.step_results["sale"].reason == "frozen"
     answer_to(result)
     assert reply(result, legal_effect="licence").value == {"EM": "in-effect"}
 

@@ -143,16 +143,16 @@ def test_an_opposition_is_in_time_until_the_day_that_an_office_shows(law, last_d
     too_late = play_opposition(last_day.replace(day=last_day.day + 1))
 
     assert read_registers(in_time, last_day).get("last day to oppose", "nova", "DE") == last_day
-    assert RunFacts(in_time).step_results["opposition"].outcome == "pending"
-    assert RunFacts(too_late).step_results["opposition"].outcome == "refused"
+    assert RunFacts(in_time).requests.step_results["opposition"].outcome == "pending"
+    assert RunFacts(too_late).requests.step_results["opposition"].outcome == "refused"
 
 
 def test_a_licence_is_in_force_until_the_day_that_every_output_shows():
     result = play(license_to_lena("DE", "DE", term="1 year"))
     key = ("nova", 1, "lena")
     statements = read_registers(result, date(2027, 3, 1))
-    read_tables(statements, RunFacts(result).registers.extracts)
-    read_st96(statements, RunFacts(result).registers.extracts)
+    read_tables(statements, RunFacts(result).law.registers.extracts)
+    read_st96(statements, RunFacts(result).law.registers.extracts)
 
     assert list(statements.outputs_by_subject["last day of licence", *key]) == [date(2027, 3, 1)]
     assert list(statements.outputs_by_subject["licence in register", *key, "DE"]) == [(True, date(2027, 3, 1))]
@@ -162,7 +162,7 @@ def test_a_licence_is_in_force_until_the_day_that_every_output_shows():
 
 @pytest.mark.slow
 def test_an_exported_licence_keeps_its_last_day_when_it_is_imported(tmp_path):
-    day, extracts, names, _ = RunFacts(play(license_to_lena("DE", "DE", term="1 year"))).registers
+    day, extracts, names, _ = RunFacts(play(license_to_lena("DE", "DE", term="1 year"))).law.registers
     build_st96_export(extracts, day, names).write(tmp_path, force=False)
     file = tmp_path / "import.ipchain.yaml"
     file.write_text(
@@ -185,7 +185,7 @@ def test_a_licence_for_goods_that_were_sold_ends_with_their_division():
     result = play(*steps, {"surrender": surrender}, {"jump": "2028-01-04"})
     effect = ask(result, legal_effect={"of": "licence", "at_office": "GB"})
     assert effect.answer == wording("ask.effect-ended", day="5 January 2027")
-    assert [extract.right for extract in RunFacts(result).registers.extracts if extract.licences] == ["nova/2"]
+    assert [extract.right for extract in RunFacts(result).law.registers.extracts if extract.licences] == ["nova/2"]
 
 
 def test_a_note_on_an_expired_term_covers_a_designation_that_was_sold():
@@ -210,7 +210,7 @@ def test_a_division_that_was_extended_can_be_licensed_where_it_was_divided():
     licence = license_to_lena("DE", "DE", right="nova/2", **{"from": "bob"})
     result = play({"assign": sale}, {"extend": extension}, licence, offices=["DE", "IB", "JP", "GB", "CH"])
 
-    assert RunFacts(result).step_results["licence"].outcome == "final"
+    assert RunFacts(result).requests.step_results["licence"].outcome == "final"
 
 
 def test_a_class_that_was_assigned_at_one_office_has_one_owner_there():

@@ -85,11 +85,11 @@ def test_the_overload_comes_before_the_check_that_answers_and_has_its_figures():
     file = file_of("pbft", 20, 40, expect=[{"id": "one", "always": "same-ledger"}], answers="one")
     facts = facts_of(file)
 
-    found = find_overload(facts, facts.request_timings)
+    found = find_overload(facts, facts.requests.timings)
 
     assert found.to_rate_per_second(found.offered) == pytest.approx(40, rel=0.1)
     assert found.to_rate_per_second(found.finished) == pytest.approx(10, rel=0.05)
-    assert found.left == len(facts.requests) - len(facts.entries)
+    assert found.left == len(facts.requests.by_id) - len(facts.requests.entries)
     for language in ("en", "zh"):
         assert str(found.queued) in build_answer(facts).sentences[0].in_language(language)
 
@@ -104,7 +104,7 @@ def test_a_comparison_begins_with_the_cell_that_is_overloaded():
     first = ipchain.compare(file, jobs=1).answer.sentences[0].en
 
     found = [
-        find_overload(facts, facts.request_timings)
+        find_overload(facts, facts.requests.timings)
         for facts in map(facts_of, (alone | {"seed": 1}, alone | {"seed": 2}))
     ]
     assert first.index("cramped") < first.index(f"{sum(one.queued for one in found) / 2:.0f}") < first.index("roomy")

@@ -75,7 +75,7 @@ def list_cells(result, column, position=0):
 def test_a_refusal_is_by_design_only_where_the_office_alone_would_accept():
     at_first_office = "{id: again, at: 2028-03-09, assign: {right: nova, at_office: GB, from: Alder, to: Cedar}}"
 
-    assert read_facts(SALE, BRIDGE, at_first_office).steps_refused_by_design == {"act"}
+    assert read_facts(SALE, BRIDGE, at_first_office).law.steps_refused_by_design == {"act"}
 
 
 @pytest.mark.slow
@@ -94,14 +94,16 @@ def test_a_refusal_is_by_design_only_where_the_office_alone_would_accept():
     ],
 )
 def test_each_kind_of_refusal_is_judged_again_by_separate_registers(steps, more, refused):
-    assert read_facts(*steps, more=more).steps_refused_by_design == refused
+    assert read_facts(*steps, more=more).law.steps_refused_by_design == refused
 
 
 @pytest.mark.broad
 def test_a_request_that_is_still_being_forwarded_bars_a_rival_only_by_design():
     rival = RIVAL.replace("2028-03-05", "2028-03-18")
 
-    assert "act" in read_facts(SALE, rival, more="recordal: forwarded", offices=SLOW_OFFICES).steps_refused_by_design
+    assert (
+        "act" in read_facts(SALE, rival, more="recordal: forwarded", offices=SLOW_OFFICES).law.steps_refused_by_design
+    )
 
 
 @pytest.mark.slow

@@ -32,6 +32,6 @@ steps:
 def test_a_new_designation_hides_the_old_assignment_only_once_it_is_answered(faults, reasons_in_the_uk, tmp_path):
     file = tmp_path / "again.ipchain.yaml"
     file.write_text(f"{SCENARIO}faults: {faults}\n", encoding="utf-8")
-    effects = RunFacts(run(file)).legal_effects["sale"]
+    effects = RunFacts(run(file)).law.effects["sale"]
 
     assert [effect.reason for effect in effects if effect.office == "GB"] == reasons_in_the_uk

@@ -179,7 +179,7 @@ def test_a_wait_across_midnight_without_a_jump_is_given_as_a_duration():
     cut_off = {"at": "86390 s", "for": "30 s", "partition": {"isolate": "JP"}}
     filing = {"id": "filing", "at": "86395 s", "register": MARK | {"at_office": "JP"}}
     facts = run_steps(filing, faults=[cut_off], duration="86500 s")
-    assert facts.step_results["filing"].decided_on.day == 3
+    assert facts.requests.step_results["filing"].decided_on.day == 3
     answer = ask(facts, outcome="filing").answer
     committed = wording("ask.holds-did-register", act=wording("answer.act-register", right="NOVA"))
     assert pattern("ask.verdict", verdict="yes", what=pattern("ask.full-yes-after", holds=committed)).match(answer.en)

@@ -58,7 +58,7 @@ def test_acts_are_recorded_and_no_date_changes_the_right(law):
     assert not load_profiles_under(law, ["KE"])["KE"].is_known
     result = played({**STORY, "law": law})
     run = RunFacts(result)
-    right = run.legal_state.rights["aurora"]
+    right = run.law.state.rights["aurora"]
     assert [
         (one.office, one.state.value, one.expires_on, one.opposable_until) for one in right.list_parts_on(run.end_date)
     ] == [
@@ -66,7 +66,7 @@ def test_acts_are_recorded_and_no_date_changes_the_right(law):
         ("AP", "filed", None, None),
     ]
     assert right.international is None
-    assert {(row.has_effect, row.reason, row.grounds) for row in run.legal_effects["sale"]} == {
+    assert {(row.has_effect, row.reason, row.grounds) for row in run.law.effects["sale"]} == {
         ("unknown", "law-unknown", ())
     }
     laws = wording("law-grounds.law-of", place="Kenya")

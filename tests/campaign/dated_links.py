@@ -161,12 +161,12 @@ def observe(story, *, is_dated, seed=1):
         return None if time_us is None else facts.clock.to_ledger_time(time_us) // MINUTE
 
     results = {}
-    for step_id, step in facts.step_results.items():
+    for step_id, step in facts.requests.step_results.items():
         results[step_id] = (step.outcome, step.reason, str(step.decided_on), find_minute(step.decided_us))
     results["packets"] = sorted(
-        (journey.sent.reference, journey.reason, journey.settled_as) for journey in facts.packet_journeys
+        (journey.sent.reference, journey.reason, journey.settled_as) for journey in facts.requests.packet_journeys
     )
-    results["titles"] = [(event.right, event.ledger, event.title) for _, event in facts.list_events(TitleShown)]
+    results["titles"] = [(event.right, event.ledger, event.title) for _, event in facts.events.select(TitleShown)]
 
     broken = [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
     results["broken"] = broken

@@ -121,7 +121,7 @@ def observe(story, *, is_dated, seed=1):
     facts = RunFacts(result)
     submission_days = find_submission_days(facts)
     steps = {}
-    for step_id, step in facts.step_results.items():
+    for step_id, step in facts.requests.step_results.items():
         days = (submission_days.get(step_id), step.decided_on)
         steps[step_id] = (step.outcome, step.reason, *map(str, days))
     for right in facts.names.filings:

@@ -134,12 +134,12 @@ def observe(story, *, is_dated):
     facts = RunFacts(result)
     submission_days = find_submission_days(facts)
     results = {"violations": [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]}
-    for step_id, step in facts.step_results.items():
+    for step_id, step in facts.requests.step_results.items():
         results[step_id] = (step.outcome, step.reason, str(submission_days.get(step_id)), str(step.decided_on))
-    for name, motion in facts.motions.items():
+    for name, motion in facts.motions.by_id.items():
         decision = motion.decided and (motion.decided.outcome, motion.decided.ended)
         results[f"vote on {name}"] = (decision, motion.opened.entitled, sorted(motion.choices.items()))
-    return results, {name: motion.opened.closes_at for name, motion in facts.motions.items()}
+    return results, {name: motion.opened.closes_at for name, motion in facts.motions.by_id.items()}
 
 
 def list_differences(story):

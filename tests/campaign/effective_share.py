@@ -131,7 +131,7 @@ class History:
 
 
 def find_effect(facts, step, office):
-    return next((effect for effect in facts.legal_effects.get(step.id, ()) if effect.office == office), None)
+    return next((effect for effect in facts.law.effects.get(step.id, ()) if effect.office == office), None)
 
 
 def classify(effect):
@@ -150,7 +150,7 @@ def ask_for_results(history, step):
     else:
         results = ask_for_final_results(facts, step)
         first_facts = next(history.iter_facts_after(step))
-        for office in {*results, *(effect.office for effect in first_facts.legal_effects.get(step.id, ()))}:
+        for office in {*results, *(effect.office for effect in first_facts.law.effects.get(step.id, ()))}:
             if result := ask_for_result_before_end(history, step, office):
                 results[office] = result
 
@@ -169,9 +169,7 @@ def ask_for_final_results(facts, step):
     results = {office: RESULTS[standing] for office, standing in standings.items()}
 
     # The answer is about protection. It says of a pending application that it is not registered yet.
-    pending = (
-        effect.office for effect in facts.legal_effects.get(step.id, ()) if effect.reason == "not-registered-yet"
-    )
+    pending = (effect.office for effect in facts.law.effects.get(step.id, ()) if effect.reason == "not-registered-yet")
     return results | dict.fromkeys(pending, "effective")
 
 
@@ -180,7 +178,7 @@ def has_ended(facts, step, office):
     effect = find_effect(facts, step, office)
     if effect is None or effect.reason != "sort-not-recorded" or step.verb != "license":
         return effect is not None and effect.reason in AFTER_AN_END
-    steps = facts.list_steps_on(step.right)
+    steps = facts.requests.list_steps_on(step.right)
     licences = (other for other in steps[: steps.index(step)] if other.verb == "license")
     return any(has_ended(facts, head, office) for head in licences if head.act.licensee == step.act.licensor)
 
@@ -213,13 +211,13 @@ def is_struck_out(facts, step):
 
 
 def list_later_steps(facts, step, verbs):
-    steps = facts.list_steps_on(step.right)
+    steps = facts.requests.list_steps_on(step.right)
     return [other for other in steps[steps.index(step) + 1 :] if other.verb in verbs and find_entry(facts, other)]
 
 
 def find_entry(facts, step):
     """Return the step's entry, if it was accepted."""
-    request = facts.requests.get(step.id)
+    request = facts.requests.by_id.get(step.id)
     return request.entry if request and request.entry and request.entry.outcome != "refused" else None
 
 
@@ -244,7 +242,7 @@ def is_refused_later(facts, step, office):
 
 def is_rightly_refused(facts, step):
     """Return whether a ground of every office barred the step, and had done so at its contract or receipt."""
-    request = facts.requests.get(step.id)
+    request = facts.requests.by_id.get(step.id)
     if request is None or request.entry is None or request.entry.outcome != "refused":
         return False
     reason = request.entry.reason
@@ -266,13 +264,13 @@ def is_rightly_refused(facts, step):
         if offices.isdisjoint({step.office, *getattr(step.act, "territory", ())}):
             return True
     earlier_steps = (other for other in steps[: steps.index(step)] if find_entry(facts, other))
-    if any(facts.find_day_of_entry(other.id) >= stated_day for other in earlier_steps):
+    if any(facts.requests.find_day_of_entry(other.id) >= stated_day for other in earlier_steps):
         return False
 
-    if stated_day >= facts.find_day_of_entry(step.id):
+    if stated_day >= facts.requests.find_day_of_entry(step.id):
         return True
     if reason == "life-cycle":
-        part = facts.legal_state.rights[step.right].find_part(step.office, facts.end_date)
+        part = facts.law.state.rights[step.right].find_part(step.office, facts.end_date)
         return part is not None and not part.was_live_on(stated_day)
     return reason not in {"priority-too-late", "route-closed", "licence-ended", "term-beyond-right"}
 
@@ -283,9 +281,9 @@ def list_named_offices(facts, step, standings):
         return [office for office in step.act.to if office not in standings]
 
     offices = [find_register(facts, step, state) for state in step.act.territory if state not in standings]
-    if not offices and not facts.legal_effects.get(step.id):
-        right = facts.legal_state.rights.get(step.right)
-        day = facts.find_day_of_entry(step.id) or facts.end_date
+    if not offices and not facts.law.effects.get(step.id):
+        right = facts.law.state.rights.get(step.right)
+        day = facts.requests.find_day_of_entry(step.id) or facts.end_date
         parts = right.list_parts_on(facts.end_date) if right else ()
         live_offices = (part.office for part in parts if part.is_live or part.was_live_on(day))
         offices = [office for office in live_offices if not is_added_later(facts, step, office)]
@@ -299,16 +297,16 @@ def list_named_offices(facts, step, standings):
 def list_offices_at_contract(facts, step):
     """List where the right was live on the day of an earlier contract, also where it has since been split off."""
     signed_on = step.act.signed or step.received_on
-    if not signed_on or signed_on >= (facts.find_day_of_entry(step.id) or facts.end_date):
+    if not signed_on or signed_on >= (facts.requests.find_day_of_entry(step.id) or facts.end_date):
         return []
 
-    sales = (sale for sale in facts.list_steps_on(step.right) if sale.verb == "assign" and sale.act.territory)
-    accepted_sales = (sale for sale in sales if facts.get_step_outcome(sale.id) == "final")
-    later_sales = [sale for sale in accepted_sales if facts.find_day_of_entry(sale.id) > signed_on]
+    sales = (sale for sale in facts.requests.list_steps_on(step.right) if sale.verb == "assign" and sale.act.territory)
+    accepted_sales = (sale for sale in sales if facts.requests.get_step_outcome(sale.id) == "final")
+    later_sales = [sale for sale in accepted_sales if facts.requests.find_day_of_entry(sale.id) > signed_on]
     split_offices = {office for sale in later_sales for office in ask(facts, "legal_effect", of=sale.id).value or ()}
 
     offices = []
-    for right in facts.legal_state.rights.values():
+    for right in facts.law.state.rights.values():
         for part in right.list_parts_on(facts.end_date):
             was_split_off = right.id.startswith(f"{step.right}/") and part.office in split_offices
             if (right.id == step.right or was_split_off) and part.was_live_on(signed_on):
@@ -318,7 +316,7 @@ def list_offices_at_contract(facts, step):
 
 def find_register(facts, step, state):
     """Find the office that has the right for a state: the state's own, or else a regional one."""
-    family = (right for right in facts.legal_state.rights.values() if f"{right.id}/".startswith(f"{step.right}/"))
+    family = (right for right in facts.law.state.rights.values() if f"{right.id}/".startswith(f"{step.right}/"))
     offices = [part.office for right in family for part in right.parts]
     if state in offices:
         return state
@@ -326,7 +324,7 @@ def find_register(facts, step, state):
 
 
 def is_added_later(facts, step, office):
-    steps = facts.list_steps_on(step.right)
+    steps = facts.requests.list_steps_on(step.right)
     filings = (other for other in steps if other.verb in {"register", "extend"})
     first = next((other for other in filings if office in getattr(other.act, "to", (other.office,))), None)
     return first is not None and steps.index(first) > steps.index(step)
@@ -334,14 +332,14 @@ def is_added_later(facts, step, office):
 
 def ask_for_priority(history, step):
     """Judge a filing by its status when it was entered, and by its last rank before a sale split it off."""
-    if history.final.get_step_outcome(step.id) != "final":
+    if history.final.requests.get_step_outcome(step.id) != "final":
         return "ineffective"
     first_facts = next(history.iter_facts_after(step))
     status = ask(first_facts, "status", right=step.right, at_office=step.office).value[step.office]["is"]
     facts = next(
         facts
         for facts in history.iter_facts_after(step, backwards=True)
-        if facts.legal_state.rights[step.right].find_part(step.office, facts.end_date)
+        if facts.law.state.rights[step.right].find_part(step.office, facts.end_date)
     )
     rank = ask(facts, "ranks_from", right=step.right, at_office=step.office).value
     if status == "no" or (rank != "unknown" and rank["claim"] == "lost"):
@@ -359,7 +357,7 @@ def list_involved_offices(facts, group):
 
     sales = []
     for step in facts.steps.values():
-        if step.verb == "assign" and facts.get_step_outcome(step.id) != "refused":
+        if step.verb == "assign" and facts.requests.get_step_outcome(step.id) != "refused":
             sales.append(step)
         elif step.verb == "record" and not step.repeats and not step.act.new_name:
             recordable = [sale for sale in sales if can_record(step, sale)]
@@ -376,8 +374,8 @@ def can_record(step, sale):
 def lacks_title(facts, group, results):
     ids = {step.id for step in group}
     licences = [step for step in facts.steps.values() if step.repeats in ids and step.verb == "license"]
-    entered_licences = [step for step in licences if facts.find_day_of_entry(step.id)]
-    reasons = {facts.step_results[step.id].reason for step in (*group, *entered_licences)}
+    entered_licences = [step for step in licences if facts.requests.find_day_of_entry(step.id)]
+    reasons = {facts.requests.step_results[step.id].reason for step in (*group, *entered_licences)}
     if group[0].verb == "register":
         return reasons == {"priority-other-applicant"} and results == {"ineffective"}
     return reasons <= {"not-owner", "goods-outside-right"} and not any(had_title(facts, step) for step in group)
@@ -386,15 +384,19 @@ def lacks_title(facts, group, results):
 def had_title(facts, step):
     """Return whether the grantor sold the right only after a refused contract, or had bought it before."""
     grantor, _ = find_grantor_and_grantee(step)
-    concluded_on = step.act.signed or step.received_on or facts.find_day_of_entry(step.id)
-    steps = facts.list_steps_on(step.right)
+    concluded_on = step.act.signed or step.received_on or facts.requests.find_day_of_entry(step.id)
+    steps = facts.requests.list_steps_on(step.right)
     for other in steps:
-        if other.repeats or other.verb not in {"assign", step.verb} or facts.get_step_outcome(other.id) != "final":
+        if (
+            other.repeats
+            or other.verb not in {"assign", step.verb}
+            or facts.requests.get_step_outcome(other.id) != "final"
+        ):
             continue
         other_grantor, other_grantee = find_grantor_and_grantee(other)
         if steps.index(other) < steps.index(step):
             is_disposal = other.verb == "assign" and other_grantor == grantor
-            if is_disposal and is_concluded_by(step, facts.find_day_of_entry(other.id)):
+            if is_disposal and is_concluded_by(step, facts.requests.find_day_of_entry(other.id)):
                 return True
         elif other_grantee == grantor and is_concluded_by(other, concluded_on):
             return True
@@ -409,7 +411,7 @@ def is_concluded_by(step, day):
 
 def list_partial_losses(facts, group):
     """List the offices and rights for which the answer says that a rival has taken some classes or a share."""
-    effects = ((step, effect) for step in group for effect in facts.legal_effects.get(step.id, ()))
+    effects = ((step, effect) for step in group for effect in facts.law.effects.get(step.id, ()))
     return {(effect.office, step.right) for step, effect in effects if effect.reason == "outranked-in-part"}
 
 

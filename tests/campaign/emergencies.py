@@ -108,7 +108,7 @@ def judged(model, seed):
     wrong += [
         f"{who} says split={told}, the chains the opposite" for who, told in said.items() if told != oracle.is_split
     ]
-    if "nothing-lost" in broken and not run.dropped_by_refounding:
+    if "nothing-lost" in broken and not run.history.dropped_by_refounding:
         wrong.append(f"nothing-lost: {broken['nothing-lost'].observed}")
     # With several refoundings, or damaged disks, the chains at the end do not show all that was final.
     if len(oracle.before) == 1 and not any(
@@ -116,7 +116,7 @@ def judged(model, seed):
     ):
         listed = {
             entry.reference
-            for entry in run.refounding_history.list_lost_entries(oracle.before[0][0])
+            for entry in run.history.refounding_history.list_lost_entries(oracle.before[0][0])
             if entry.verb == "register"
         }
         if listed != oracle.lost(result):
@@ -125,9 +125,9 @@ def judged(model, seed):
         "refounded": bool(oracle.before),
         "refounded twice or more": len(oracle.before) > 1,
         "split": oracle.is_split,
-        "lost entries": bool(run.dropped_by_refounding),
+        "lost entries": bool(run.history.dropped_by_refounding),
         "had a refusal": any(
-            run.get_step_outcome(one.id) == "refused" for one in run.steps.values() if one.verb == "refound"
+            run.requests.get_step_outcome(one.id) == "refused" for one in run.steps.values() if one.verb == "refound"
         ),
     }
     return [name for name, is_so in facts.items() if is_so], wrong

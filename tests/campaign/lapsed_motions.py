@@ -56,7 +56,7 @@ voters: {voters}
 def lapsed(governance, turnout, motions, seed):
     """How many motions lapse."""
     result = played(governance, f"{{turnout: {turnout}, delay: 200 ms}}", motions, seed)
-    outcomes = [one.decided.outcome for one in RunFacts(result).motions.values()]
+    outcomes = [one.decided.outcome for one in RunFacts(result).motions.by_id.values()]
     assert len(outcomes) == motions
     return outcomes.count("lapsed")
 

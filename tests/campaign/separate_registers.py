@@ -186,11 +186,13 @@ def observe(scenario, requests, earlier_day):
     ids = {request.id for request in requests}
     for step in facts.steps.values():
         if (step.repeats or step.id) in ids:
-            answers[step.office, "entries", step.repeats or step.id] = facts.get_step_outcome(step.id) == "final"
+            answers[step.office, "entries", step.repeats or step.id] = (
+                facts.requests.get_step_outcome(step.id) == "final"
+            )
 
     for subject, day in (("law at the end", LAST_DAY), ("law earlier", earlier_day)):
         run = facts.as_of(day)
-        for right in run.list_with_divisions("nova"):
+        for right in run.law.list_with_divisions("nova"):
             parts = [part for part in right.parts if part.office != WIPO]
             owners_by_office = find_owners_in_law(run, right, [part.office for part in parts])
             for part in parts:
@@ -200,7 +202,7 @@ def observe(scenario, requests, earlier_day):
                         owners if isinstance(owners, str) else sorted(owners)
                     )
         for step_id in sorted(ids):
-            rows = run.legal_effects.get(step_id, ())
+            rows = run.law.effects.get(step_id, ())
             free_assignees = list_free_assignees(run, rows, judge_later_assignees(run, run.steps[step_id], rows))
             for row in rows:
                 answers[row.office, subject, step_id] = (

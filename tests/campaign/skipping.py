@@ -109,12 +109,12 @@ def facts_of(result):
     """All that must be equal."""
     facts = {"finding": result.finding, "ended": result.ended}
     facts |= {("check", one.id): one.finding for one in result.verdicts if "true-dates" not in one.id}
-    for step, one in RunFacts(result).step_results.items():
+    for step, one in RunFacts(result).requests.step_results.items():
         facts["step", step] = one.outcome, one.reason, one.decided_on, one.by_office
     for name, part in (result.parts or {"": result}).items():
         run_facts = RunFacts(part)
-        facts |= {("extract", name, one.office, one.right): one for one in run_facts.registers.extracts}
-        facts |= {("motion", one.motion): (one.outcome, one.early) for _, one in run_facts.list_events(MotionDecided)}
+        facts |= {("extract", name, one.office, one.right): one for one in run_facts.law.registers.extracts}
+        facts |= {("motion", one.motion): (one.outcome, one.early) for _, one in run_facts.events.select(MotionDecided)}
     return facts
 
 

@@ -30,7 +30,7 @@ def played(names):
     for name in names:
         loaded = ipchain.load(name)
         scenario = (next(iter(loaded.cells.values())) if loaded.compares else loaded).value
-        day, extracts, parties, unknown = RunFacts(run(scenario)).registers
+        day, extracts, parties, unknown = RunFacts(run(scenario)).law.registers
         if unknown:
             print(f"{name}: not exported: {unknown}")
         yield (

@@ -50,7 +50,7 @@ def test_relayers_keep_their_turns_across_a_skip():
 def test_a_filing_after_three_quiet_days_has_its_date_and_the_run_says_what_it_skipped():
     result = played(LATE_FILING, skips=True)
     facts = RunFacts(result)
-    assert (facts.registers.extracts[0].filed_on, true_dates(result)) == (date(2026, 1, 4), Finding.HOLDS)
+    assert (facts.law.registers.extracts[0].filed_on, true_dates(result)) == (date(2026, 1, 4), Finding.HOLDS)
     summary = summarise(result, collect_run_inputs(result, b""), None, facts)
     assert (summary.skipped_us > 0.99 * result.ended_at_us, len(summary.notices)) == (True, 1)
     played_s = (result.ended_at_us - summary.skipped_us) // 10**6
@@ -68,7 +68,7 @@ def test_clocks_that_miss_the_skips_are_found(monkeypatch):
 
     monkeypatch.setattr(QuietLedgerMonitor, "skip", skip_unseen)
     result = played(LATE_FILING, skips=True)
-    assert RunFacts(result).registers.extracts[0].filed_on < date(2026, 1, 4)
+    assert RunFacts(result).law.registers.extracts[0].filed_on < date(2026, 1, 4)
     assert true_dates(result) is Finding.DOES_NOT_HOLD
 
 

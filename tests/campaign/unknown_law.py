@@ -36,8 +36,8 @@ def misses(seed, seen):
     for step in run.steps.values():
         if getattr(step.act, "at_office", "") == "KE":
             seen["(steps at KE)"] += 1
-            if run.step_results[step.id].reason in BY_LAW and step.verb != "pay":
-                yield f"{step.id} is refused by a law that nobody knows: {run.step_results[step.id].reason}"
+            if run.requests.step_results[step.id].reason in BY_LAW and step.verb != "pay":
+                yield f"{step.id} is refused by a law that nobody knows: {run.requests.step_results[step.id].reason}"
 
 
 if __name__ == "__main__":

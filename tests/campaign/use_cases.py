@@ -93,7 +93,7 @@ def judged(result, answer=None):
     wrong = [one for pair in answers for one in falsehoods(*pair)]
     for question, reply in zip(list_questions(result.scenario), build_draft(facts).replies, strict=True):
         wrong += wrong_in(model, question, reply, seen)
-    if facts.fork is None:
+    if facts.history.fork is None:
         wrong += contradicted(model, clauses_of(facts), seen)
     return wrong, sum(count for key, count in seen.items() if isinstance(key, str) and not key.startswith("("))
 

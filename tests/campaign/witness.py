@@ -22,7 +22,7 @@ def main(names):
         (verdict,) = (one for one in facts.result.verdicts if one.id == "witness-agrees" and one.built_in)
         register = build_draft(facts).register_state
         has_failed = any(
-            part.fork or part.dropped_by_refounding or part.rolled_back_entries
+            part.history.fork or part.history.dropped_by_refounding or part.history.rolled_back_entries
             for part in facts.ledgers.values() or (facts,)
         )
         false_alarms += verdict.finding is Finding.DOES_NOT_HOLD and not has_failed

@@ -156,7 +156,7 @@ def test_a_wait_for_a_faulty_endorser_is_neither_a_violation_nor_downtime():
     result = run(text + "load: {rate: 6/min, until: 40 s}\nfaults: [{at: 10 s, crash: US}]")
     liveness = find_liveness(result)
     assert (liveness.finding.name, liveness.observed.key) == ("NOT_TESTED", "agree.no-endorser")
-    assert RunFacts(result).ledger_downtime.periods == []
+    assert RunFacts(result).faults.ledger_downtime.periods == []
 
 
 @pytest.mark.slow

@@ -93,8 +93,8 @@ def test_the_chance_of_noticing_is_the_age_over_the_time_between_looks(model):
     """The run is shifted against the looks, in 200 phases."""
     facts, phases = rewritten(model), 200
     records = facts.trace.only(*LedgerHistory.watches)
-    entry = facts.requests["sale"].entry.entry
-    age = facts.rolled_back_entries[entry] - facts.requests["sale"].decided_us
+    entry = facts.requests.by_id["sale"].entry.entry
+    age = facts.history.rolled_back_entries[entry] - facts.requests.by_id["sale"].decided_us
     assert 17 * SECOND < age < 20 * SECOND
     for every in (15 * SECOND, 30 * SECOND, 60 * SECOND, 300 * SECOND):
         alarms = 0
@@ -148,7 +148,7 @@ def test_a_look_after_the_end_notices_a_rewrite_of_a_lone_database():
     facts = played(consensus={"model": "hub", "alone": "yes"}, duration="55 s", faults=[disk("EM")])
 
     assert (verdict(facts).finding, noticed(facts)) == (Finding.DOES_NOT_HOLD, "witness")
-    assert [miss.at for miss in facts.ledger_history.alarm_by_block.values()] == [60 * SECOND]
+    assert [miss.at for miss in facts.history.ledger_history.alarm_by_block.values()] == [60 * SECOND]
 
 
 @pytest.mark.sampled(4)
@@ -158,9 +158,12 @@ def test_a_true_certificate_is_evidence_and_the_law_follows_the_rewritten_ledger
     lines = build_draft(facts).step_outcomes
 
     assert [lines[step][0].key for step in ("early", "late")] == ["line-evidence"] * 2
-    assert (facts.get_step_outcome("late"), facts.step_results["late"].reason) == ("invalid", "differs-from-own-ledger")
+    assert (facts.requests.get_step_outcome("late"), facts.requests.step_results["late"].reason) == (
+        "invalid",
+        "differs-from-own-ledger",
+    )
     assert reply_to(facts, Question("outcome", step="sale")).value == "lost"
-    assert [party for party, *_ in facts.legal_state.rights["m"].title.list_owners()] == ["c"]
+    assert [party for party, *_ in facts.law.state.rights["m"].title.list_owners()] == ["c"]
     assert "B" in lines["receipt"][0]
 
 
@@ -175,7 +178,7 @@ def test_the_file_of_such_a_certificate_verifies(tmp_path):
 
 def test_the_wait_runs_from_final_to_the_next_look_and_its_settling():
     facts = played(witness={"reads": "EM", "every": "6 h", "settles_after": "1 h"})
-    finals = [at for at, block in facts.ledger_history.blocks.values() if block.entries]
+    finals = [at for at, block in facts.history.ledger_history.blocks.values() if block.entries]
 
     assert waits(facts).samples == 2
     assert (waits(facts).stats["max"], waits(facts).stats["min"]) == tuple(
@@ -187,7 +190,7 @@ def test_the_wait_runs_from_final_to_the_next_look_and_its_settling():
 def test_the_witness_waits_for_an_office_that_is_down():
     facts = played(faults=[{"at": "25 s", "until": "70 s", "crash": "EM"}])
 
-    assert set(facts.ledger_history.witnessed_at.values()) == {90 * SECOND}
+    assert set(facts.history.ledger_history.witnessed_at.values()) == {90 * SECOND}
 
 
 def test_it_is_not_known_for_ballots_which_are_no_single_entry():

@@ -298,7 +298,7 @@ def split(story, seat, links):
 
 
 def outcome(facts, step):
-    result = facts.step_results[step]
+    result = facts.requests.step_results[step]
     return (not result.by_office and result.reason) or result.outcome or "undecided"
 
 
@@ -311,7 +311,7 @@ def twin(story, steps, got, seat, legitimate):
         if came_of_it == "title-elsewhere" and verb in {"assign", "move", "decide"} and ledger != title[right]:
             legitimate[LEGITIMATE["title"]] += 1
         elif verb == "recognise":
-            if got.get_step_outcome(act["entry_of"]) == "final":
+            if got.requests.get_step_outcome(act["entry_of"]) == "final":
                 yield name, "license", story[int(name[1:])][1]
         elif verb == "move":
             title[right] = seat[act["to_office"]] if came_of_it == "final" else title[right]
@@ -327,11 +327,11 @@ def move_on_one_ledger(got, name, act, origin):
     office, right = act["to_office"], act["right"]
     if outcome(got, name) in {"no-part-here", "unknown-right"}:
         return
-    taken = next((one for one in got.packet_journeys if one.step_id == name and one.received_at), None)
+    taken = next((one for one in got.requests.packet_journeys if one.step_id == name and one.received_at), None)
     had_part = any(
         one.after.find_part(office, one.day)
-        for one in got.legal_state.changes[right]
-        if taken and got.entries[one.entry.entry][0] < taken.received_at
+        for one in got.law.state.changes[right]
+        if taken and got.requests.entries[one.entry.entry][0] < taken.received_at
     )
     if taken and not had_part and taken.reason != "frozen":
         yield f"{name}-part", "extend", {"right": right, "at_office": origin, "to": [office]}
@@ -354,23 +354,23 @@ def registers(facts):
     """What each office's own copy shows of its register at the end, divisions included."""
     shown = {}
     for part in facts.ledgers.values() or (facts,):
-        for _, one in part.list_events(LifeShown):
+        for _, one in part.events.select(LifeShown):
             shown["states", one.right, one.office] = one.stays
-        for _, one in part.list_events(DepositShown):
+        for _, one in part.events.select(DepositShown):
             shown["deposit", one.act, one.office] = one
-        for _, one in part.list_events(ContentsTried):
+        for _, one in part.events.select(ContentsTried):
             if one.came_of_it == "read":
                 shown["contents", one.act, one.office] = "held"
-        for _, one in part.list_events(DutyShown):
+        for _, one in part.events.select(DutyShown):
             shown["duty", one.right, one.office, one.duty, one.reference] = one
-        for _, one in part.list_events(RegisterShown):
+        for _, one in part.events.select(RegisterShown):
             if one.office in dict(one.statuses):
                 shown["owners and licensees", one.right, one.office] = sorted(one.owners), sorted(one.licensees)
-        for _, one in part.list_events(ItemsShown):
+        for _, one in part.events.select(ItemsShown):
             for field in ("classes", "owners_in_law", "challenges", "interests", "uses", "rival_deals"):
                 if rows := [row for row in getattr(one, field) if row[0] == one.office]:
                     shown[field, one.right, one.office] = rows
-    for name, right in facts.legal_state.rights.items():
+    for name, right in facts.law.state.rights.items():
         for part in right.list_parts_on(facts.end_date) if "/" in name else ():
             shown["division", name, part.office] = part.status_history, right.nice_classes, right.title.list_owners()
     return shown
@@ -381,7 +381,7 @@ def broken(facts):
     found = [
         f"broken: {one.id}: {one.observed}" for one in facts.result.verdicts if one.finding is Finding.DOES_NOT_HOLD
     ]
-    return found if facts.legal_state.is_known else [*found, "unread: the replay judged an entry otherwise"]
+    return found if facts.law.state.is_known else [*found, "unread: the replay judged an entry otherwise"]
 
 
 def played_apart(seed, pause_s):
@@ -411,10 +411,10 @@ def with_pauses(seed, seen=None):
     seen = Counter() if seen is None else seen
     story, steps, seat, got = played_apart(seed, PAUSE_S)
     wanted = play(story, list(twin(story, steps, got, seat, seen)), 1, seed)
-    seen.update({f"entered: {entry.verb}" for _, entry in got.entries.values() if entry.outcome != "refused"})
+    seen.update({f"entered: {entry.verb}" for _, entry in got.requests.entries.values() if entry.outcome != "refused"})
     if found := first_difference(steps, got, wanted, seen):
         return [f"step: {found[0]} is {outcome(got, found[0])}, not {found[1]}"]
-    faults = [*broken(got), *broken(wanted), *(f"crossed: {one}" for one in got.crossed_steps.values())]
+    faults = [*broken(got), *broken(wanted), *(f"crossed: {one}" for one in got.law.crossed_steps.values())]
     # A recognised licence has the effect of its recognition, whose line is compared. The twin has two separate acts.
     recognised = {act["entry_of"] for _, verb, act in steps if verb == "recognise"}
     for name, verb, _ in steps:
@@ -433,33 +433,35 @@ def without_pauses(seed, seen=None):
     seen = Counter() if seen is None else seen
     story, steps, seat, got = played_apart(seed, 0)
     faults, copies = broken(got), {}
-    for _, one in got.list_events(RecordShown):
+    for _, one in got.events.select(RecordShown):
         if copies.setdefault(one.right, one.rows) != one.rows:
             faults.append(f"copies: {one.ledger} has {set(one.rows) ^ set(copies[one.right])} of {one.right}")
-    seen["with a crossed entry"] += bool(got.crossed_steps)
+    seen["with a crossed entry"] += bool(got.law.crossed_steps)
     left_out, on_one = set(), list(twin(story, steps, got, seat, seen))
     while True:
         for name in royalties_of(left_out, on_one):
             left_out.add(name)
             faults += (
-                [] if got.get_step_outcome(name) == "refused" else [f"royalty: {name} is paid without its licence"]
+                []
+                if got.requests.get_step_outcome(name) == "refused"
+                else [f"royalty: {name} is paid without its licence"]
             )
         wanted = play(story, [step for step in on_one if step[0].removesuffix("-part") not in left_out], 1, seed)
         name, due = first_difference(steps, got, wanted, Counter()) or (None, None)
-        reported = next((one for one in got.crossed_steps.values() if one.reference not in left_out), None)
+        reported = next((one for one in got.law.crossed_steps.values() if one.reference not in left_out), None)
         if name is None and reported is None:
             return faults
         told = reported and (reported.reference_outcome.reason or reported.reference_outcome.status)
         if reported and reported.reference_outcome.owners:
             # Both entered a sale, and only one split a part off. What follows may differ for that.
-            is_true = wanted.requests[reported.reference].entry.owners == reported.reference_outcome.owners
-            is_first = name is None or got.step_results[name].decided_us > reported.at
+            is_true = wanted.requests.by_id[reported.reference].entry.owners == reported.reference_outcome.owners
+            is_first = name is None or got.requests.step_results[name].decided_us > reported.at
             return faults if is_true and is_first else [*faults, f"crossed: {name} differs; reported {reported}"]
         if reported and reported.reference != name and is_another_refusal(got, reported):
             left_out.add(reported.reference)
         elif reported is None or reported.reference != name or not is_told_alike(got.steps[name].verb, told, due):
             return [*faults, f"crossed: {name} is {name and outcome(got, name)}, not {due}; reported {reported}"]
-        elif got.get_step_outcome(name) != "refused":
+        elif got.requests.get_step_outcome(name) != "refused":
             return faults
         else:
             left_out.add(name)

@@ -64,9 +64,9 @@ def test_a_case_ends_as_on_one_ledger(name):
 
     assert broken(apart) == []
     if name in NEVER_SENT:
-        assert next(iter(apart.crossed_steps.values())).outcome.reason == "priority-unknown"
+        assert next(iter(apart.law.crossed_steps.values())).outcome.reason == "priority-unknown"
     elif name in SOLD_AT_WIPO:
         assert outcome(apart, "sale") == "title-elsewhere"
     else:
         assert [outcome(apart, step) for step in one.steps] == [outcome(one, step) for step in one.steps]
-        assert (registers(apart), apart.crossed_steps) == (registers(one), {})
+        assert (registers(apart), apart.law.crossed_steps) == (registers(one), {})

@@ -71,7 +71,7 @@ def list_broken(facts):
 
 
 def list_keepers(facts):
-    return [event.ledger for _, event in facts.list_events(TitleShown) if event.title == "here"]
+    return [event.ledger for _, event in facts.events.select(TitleShown) if event.title == "here"]
 
 
 def join_remarks(facts):
@@ -82,7 +82,7 @@ def join_remarks(facts):
 def test_an_assignment_crosses_a_link_that_is_down_for_two_days():
     facts = run_dated(steps(FILED, EXTENDED, SOLD, RECOGNISED), silence("2026-07-15"))
 
-    recordal = facts.step_results["recordal"]
+    recordal = facts.requests.step_results["recordal"]
     assert (recordal.outcome, recordal.decided_on, list_broken(facts)) == ("final", date(2026, 7, 15), [])
     assert 12 * HOUR < measure_longest(facts, "news_time") < 12 * HOUR + MINUTE
     assert "14 July 2026, 12:00 was delayed for 12 h" in join_remarks(facts)
@@ -130,7 +130,7 @@ def test_a_hash_lock_of_three_days_is_reclaimed_six_days_after_it_was_made(west_
 
     facts = run_dated(link("proof: hash-lock, expires: 3 days"), steps(FILED, MOVED), faults)
 
-    move = facts.step_results["out"]
+    move = facts.requests.step_results["out"]
     assert (move.outcome, move.reason, move.decided_on) == ("refused", "too-late", reclaimed_on)
     assert (list_keepers(facts), list_broken(facts)) == (["west"], [])
     assert 6 * DAY <= measure_longest(facts, "transit_time") < 6 * DAY + MINUTE
@@ -143,7 +143,7 @@ def test_a_link_with_heartbeats_sleeps_only_after_a_silence_that_is_too_long(unt
 
     facts = run_dated(link("heard_within: 8 days"), steps(FILED, extended), silence(until))
 
-    assert facts.step_results["extend"].outcome == ("" if is_asleep else "accepted")
+    assert facts.requests.step_results["extend"].outcome == ("" if is_asleep else "accepted")
     assert ("19 July 2026, 00:00" in join_remarks(facts)) == is_asleep  # eight days after the last heartbeat
     assert not list_broken(facts)
 
@@ -156,7 +156,7 @@ def test_votes_of_both_ledgers_reopen_a_link_that_slept():
 
     facts = run_dated(link("heard_within: 8 days"), steps(FILED, *votes, extended), silence("2026-07-25"))
 
-    assert (facts.step_results["extend"].outcome, list_broken(facts)) == ("accepted", [])
+    assert (facts.requests.step_results["extend"].outcome, list_broken(facts)) == ("accepted", [])
 
 
 @pytest.mark.slow
@@ -188,7 +188,7 @@ def test_a_decision_after_weeks_of_voting_is_followed_by_the_other_ledger():
         ),
     )
 
-    follow = run_dated(*pieces).step_results["follow"]
+    follow = run_dated(*pieces).requests.step_results["follow"]
 
     assert (follow.outcome, follow.decided_on) == ("final", date(2026, 3, 20))
     assert [problem.code for problem in list_problems(*SMALL, *pieces)] == ["W611"]  # none about a late ballot

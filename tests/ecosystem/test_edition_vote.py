@@ -37,7 +37,7 @@ def test_the_link_publishes_what_crossed_it_before_once_both_have_voted(second_a
     result = story(LICENSED, SHOWN, SOLD, *voted("west", 20), *voted("east", second_at), STALE)
 
     assert outcomes(result)["stale"] == ("refused", "not-owner")
-    copies = [part.ledger_legal_state.rights["mark"] for part in RunFacts(result).ledgers.values()]
+    copies = [part.law.ledger_state.rights["mark"] for part in RunFacts(result).ledgers.values()]
     assert copies[0].title.list_owners() == copies[1].title.list_owners()
     assert copies[0].licences == copies[1].licences
     assert {part.office for part in copies[1].parts} == {"EM", "JP"}
@@ -71,6 +71,6 @@ def test_after_the_vote_an_earlier_licence_is_recognised_and_an_extension_takes_
     result = story(LICENSED, *voted("west", 20), *voted("east", 22), show, further, move)
 
     assert [outcomes(result)[step][0] for step in ("show", "further", "move")] == ["final", "accepted", "final"]
-    mark = RunFacts(result).ledgers["east"].ledger_legal_state.rights["mark"]
+    mark = RunFacts(result).ledgers["east"].law.ledger_state.rights["mark"]
     assert {part.office: part.route for part in mark.parts} == {"EM": "", "JP": "", "KR": "madrid"}
     assert mark.title_place == "here"

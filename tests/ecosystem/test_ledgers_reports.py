@@ -166,6 +166,6 @@ def test_a_licence_that_was_refused_at_home_is_told_with_that_reason_and_not_as_
 
 @pytest.mark.slow
 def test_a_journey_keeps_its_released_stage_durations(two_registers):
-    journey = facts_of(two_registers).packet_journeys[0]
+    journey = facts_of(two_registers).requests.packet_journeys[0]
 
     assert sum(journey.stage_durations_us) == journey.settled_at - journey.sent_at

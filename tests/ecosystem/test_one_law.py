@@ -65,7 +65,7 @@ def test_acts_on_the_other_ledger_reach_a_division():
     assert result.ok
     assert set(outcomes(result).values()) == {("final", ""), ("accepted", "")}
     for ledger in RunFacts(result).ledgers.values():
-        state = ledger.ledger_legal_state
+        state = ledger.law.ledger_state
         assert [interest.ended_on for interest in state.rights["mark/2"].items.interests] == [state.day]
         assert state.list_licensees("mark/2") == ("ann",)
 
@@ -189,7 +189,7 @@ class TestSharingLess:
         ended = "{id: end, surrender: {right: mark, at_office: JP}}"
         licensed = "{id: licence, at: 30 s, license: {right: mark, at_office: EM, from: ann, to: ben, territory: [JP]}}"
         result = played("links: [{between: [west, east], shares: []}]", steps(FILED, EXTENDED, ended, licensed))
-        (crossed,) = RunFacts(result).crossed_steps.values()
+        (crossed,) = RunFacts(result).law.crossed_steps.values()
 
         assert result.ok
         assert (crossed.reference, crossed.update_reference, crossed.arrived_at) == ("licence", "end", None)

@@ -28,7 +28,9 @@ FROZEN = "{id: order, freeze: {right: mark, at_office: JP}}"
 def test_every_part_of_the_output_gives_a_licence_the_effect_of_its_recognition(later_steps, outcomes, has_effect):
     result = played(steps(FILED, EXTENDED, LICENSED, *later_steps), "ask: {legal_effect: {of: licence, at_office: JP}}")
     facts = RunFacts(result)
-    assert [facts.get_step_outcome(step.id) for step in facts.steps.values() if step.verb == "recognise"] == outcomes
+    assert [
+        facts.requests.get_step_outcome(step.id) for step in facts.steps.values() if step.verb == "recognise"
+    ] == outcomes
 
     answer = answer_legal_effect(facts, result.scenario.ask[0])
     assert answer.value == {"JP": "in-effect" if has_effect == "yes" else "no-effect"}

@@ -113,8 +113,8 @@ def test_a_ledger_commits_exactly_if_the_rule_tolerates_the_crashed_offices(mode
     consensus = f"{{model: {model}{settings}}}"
 
     healthy = simulate(offices, consensus, steps, seconds=20)
-    history = healthy.validator_history
-    height = max((block.height for _, block in healthy.list_events(BlockCommitted)), default=0)
+    history = healthy.history.validator_history
+    height = max((block.height for _, block in healthy.events.select(BlockCommitted)), default=0)
     assert (history.current != history.initial) == bool(steps)
     order = rng.sample(codes, len(codes))
     fatal_count = next(count for count in range(1, 8) if not history.is_live(order[:count], height))
@@ -125,8 +125,8 @@ def test_a_ledger_commits_exactly_if_the_rule_tolerates_the_crashed_offices(mode
         # Authority rotation commits a few more blocks before it runs out of signers, so the last filings count.
         filings = [filing(office, at_s) for office in survivors for at_s in (25, 45, 70)]
         facts = simulate(offices, consensus, (*steps, *filings), crashes, seconds=120)
-        assert bool(facts.count_entries_after(70 * SECOND)) == (count < fatal_count), order[:count]
-        assert facts.fork is None
+        assert bool(facts.requests.count_entries_after(70 * SECOND)) == (count < fatal_count), order[:count]
+        assert facts.history.fork is None
 
 
 # ---- stalls --------------------------------------------------------------------------------------
@@ -154,7 +154,7 @@ def test_a_request_at_a_faulty_office_is_a_stall_only_if_the_fault_is_not_tolera
     offices, consensus, faults, is_stall
 ):
     facts = simulate(offices, consensus, [filing("JP")], [f"{{at: 10 s, {fault}}}" for fault in faults])
-    assert facts.get_step_outcome("jp-20") != "final"
+    assert facts.requests.get_step_outcome("jp-20") != "final"
     assert has_stalled(facts) is is_stall
 
 
@@ -176,7 +176,7 @@ def test_a_stall_is_judged_by_the_validators_at_the_end(consensus, change, crash
 def test_an_office_that_its_disk_has_stopped_is_missing_from_the_quorum():
     faults = ["{at: 5 s, disk: {office: GB, what: full}}", "{at: 10 s, crash: JP}"]
     facts = simulate("[EM, GB, JP]", "raft", [filing("EM", 6), filing("JP")], faults)
-    assert facts.get_step_outcome("em-6") == "final"
+    assert facts.requests.get_step_outcome("em-6") == "final"
     assert has_stalled(facts)
 
 
@@ -184,7 +184,7 @@ def test_an_office_that_its_disk_has_stopped_is_missing_from_the_quorum():
 def test_after_a_refounding_the_founder_is_the_hub():
     refounding = "{at: 20 s, refound: {at_office: GB, members: [GB, JP]}}"
     clause = "governance: {emergency: {signers: [GB, JP], after: 10 s}}"
-    history = simulate(FOUR, HUB, [refounding], ["{at: 5 s, crash: EM}"], clause).validator_history
+    history = simulate(FOUR, HUB, [refounding], ["{at: 5 s, crash: EM}"], clause).history.validator_history
     assert (history.initial.hub, history.current.hub, set(history.current.powers)) == ("EM", "GB", {"GB", "JP"})
 
 
@@ -267,7 +267,7 @@ def test_the_caution_blames_no_fork_on_offices_that_are_down(model):
 @pytest.mark.parametrize("seed", range(4))
 def test_a_minority_is_one_that_the_ledger_tolerates(seed):
     facts = simulate(HEAVY, WEIGHTED, faults=["{at: 1 s, crash: minority}"], more=f"seed: {seed}", seconds=2)
-    (span,) = facts.faults
+    (span,) = facts.faults.spans
     assert len(span.targets) == 1
     assert build_initial_tolerance(facts.scenario).assess(down=span.targets).is_live
 
@@ -281,7 +281,7 @@ def test_a_minority_is_drawn_from_the_validators_of_the_moment():
         ["{at: 15 s, crash: minority}"],
         seconds=16,
     )
-    assert [len(span.targets) for span in facts.faults] == [1]
+    assert [len(span.targets) for span in facts.faults.spans] == [1]
 
 
 def test_one_heavy_office_can_halt_a_link():

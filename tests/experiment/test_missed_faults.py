@@ -202,7 +202,7 @@ def test_a_fault_hits_if_it_holds_up_an_endorsement(fault, missed):
 )
 def test_an_office_that_is_cut_off_endorses_only_after_the_fault(fault):
     result = run_faults(f"{{at: 1 s, until: 5 s, {fault}}}", text=f"{HUB}governance: {{endorse: {{register: 3}}}}\n")
-    assert RunFacts(result).step_results["file"].decided_us > 5 * SECOND
+    assert RunFacts(result).requests.step_results["file"].decided_us > 5 * SECOND
 
 
 def test_a_partition_hits_if_it_holds_up_a_restart():

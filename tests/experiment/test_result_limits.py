@@ -181,7 +181,7 @@ def test_the_held_back_share_is_that_of_the_requests_that_were_not_sent(client_l
     blocks = {"block_interval": "10 ms"}
     facts = run_facts(build_file("raft", 8, 70, blocks, {"clients": 1}, faults=outage, network=LAN, **client_link))
 
-    assert measure_held_back_share(facts) == pytest.approx(1 - len(facts.requests) / (8 * 70), abs=0.05)
+    assert measure_held_back_share(facts) == pytest.approx(1 - len(facts.requests.by_id) / (8 * 70), abs=0.05)
     assert measure_held_back_share(facts) > 0.5
     assert any(pattern("answer.load-held-back").search(remark.en) for remark in build_answer(facts).remarks)
 

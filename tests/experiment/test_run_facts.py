@@ -1,5 +1,6 @@
 """The one reading of a run: every writer gets the same fact, and a dishonest office's word does not count."""
 
+import weakref
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
@@ -55,22 +56,22 @@ def test_a_request_that_was_signed_again_has_the_outcome_of_its_last_entry():
     facts = RunFacts(with_events(liars(), refused_first))
 
     (row,) = [row for row in rows(build_requests_table(facts)) if row["request"] == "sale"]
-    assert (row["outcome"], row["reason"]) == (facts.get_step_outcome("sale"), "") == ("final", "")
+    assert (row["outcome"], row["reason"]) == (facts.requests.get_step_outcome("sale"), "") == ("final", "")
 
 
 def test_an_office_that_executes_its_ledger_again_has_decided_each_request_once():
     facts = RunFacts(liars())
     again = Trace()
-    again.compact += [*facts.trace.compact, *((facts.end_us, event) for _, event in facts.list_events(EntryExecuted))]
+    again.compact += [*facts.trace.compact, *((facts.end_us, event) for _, event in facts.events.select(EntryExecuted))]
 
-    assert RunFacts(replace(liars(), trace=again)).requests == facts.requests
+    assert RunFacts(replace(liars(), trace=again)).requests.by_id == facts.requests.by_id
 
 
 @pytest.mark.slow
 def test_with_several_ledgers_each_office_speaks_from_its_own():
     facts = RunFacts(run("two-registers", measured=False))
 
-    said = {step: [(row.office, row.has_effect) for row in rows] for step, rows in facts.legal_effects.items()}
+    said = {step: [(row.office, row.has_effect) for row in rows] for step, rows in facts.law.effects.items()}
     assert (said["licence-in-russia"], said["second-in-russia"]) == ([("RU", "yes")], [("RU", "no")])
     # Russia's ledger also knows the other ledger's licences. Each has the effect of its recognition there.
     assert {step: said[step] for step in said if "russia" not in step} == {
@@ -78,3 +79,13 @@ def test_with_several_ledgers_each_office_speaks_from_its_own():
         "licence": [("RU", "yes")],
         "second-licence": [("RU", "no")],
     }
+
+
+def test_the_facts_of_a_single_ledger_are_freed_without_a_garbage_collection():
+    facts = RunFacts(liars())
+    collect_run_data(liars(), run=facts)
+    events = weakref.ref(facts.events)  # every part refers to them
+
+    del facts
+
+    assert events() is None

@@ -33,7 +33,7 @@ def test_blocks_of_a_run_are_counted_once_for_the_office_that_proposed_them(cras
 @pytest.mark.slow
 def test_the_time_led_is_cut_by_a_crash_and_shared_by_no_two(crash):
     offices = [office.code for office in crash.scenario.offices]
-    led = dict(sum_time_led_us(offices, RunFacts(crash).leadership, crash.ended_at_us))
+    led = dict(sum_time_led_us(offices, RunFacts(crash).faults.leadership, crash.ended_at_us))
     assert sum(led.values()) <= crash.ended_at_us
     assert sum(amount > 0 for amount in led.values()) >= 2
 

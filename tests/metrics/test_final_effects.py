@@ -60,7 +60,7 @@ def read_from_replay(result):
 
 
 def read_from_answers(result):
-    return count_rows(effect for effects in RunFacts(result).legal_effects.values() for effect in effects)
+    return count_rows(effect for effects in RunFacts(result).law.effects.values() for effect in effects)
 
 
 def record_results(monkeypatch, module, name, select=lambda result: result):
@@ -127,8 +127,8 @@ def test_a_forged_entry_is_flawed_at_every_office(replays, copy_readings):
 
 def test_the_refused_request_of_an_observer_has_no_effect_as_in_the_answers():
     result = runner.run(read("consensus={model: raft, members: [EM, GB, JP]}", "steps.licence.license.at_office=US"))
-    assert RunFacts(result).step_results["licence"].reason == "office-suspended"
-    assert "licence" not in RunFacts(result).legal_effects
+    assert RunFacts(result).requests.step_results["licence"].reason == "office-suspended"
+    assert "licence" not in RunFacts(result).law.effects
     assert read_from_trace(result) == read_from_replay(result)
 
 

@@ -73,7 +73,7 @@ def test_a_block_that_was_made_in_time_keeps_its_day_however_late_it_is_final(tm
     assert reason(result) == ""
     facts = reading_of(result)[1]
     (measured,) = Interoperability(facts.scenario, list(result.trace.compact)).claims
-    assert measured.final_on == facts.priority_claims[0].judged_on == date(2026, 7, 10)
+    assert measured.final_on == facts.law.priority_claims[0].judged_on == date(2026, 7, 10)
 
 
 @pytest.mark.slow

@@ -120,7 +120,7 @@ def test_an_unanswered_act_is_counted_beside_the_share_that_ignores_it():
 def test_a_crash_that_waits_for_its_moment_is_an_outage_only_from_then():
     fault = "{at: 0 s, for: 3 s, crash: {office: EM, when: after-persist}}"
     result = run(ipchain.load(f"{ONE_FILING.replace('hub', 'pbft')}faults: [{fault}]\n").value)
-    (since_us, _), *_ = RunFacts(result).service.find_downtime("EM").periods
+    (since_us, _), *_ = RunFacts(result).faults.service.find_downtime("EM").periods
     assert since_us >= SECOND
 
 

@@ -200,7 +200,7 @@ def test_of_several_ballots_the_slowest_is_shown():
     )
     result = run_filing(steps=steps)
     diagram = find_diagram(result, "ballots")
-    ballots = [request for request in RunFacts(result).request_timings if request.verb == "vote"]
+    ballots = [request for request in RunFacts(result).requests.timings if request.verb == "vote"]
     assert diagram.took_us == max(request.decided_at - request.due_at for request in ballots)
     assert "The slowest of 3 requests" in read_caption(diagram)
 

@@ -88,8 +88,8 @@ def test_the_table_of_entries_and_the_report_show_the_skip(facts):
 
 
 def test_the_witness_covers_an_entry_where_it_is_executed(facts):
-    execution = facts.requests["second"].entry
-    history = facts.ledger_history
+    execution = facts.requests.by_id["second"].entry
+    history = facts.history.ledger_history
     _, block = history.blocks[history.block_by_entry[execution.entry]]
     assert block.height == execution.height
 
@@ -98,21 +98,21 @@ def test_the_witness_covers_an_entry_where_it_is_executed(facts):
 
 
 def test_a_certificate_of_a_block_that_only_skipped_its_entry_breaks_the_invariant(facts):
-    _, skip = facts.list_events(EntrySkipped)[0]
+    _, skip = facts.events.select(EntrySkipped)[0]
     guarantee = CertificateValidityGuarantee({})
     for now, event in facts.trace.only(*guarantee.watches):
         guarantee.observe(now, replace(event, height=skip.height) if type(event) is CertificateIssued else event)
-    assert bool(guarantee.tally.first_violation) == (facts.requests["second"].entry.height != skip.height)
+    assert bool(guarantee.tally.first_violation) == (facts.requests.by_id["second"].entry.height != skip.height)
 
 
 def test_the_branch_of_a_fork_lacks_an_entry_that_it_only_skipped(facts):
-    _, skip = facts.list_events(EntrySkipped)[0]
+    _, skip = facts.events.select(EntrySkipped)[0]
     records = [
         (now, replace(event, block="fork") if is_forked_block(event, skip.height) else event)
         for now, event in facts.trace.only(BlockCommitted, EntrySkipped)
         if event.height <= skip.height
     ]
-    is_executed = facts.requests["second"].entry.height == skip.height
+    is_executed = facts.requests.by_id["second"].entry.height == skip.height
     branches = find_ledger_fork(records, facts.honest_offices).branches
     assert [skip.entry in branch.entries for branch in branches] == [is_executed] * 2
 

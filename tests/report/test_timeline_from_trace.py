@@ -213,7 +213,7 @@ def test_a_primary_that_stays_through_a_change_of_members_is_no_leader_change(st
     assert count_leader_changes(result) == 0
     first_view = wording("timeline.first-view", office="EUIPO", round=0)
     assert list_rows(result, "election", "reelection") == [as_sentence(first_view)]
-    blocks_with_entries = {entry.height for _, entry in RunFacts(result).entries.values()}
+    blocks_with_entries = {entry.height for _, entry in RunFacts(result).requests.entries.values()}
     change = wording("timeline-consensus.new-members", height=257)
     padding = wording("timeline-consensus.null-requests", count=256 - len(blocks_with_entries))
     assert list_rows(result, "membership")[-1] == as_sentence(f"{change}; {padding}")

@@ -41,7 +41,7 @@ def run_text(text):
 
 
 def get_effect(run, step, office):
-    (effect,) = (row for row in run.legal_effects[step] if row.office == office)
+    (effect,) = (row for row in run.law.effects[step] if row.office == office)
     return effect
 
 

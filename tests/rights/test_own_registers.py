@@ -34,18 +34,18 @@ def sell(office, seller, buyer, terms="", step_id=""):
 
 
 def list_owners_of_record(run, name="nova"):
-    right = run.legal_state.rights[name]
+    right = run.law.state.rights[name]
     titles = {part.office: right.get_title_at(part.office).list_owners() for part in right.parts}
     return {office: " ".join(party for party, _, _ in owners) for office, owners in titles.items()}
 
 
 def list_owners_in_law(run, name="nova"):
-    rows = run.registered_items[name].owners_in_law
+    rows = run.law.registered_items[name].owners_in_law
     return {office: " ".join(party for party, _, _ in owners) or "unknown" for office, owners in rows}
 
 
 def list_effects(run, step_id):
-    return {row.office: row.has_effect for row in run.legal_effects[step_id]}
+    return {row.office: row.has_effect for row in run.law.effects[step_id]}
 
 
 def test_an_assignment_changes_one_register_and_counts_in_every_law():
@@ -65,7 +65,7 @@ def test_an_assignment_changes_one_register_and_counts_in_every_law():
 def test_a_cross_check_refuses_the_second_buyer_but_does_not_protect_the_first(registers, reason, owners_in_law):
     run = run_story([sell("GB", "Ann", "Bob"), sell("JP", "Ann", "Cy", step_id="resale")], f"registers: {registers}")
 
-    assert run.step_results["resale"].reason == reason
+    assert run.requests.step_results["resale"].reason == reason
     assert list_owners_in_law(run) == owners_in_law
 
 
@@ -93,7 +93,7 @@ def test_only_a_cross_check_honours_a_foreign_freezing_order(registers, reason):
 
     run = run_story(steps, f"registers: {registers}")
 
-    assert run.step_results["sale"].reason == reason
+    assert run.requests.step_results["sale"].reason == reason
     assert list_effects(run, "sale")["DE"] == "unknown"
     assert list_owners_in_law(run)["DE"] == "Ann"
 
@@ -104,7 +104,7 @@ def test_half_a_mark_passes_once_although_two_offices_are_asked_twice():
 
     run = run_story(steps, "registers: separate")
 
-    assert [run.get_step_outcome(f"sale-{number}") for number in range(3)] == ["final", "final", "repeated"]
+    assert [run.requests.get_step_outcome(f"sale-{number}") for number in range(3)] == ["final", "final", "repeated"]
     assert set(list_owners_in_law(run).values()) == {"Ann Bob"}
 
 
@@ -185,7 +185,7 @@ def test_a_record_enters_the_chain_of_other_registers_and_no_rival():
 
     assert list_owners_of_record(run)["JP"] == list_owners_in_law(run)["JP"] == "Cy"
     assert [list_effects(run, step_id)["JP"] for step_id in ("sale", "rival", "resale")] == ["yes", "no", "yes"]
-    assert run.step_results["again"].reason == "nothing-to-record"
+    assert run.requests.step_results["again"].reason == "nothing-to-record"
 
 
 @pytest.mark.parametrize("route", ["direct", "madrid"])
@@ -194,7 +194,7 @@ def test_each_office_adds_its_part_to_one_division(route):
 
     run = run_story([sell("GB", "Ann", "Bob", ", part_of: [9]"), resale], "recordal: each-office", route)
 
-    assert sorted(run.legal_state.rights) == ["nova", "nova/2"]
+    assert sorted(run.law.state.rights) == ["nova", "nova/2"]
     assert set(list_owners_in_law(run).values()) == {"Ann"}
     assert list_owners_in_law(run, "nova/2") == dict.fromkeys(("GB", "DE", "EM", "JP"), "Cy")
     assert set(list_effects(run, "resale").values()) == {"yes"}
@@ -210,14 +210,14 @@ def test_a_licence_between_two_offices_divisions_goes_with_its_classes():
     run = run_story(steps, "registers: separate")
 
     assert list_owners_of_record(run, "nova/2") == {"GB": "Bob", "JP": "Bob"}
-    assert [licence.licensee for licence in run.legal_state.rights["nova/2"].licences] == ["Cy"]
+    assert [licence.licensee for licence in run.law.state.rights["nova/2"].licences] == ["Cy"]
     assert list_effects(run, "licence") == {"JP": "yes"}
 
 
 def test_an_office_that_has_not_divided_the_mark_records_a_rival_sale_of_all_classes():
     run = run_story([sell("GB", "Ann", "Bob", ", part_of: [9]"), sell("JP", "Ann", "Cy")], "registers: separate")
 
-    assert dict(run.registered_items["nova"].classes) == {"GB": (11,), "DE": (9, 11), "EM": (9, 11), "JP": (9, 11)}
+    assert dict(run.law.registered_items["nova"].classes) == {"GB": (11,), "DE": (9, 11), "EM": (9, 11), "JP": (9, 11)}
     assert list_owners_in_law(run)["JP"] == "Cy"
 
 
@@ -226,7 +226,7 @@ def test_the_seller_can_pledge_where_it_is_still_on_the_register():
     effects = {}
     for office in ("JP", "DE"):
         run = run_story([sell("GB", "Ann", "Bob"), pledge.replace("OFFICE", office)], "registers: separate")
-        assert run.get_step_outcome("pledge") == "final"
+        assert run.requests.get_step_outcome("pledge") == "final"
         effects |= list_effects(run, "pledge")
 
     assert effects == {"JP": "yes", "DE": "no"}  # in Germany the contract had passed the title
@@ -298,7 +298,7 @@ def test_an_office_finds_the_first_application_by_its_own_titles():
 
     run = run_story(steps, "registers: separate")
 
-    assert run.step_results["claim"].reason != "priority-not-first"
+    assert run.requests.step_results["claim"].reason != "priority-not-first"
 
 
 def test_a_correction_concerns_the_last_of_two_assignments_that_one_record_entered():
@@ -331,7 +331,7 @@ def test_a_licence_that_its_own_office_ends_is_ended_where_it_was_never_recorded
 
     run = run_story(steps, "registers: separate")
 
-    assert {row.reason for row in run.legal_effects["licence"]} == {"licence-ended"}
+    assert {row.reason for row in run.law.effects["licence"]} == {"licence-ended"}
 
 
 def test_an_end_reaches_a_licence_that_its_first_office_refused_on_another_division():
@@ -355,7 +355,7 @@ def test_a_seller_stays_barred_after_a_new_filing_has_made_all_titles_equal_agai
     ]
     run = run_story(steps, "registers: cross-checked")
 
-    assert run.step_results["licence"].reason == "not-owner"
+    assert run.requests.step_results["licence"].reason == "not-owner"
 
 
 def test_an_order_for_a_designation_alone_is_a_matter_for_wipo():
@@ -364,7 +364,7 @@ def test_an_order_for_a_designation_alone_is_a_matter_for_wipo():
     order = sell("QP", "Ann", "Bob", ", ordered: yes, territory: [JP]", "order")
     run = run_story([order], "registers: separate", route="madrid", head=head)
 
-    assert run.step_results["order"].reason == "only-at-wipo"
+    assert run.requests.step_results["order"].reason == "only-at-wipo"
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ def run_story(steps, expect=(), law="2027-05", broken=()):
 
 
 def list_rights(run, step_ids):
-    return [run.requests[step_id].entry.right for step_id in step_ids.split()]
+    return [run.requests.by_id[step_id].entry.right for step_id in step_ids.split()]
 
 
 def test_classes_are_sold_on_through_divisions_of_divisions():
@@ -115,7 +115,7 @@ def test_a_discharge_and_the_end_of_a_licence_reach_every_division(scope):
         ],
         ["legal_effect: {of: loan, not_in: [DE]}", "legal_effect: {of: licence, not_in: [DE, GB]}"],
     )
-    assert [run.legal_state.list_licensees(right) for right in ("m", "m/2")] == [(), ()]
+    assert [run.law.state.list_licensees(right) for right in ("m", "m/2")] == [(), ()]
 
 
 def test_each_freezing_order_is_lifted_by_itself():
@@ -180,7 +180,7 @@ def test_a_share_in_a_class_passes_once_although_its_seller_owns_the_division(id
     terms = f"part_of: [25], share: 1/4, {identity}"
     steps = [sell("a", "b", terms), NEXT_DAY, sell("a", "b", terms, "GB"), sell("a", "b", terms, "JP")]
     run = RunFacts(played([*REGISTERED, *steps], offices=OFFICES, law="2027-05"))
-    assert {name: str(right.title.share_of("b")) for name, right in run.legal_state.rights.items()} == {
+    assert {name: str(right.title.share_of("b")) for name, right in run.law.state.rights.items()} == {
         "m": "0",
         "m/2": "1/4",
     }

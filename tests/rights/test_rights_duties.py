@@ -55,11 +55,11 @@ def checked(scenario):
 
 def shown(facts, duty):
     parts = facts.ledgers.values() or (facts,)
-    return [one for part in parts for _, one in part.list_events(DutyShown) if one.duty == duty]
+    return [one for part in parts for _, one in part.events.select(DutyShown) if one.duty == duty]
 
 
 def state(facts, office="DE"):
-    return next(dict(one.statuses)[office] for _, one in facts.list_events(RegisterShown))
+    return next(dict(one.statuses)[office] for _, one in facts.events.select(RegisterShown))
 
 
 @pytest.mark.parametrize(
@@ -170,13 +170,13 @@ def test_a_fee_that_was_received_in_time_keeps_a_right_that_the_ledger_saw_lapse
 
 def test_a_design_that_is_not_deferred_owes_no_extension_fee():
     facts = played(PATENT.replace("patent", "design"), "jump: 3 years", FEE.replace("annual", "extension"))
-    assert (state(facts), facts.step_results["step-3"].reason) == ("registered", "no-such-duty")
+    assert (state(facts), facts.requests.step_results["step-3"].reason) == ("registered", "no-such-duty")
 
 
 def test_an_office_whose_file_is_silent_takes_a_fee_and_the_run_says_so():
     facts = played(*(step.replace("DE", "MX") for step in (PATENT, FEE)), "jump: 9 years", top="offices: [MX]")
     assert (state(facts, "MX"), shown(facts, "annual-fee")[0].state) == ("examination", "unknown")
-    assert [path for _, _, path in facts.registered_items["drill"].missing_facts] == [
+    assert [path for _, _, path in facts.law.registered_items["drill"].missing_facts] == [
         "registers.patent.duties.annual-fee.due"
     ]
 
@@ -213,11 +213,11 @@ def test_a_duty_crosses_to_the_ledger_of_a_designated_office():
     steps = (PATENT, "extend: {right: drill, at_office: DE, to: [CH]}", "jump: 5 years", FEE.replace("DE", "CH"))
     facts = played(*steps, top=top)
     assert [(one.office, one.state) for one in shown(facts, "annual-fee")] == [("CH", "missed")]
-    assert facts.legal_state.rights["drill"].find_part("DE", facts.end_date).is_live
+    assert facts.law.state.rights["drill"].find_part("DE", facts.end_date).is_live
 
 
 def test_the_table_of_duties_says_what_is_due_when():
-    registers = played(PATENT.replace("}", ", fees: played}"), "jump: 2 years 3 months").registers
+    registers = played(PATENT.replace("}", ", fees: played}"), "jump: 2 years 3 months").law.registers
     table = build_duties_table(registers.extracts, registers.party_names)
     (row,) = (dict(zip((one.name for one in table.columns), row, strict=True)) for row in table.rows)
     days = [str(date(2028, month, 31)) for month in (1, 3, 7)]

@@ -65,6 +65,6 @@ def test_a_licence_entered_abroad_binds_a_later_assignee_by_assumed_notice(tmp_p
 
 @pytest.mark.parametrize(("notice", "order"), [("no", ["second", "first"]), ("yes", ["first", "second"])])
 def test_the_first_entry_of_a_pledge_gives_notice_for_its_later_recordal(tmp_path, notice, order):
-    interests = facts_of(run_story(tmp_path, PLEDGES, notice)).registered_items["nova"].interests
+    interests = facts_of(run_story(tmp_path, PLEDGES, notice)).law.registered_items["nova"].interests
 
     assert [reference for office, reference, *_ in interests if office == "EM"] == order

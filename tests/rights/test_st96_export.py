@@ -248,7 +248,7 @@ def test_an_export_gives_the_date_of_expiry_that_an_import_of_its_edition_reads(
     scenario = {"ipchain": 1, "title": "Expiry", "law": law, "consensus": "hub", "offices": ["DE"]}
     steps = [{"register": filing}, {"jump": "2 years"}]
     run = RunFacts(ipchain.run({**scenario, "parties": {"a": {"name": "A", "home": "DE"}}, "steps": steps})._played)
-    right = run.legal_state.rights["m"]
+    right = run.law.state.rights["m"]
     office_law = build_office_law(run.all_profiles["DE"].legal)
 
     (extract,) = list_extracts({"m": right}, {"DE": office_law}, run.end_date)

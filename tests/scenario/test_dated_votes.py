@@ -45,7 +45,7 @@ def list_outcomes(text):
     """Run a scenario in which every check must hold. Return the outcome of each step with its day."""
     result = run(load(text), seed=1)
     assert [verdict for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD] == []
-    results = RunFacts(result).step_results
+    results = RunFacts(result).requests.step_results
     return {step_id: f"{step.reason or step.outcome} {step.decided_on}" for step_id, step in results.items()}
 
 
@@ -263,7 +263,7 @@ def test_a_vote_of_three_months_takes_at_most_twice_the_events_of_three_minutes(
         for period in ("3 min", "3 months")
     )
 
-    assert RunFacts(months).motions["motion"].decided.ended == "time"
+    assert RunFacts(months).motions.by_id["motion"].decided.ended == "time"
     assert len(months.trace) <= 2 * len(minutes.trace)
 
 

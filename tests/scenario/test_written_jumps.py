@@ -45,7 +45,7 @@ def test_a_date_of_entry_into_force_within_a_written_jump_is_awaited():
         return proposal, f"id: {name}-vote, vote: {{proposal: {name}, ballots: {{EM: yes, GB: yes, JP: yes, DE: no}}}}"
 
     steps = (DATED_MOTION, ADOPTION, *propose_and_vote("before"), "jump: 1 year", *propose_and_vote("later"))
-    results = RunFacts(run(load(write(*steps, governance=RULES)), seed=1)).step_results
+    results = RunFacts(run(load(write(*steps, governance=RULES)), seed=1)).requests.step_results
 
     assert (results["before-vote"].outcome, results["later-vote"].outcome) == ("adopted", "rejected")
 

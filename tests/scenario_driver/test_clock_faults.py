@@ -59,7 +59,7 @@ def list_exclusions(result):
 
 def explain_vote(result):
     facts = RunFacts(result)
-    motion = facts.motions["motion"]
+    motion = facts.motions.by_id["motion"]
     clause = describe_wrong_clock(facts, motion)
     return motion.decided_us // SECOND, clause and clause.key
 

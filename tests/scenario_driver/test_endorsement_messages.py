@@ -65,7 +65,7 @@ def test_four_endorsements_take_six_messages_on_lossless_links(more, endorsed_by
 
     assert [result.trace.counts[kind] for kind in KINDS] == [3, 3]
     assert min(sent.size_bytes for _, sent in list_sent(result, *KINDS)) > 32
-    assert RunFacts(result).step_results["file"].decided_us < endorsed_by_s * SECOND
+    assert RunFacts(result).requests.step_results["file"].decided_us < endorsed_by_s * SECOND
 
 
 def test_a_duplicated_query_is_answered_twice_and_the_request_is_entered_once():

@@ -46,11 +46,11 @@ def run_at(office, *steps, more="", kind="trade-mark"):
 
 
 def list_first_days(facts, step):
-    return {effect.office: effect.since or effect.has_effect for effect in facts.legal_effects[step]}
+    return {effect.office: effect.since or effect.has_effect for effect in facts.law.effects[step]}
 
 
 def find_days(facts, step, office):
-    effect = next(effect for effect in facts.legal_effects[step] if effect.office == office)
+    effect = next(effect for effect in facts.law.effects[step] if effect.office == office)
     return effect.received_on, effect.ordered_on
 
 
@@ -91,7 +91,7 @@ def assume_for_kenya(facts=""):
 
 def test_without_a_rule_on_the_day_a_rank_that_depends_on_it_is_not_known():
     facts = run_at("KE", SALE, RIVAL, more=assume_for_kenya())
-    (effect,) = facts.legal_effects["sale"]
+    (effect,) = facts.law.effects["sale"]
     answer = ask(facts, legal_effect="sale")
 
     assert (effect.has_effect, effect.reason) == ("unknown", "recordal-day-unknown")
@@ -172,8 +172,10 @@ def test_the_other_offices_neither_enter_nor_refuse_what_the_first_office_refuse
     expectations = ", ".join(f"{{outcome: {{step: rival-at-JP, is: {word}}}}}" for word in (outcome, "refused"))
     text = write(SALE, RIVAL, more=f"recordal: {recordal}\nregisters: one-title\nexpect: [{expectations}]")
     facts = RunFacts(run(ipchain.load(text).value, measured=False))
-    requests = {event.request for _, event in facts.list_events(Requested)}
-    refusals = {event.step for _, event in facts.list_events(StepDecided) if event.outcome == "refused" or event.reason}
+    requests = {event.request for _, event in facts.events.select(Requested)}
+    refusals = {
+        event.step for _, event in facts.events.select(StepDecided) if event.outcome == "refused" or event.reason
+    }
     findings = {verdict.id: verdict.finding for verdict in facts.result.verdicts}
 
     assert (findings["check-1"], findings["check-2"]) == (Finding.HOLDS, Finding.DOES_NOT_HOLD)
@@ -221,7 +223,7 @@ def test_a_sale_of_a_madrid_registration_is_forwarded_to_wipo():
     text = write(SALE, offices="{US: {}, GB: {}, JP: {}, IB: {recordal_time: 14 days}}", more="recordal: forwarded")
     facts = run_text(text.replace("route: direct", "route: madrid"))
 
-    assert facts.get_step_outcome("sale-at-IB") == "final"
+    assert facts.requests.get_step_outcome("sale-at-IB") == "final"
     assert list_first_days(facts, "sale") == dict.fromkeys(("US", "GB", "JP"), "2026-09-01")
 
 
@@ -237,7 +239,7 @@ def test_a_vote_that_follows_a_processed_request_closes_at_its_deadline():
     ballots = "{id: ballots, vote: {proposal: motion, ballots: {US: yes}}}"
     facts = run_text(write(SALE, motion, ballots, offices=OFFICES.replace("60", "6"), more="recordal: forwarded"))
 
-    assert facts.get_step_outcome("ballots") == "lapsed"
+    assert facts.requests.get_step_outcome("ballots") == "lapsed"
     assert facts.end_date.isoformat() == "2026-10-04"  # the midnight that ends its last day
 
 
@@ -261,4 +263,4 @@ def test_a_live_run_has_the_outcomes_of_the_simulation(transport, speed):
     live = run_text(text, transport=transport, speed=speed)
 
     assert list_first_days(simulated, "sale") == {"US": "2026-09-01", "GB": "2026-09-03", "JP": "2026-09-17"}
-    assert live.legal_effects == simulated.legal_effects
+    assert live.law.effects == simulated.law.effects

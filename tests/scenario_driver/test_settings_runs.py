@@ -115,11 +115,11 @@ SCHEMA = motion("schema", 1, "decision: upgrade, version: schema 2")
 def test_a_late_office_stops_and_catches_up_without_loss(model, transport):
     facts = played(SCHEMA, filing("mark", 15), upgrade("US", 30), model=model, transport=transport)
 
-    (stopped_at, stop), *_ = facts.list_events(SchemaUnread)
-    own = [(at, one.height) for at, one in facts.list_events(BlockCommitted) if one.office == "US"]
-    assert (stop.office, stop.height) == ("US", facts.motions["schema"].in_force_from)
+    (stopped_at, stop), *_ = facts.events.select(SchemaUnread)
+    own = [(at, one.height) for at, one in facts.events.select(BlockCommitted) if one.office == "US"]
+    assert (stop.office, stop.height) == ("US", facts.motions.by_id["schema"].in_force_from)
     assert max(height for at, height in own if at < 30_000_000) == stop.height - 1
-    assert facts.downtimes["US"] == [
+    assert facts.faults.downtimes["US"] == [
         pytest.approx((stopped_at, 30_000_000), abs=0 if transport == "simulated" else 10**6)
     ]
     assert len({blocks[-1].header.digest for blocks in facts.result.ledgers.values()}) == 1
@@ -132,7 +132,7 @@ def test_a_late_office_stops_and_catches_up_without_loss(model, transport):
 def test_the_ledger_stands_while_too_many_are_late(model):
     facts = played(SCHEMA, filing("mark", 15), *(upgrade(one, 30) for one in ("JP", "KR", "US")), model=model)
 
-    assert facts.step_results["mark"].decided_us > 30_000_000
+    assert facts.requests.step_results["mark"].decided_us > 30_000_000
     assert "late-standstill" in told(facts)
     assert not broken(facts)
 
@@ -141,7 +141,7 @@ def test_an_office_that_upgrades_before_the_named_block_never_stops():
     named = motion("schema", 1, "decision: upgrade, version: schema 2, from_block: 6")
     facts = played(named, upgrade("US", 10), upgrade("KR", 40), *(filing(f"m{n}", 15 + 2 * n) for n in range(5)))
 
-    assert [(one.office, one.height) for _, one in facts.list_events(SchemaUnread)] == [("KR", 6)]
+    assert [(one.office, one.height) for _, one in facts.events.select(SchemaUnread)] == [("KR", 6)]
 
 
 def test_under_an_older_law_a_schema_is_only_recorded():
@@ -157,7 +157,7 @@ def test_a_schema_counts_once_the_edition_is_voted_in():
     scenario, problems = parse(text(edition, schema, upgrade("US", 30), more="law: 2026-12"), "old")
 
     assert not problems
-    assert [one.office for _, one in RunFacts(run(scenario, measured=False)).list_events(SchemaUnread)] == ["US"]
+    assert [one.office for _, one in RunFacts(run(scenario, measured=False)).events.select(SchemaUnread)] == ["US"]
 
 
 @pytest.mark.slow
@@ -181,7 +181,7 @@ TWO = "{endorse: {assign: 2}}"
 
 
 def signatures(facts, step):
-    return 1 + len(get_endorsements(decode_transaction(facts.requests[step].entry.body)))
+    return 1 + len(get_endorsements(decode_transaction(facts.requests.by_id[step].entry.body)))
 
 
 @pytest.mark.slow
@@ -198,7 +198,10 @@ def test_an_entry_is_judged_by_the_settings_of_its_block(transport):
         transport=transport,
     )
 
-    assert (facts.step_results["early"].reason, facts.get_step_outcome("again")) == ("not-endorsed", "final")
+    assert (facts.requests.step_results["early"].reason, facts.requests.get_step_outcome("again")) == (
+        "not-endorsed",
+        "final",
+    )
     assert [signatures(facts, one) for one in ("mark", "early", "again")] == [1, 2, 3]
     assert "endorsed-too-early" in told(facts)
     assert not broken(facts)
@@ -208,8 +211,8 @@ def test_an_act_waits_for_an_endorser_that_is_down():
     down = "{at: 4 s, crash: US, for: 16 s}"
     facts = played(filing("mark", 1), sale("sale", 5), governance="{endorse: {assign: 5}}", faults=[down])
 
-    assert facts.get_step_outcome("sale") == "final"
-    assert facts.step_results["sale"].decided_us > 20_000_000
+    assert facts.requests.get_step_outcome("sale") == "final"
+    assert facts.requests.step_results["sale"].decided_us > 20_000_000
 
 
 def test_one_stolen_key_sells_nothing_and_a_new_key_endorses():
@@ -222,7 +225,10 @@ def test_one_stolen_key_sells_nothing_and_a_new_key_endorses():
         faults=["{at: 8 s, key: {office: EM, event: stolen}, for: 10 s}"],
     )
 
-    assert (facts.step_results["forged"].reason, facts.get_step_outcome("sale")) == ("not-endorsed", "final")
+    assert (facts.requests.step_results["forged"].reason, facts.requests.get_step_outcome("sale")) == (
+        "not-endorsed",
+        "final",
+    )
     assert not broken(facts)
 
 
@@ -230,7 +236,7 @@ def test_an_act_that_needs_more_offices_than_may_write_is_refused():
     suspension = motion("out", 3, "decision: suspend-office, office: US")
     facts = played(filing("mark", 1), suspension, sale("sale", 20), governance="{endorse: {assign: 5}}")
 
-    assert facts.step_results["sale"].reason == "not-endorsed"
+    assert facts.requests.step_results["sale"].reason == "not-endorsed"
     assert "endorsed-impossible" in keys(next(list_setting_statements(facts)).main_clause)
     assert not broken(facts)
 
@@ -253,7 +259,7 @@ def test_requests_that_wait_for_an_endorser_do_not_all_keep_asking(monkeypatch, 
     steps, away = [filing(f"m{n}", 2 + n / 4) for n in range(8)], f"{{at: 1 s, {fault}: US, for: 40 s}}"
     facts = played(*steps, governance="{endorse: {register: 5}}", faults=[away])
 
-    assert [facts.get_step_outcome(f"m{n}") for n in range(8)] == ["final"] * 8
+    assert [facts.requests.get_step_outcome(f"m{n}") for n in range(8)] == ["final"] * 8
     most, second, *_ = (count for _, count in Counter(asked).most_common())
     assert second < most / 4
 
@@ -265,7 +271,7 @@ def test_a_named_block_that_has_passed_or_never_comes_is_told(block, key):
     (shown,) = gather_governance(facts).motions
 
     assert key in keys(describe_motion(facts, facts.steps["named"]).extra_clause)
-    assert (shown.in_force_from, shown.enacted) == (max(block, facts.motions["named"].enacted.height), block == 1)
+    assert (shown.in_force_from, shown.enacted) == (max(block, facts.motions.by_id["named"].enacted.height), block == 1)
 
 
 def test_a_mistyped_schema_is_shown_how_to_write_it():
@@ -285,7 +291,7 @@ def test_forged_endorsements_do_not_count(monkeypatch, is_planted):
         )
     facts = played(filing("mark", 1), sale("sale", 5), governance=TWO)
 
-    assert facts.get_step_outcome("sale") == ("final" if is_planted else "refused")
+    assert facts.requests.get_step_outcome("sale") == ("final" if is_planted else "refused")
     assert broken(facts) == ({"endorsed-as-required"} if is_planted else set())
 
 
@@ -304,7 +310,7 @@ def test_endorsements_count_for_one_entry(monkeypatch):
     monkeypatch.setattr(Office, "submit", twice)
     facts = played(filing("mark", 1), sale("sale", 5), governance=TWO)
 
-    assert [one.reason for _, one in facts.entries.values() if one.verb == "assign"] == ["", "not-endorsed"]
+    assert [one.reason for _, one in facts.requests.entries.values() if one.verb == "assign"] == ["", "not-endorsed"]
     assert not broken(facts)
 
 
@@ -337,7 +343,7 @@ steps: [
 def test_linked_ledgers_endorse_what_crosses_and_follow_a_new_number():
     facts = RunFacts(run(loaded(LINKED), measured=False))
 
-    assert [facts.get_step_outcome(one) for one in ("follow", "move", "sale")] == ["final"] * 3
+    assert [facts.requests.get_step_outcome(one) for one in ("follow", "move", "sale")] == ["final"] * 3
     assert (signatures(facts.ledgers["west"], "move/to/JP"), signatures(facts.ledgers["east"], "sale")) == (3, 2)
     assert not broken(facts)
 
@@ -368,9 +374,9 @@ def test_two_of_five_go_on_after_three_crashes(model):
     )
     facts = played(*steps, governance=CLAUSE, faults=[GONE], model=model)
 
-    outcomes = [facts.get_step_outcome(one) for one in ("refound", "sale", "check", "vote-ballots")]
+    outcomes = [facts.requests.get_step_outcome(one) for one in ("refound", "sale", "check", "vote-ballots")]
     assert outcomes == ["final", "final", "valid", "adopted"]
-    assert (facts.fork, broken(facts)) == (None, set())
+    assert (facts.history.fork, broken(facts)) == (None, set())
     assert {"refounded", "refounded-no-loss"} <= told(facts)
 
 
@@ -382,7 +388,7 @@ def test_absent_offices_that_are_a_quorum_continue_a_second_ledger(model):
         steps = (filing("mark", 1), refound, filing("other", 35, "KR"))
         facts = played(*steps, governance=clause, faults=[f"{{at: 5 s, {fault}, for: 25 s}}"], model=model)
 
-        assert [side.offices for side in facts.fork.branches] == [ALL[1:], ("EM",)]
+        assert [side.offices for side in facts.history.fork.branches] == [ALL[1:], ("EM",)]
         assert broken(facts) == {"same-ledger"}
         assert {"split", "split-refounded"} <= told(facts)
 
@@ -394,7 +400,7 @@ def test_two_groups_that_refound_split_the_register():
     clause = "{emergency: {signers: [EM, GB, KR, US], needed: 2, after: 10 s}}"
     facts = played(filing("mark", 1), REFOUND, other, governance=clause, faults=faults)
 
-    assert {side.offices for side in facts.fork.branches} == {("EM", "GB"), ("KR", "US")}
+    assert {side.offices for side in facts.history.fork.branches} == {("EM", "GB"), ("KR", "US")}
     assert broken(facts) == {"same-ledger"}
 
 
@@ -408,7 +414,7 @@ def test_final_entries_that_only_crashed_offices_have_are_listed_as_lost():
     facts = played(filing("mark", 1), filing("lost", 7, "JP"), REFOUND, governance=CLAUSE, faults=CUT_THEN_GONE)
     draft = build_draft(facts)
 
-    assert (facts.get_step_outcome("lost"), facts.dropped_by_refounding, facts.fork) == (
+    assert (facts.requests.get_step_outcome("lost"), facts.history.dropped_by_refounding, facts.history.fork) == (
         "final",
         {"lost": "refound"},
         None,
@@ -416,7 +422,7 @@ def test_final_entries_that_only_crashed_offices_have_are_listed_as_lost():
     assert broken(facts) == {"nothing-lost"}
     assert "refounded-lost" in told(facts)
     assert "line-lost" in keys(draft.step_outcomes["lost"][0])
-    assert "lost" not in facts.legal_state.rights
+    assert "lost" not in facts.law.state.rights
     assert [(one.reference, one.office) for one in gather_governance(facts).lost] == [("lost", "JP")]
 
 
@@ -428,11 +434,11 @@ def test_a_member_that_is_behind_gets_the_newest_block_of_the_others(monkeypatch
     faults = ["{at: 0 s, crash: EM, for: 8 s}", GONE]
     facts = played(filing("mark", 2, "GB"), REFOUND, governance=CLAUSE, faults=faults)
 
-    assert facts.refounding_history.refoundings["refound"][1].last_block == (
-        0 if is_planted else facts.requests["mark"].entry.height
+    assert facts.history.refounding_history.refoundings["refound"][1].last_block == (
+        0 if is_planted else facts.requests.by_id["mark"].entry.height
     )
     assert ("refounded-by-clause" in broken(facts)) == is_planted
-    assert is_planted or "EM" in {one.office for _, one in facts.executions_by_right["mark"]}
+    assert is_planted or "EM" in {one.office for _, one in facts.requests.executions_by_right["mark"]}
 
 
 def test_a_liar_among_the_new_members_counts_against_their_number():
@@ -445,7 +451,7 @@ def test_a_liar_among_the_new_members_counts_against_their_number():
 
     facts = RunFacts(run(with_liar("GB, QM, QN"), measured=False))
 
-    assert (facts.get_step_outcome("mark"), facts.stranded_offices, broken(facts)) == (
+    assert (facts.requests.get_step_outcome("mark"), facts.history.stranded_offices, broken(facts)) == (
         "final",
         {"JP", "KR", "US"},
         set(),
@@ -460,7 +466,7 @@ def test_rules_that_the_new_members_cannot_meet_give_way_to_the_default():
     scenario, problems = parse(source, "led")
     facts = RunFacts(run(scenario, measured=False))
 
-    assert (problems, facts.get_step_outcome("vote-ballots"), broken(facts)) == ((), "adopted", set())
+    assert (problems, facts.requests.get_step_outcome("vote-ballots"), broken(facts)) == ((), "adopted", set())
     assert "votes-by-head" in keys(describe_motion(facts, facts.steps["vote"]).main_clause)
 
 
@@ -480,7 +486,11 @@ def test_an_office_that_is_admitted_again_moves_to_the_new_ledger_with_its_entri
     back = motion("back", 30, "decision: admit-office, office: JP", ("EM", "GB"))
     facts = played(filing("mark", 1), filing("lost", 7, "JP"), REFOUND, back, governance=CLAUSE, faults=faults)
 
-    assert (facts.dropped_by_refounding, facts.stranded_offices, broken(facts)) == ({}, {"KR", "US"}, set())
+    assert (facts.history.dropped_by_refounding, facts.history.stranded_offices, broken(facts)) == (
+        {},
+        {"KR", "US"},
+        set(),
+    )
     assert facts.result.ledgers["JP"][-1].header == facts.result.ledgers["EM"][-1].header
 
 
@@ -499,17 +509,17 @@ def test_an_office_that_is_admitted_again_moves_to_the_new_ledger_with_its_entri
 def test_a_refounding_outside_the_clause_is_refused_with_its_reason(fault, members, reason):
     facts = played(REFOUND.replace("EM, GB", members), governance=CLAUSE, faults=[fault])
 
-    assert (facts.step_results["refound"].reason, facts.refounding_history.refoundings) == (reason, {})
+    assert (facts.requests.step_results["refound"].reason, facts.history.refounding_history.refoundings) == (reason, {})
     assert "refound-refused" in keys(next(list_setting_statements(facts)).main_clause)
-    (request,) = (request for request in facts.request_timings if request.verb == "refound")
-    assert (request.outcome, request.decided_at) == ("refused", facts.step_results["refound"].decided_us)
+    (request,) = (request for request in facts.requests.timings if request.verb == "refound")
+    assert (request.outcome, request.decided_at) == ("refused", facts.requests.step_results["refound"].decided_us)
 
 
 def test_offices_that_reach_each_other_and_decide_nothing_have_no_quorum():
     silent = "{at: 5 s, lose: {share: 100 %}, for: 14 s 900 ms}"
     facts = played(filing("mark", 6), REFOUND, governance=CLAUSE, faults=[silent])
 
-    assert [facts.get_step_outcome(one) for one in ("refound", "mark")] == ["final", "final"]
+    assert [facts.requests.get_step_outcome(one) for one in ("refound", "mark")] == ["final", "final"]
 
 
 @pytest.mark.slow

@@ -62,7 +62,7 @@ def test_the_law_of_a_stopped_operator_chooses_the_day_of_a_recordal(office, rig
     text = OUTAGE.replace("REQUEST", sale).replace("crash: JP", f"crash: {office}")
     result = run_text(text, "consensus.protocol=hub", f"consensus.first_leader={office}")
 
-    assert [effect.since for effect in RunFacts(result._played).legal_effects["request"]] == [since]
+    assert [effect.since for effect in RunFacts(result._played).law.effects["request"]] == [since]
 
 
 def test_a_new_store_has_no_deposit_until_another_holder_discloses_it():
@@ -83,6 +83,6 @@ steps:
   - {at: 40 s, new-store: {at_office: DE}}
 """)
 
-    steps = RunFacts(result._played).step_results
+    steps = RunFacts(result._played).requests.step_results
     assert (steps["lost"].reason, steps["proof"].outcome, steps["restored"].outcome) == ("not-held", "valid", "valid")
     assert result.ask("confidential", "filing").value == ["EM", "GB"]

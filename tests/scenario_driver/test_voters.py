@@ -28,7 +28,7 @@ BLOCS = "{support: 100 %, blocs: {south: {offices: [QR, QS], support: 50 %}}, of
 
 
 def ballots(result):
-    return {(one.motion, one.voter): one.choice for one in RunFacts(result).ballots}
+    return {(one.motion, one.voter): one.choice for one in RunFacts(result).motions.ballots}
 
 
 @pytest.mark.slow
@@ -57,9 +57,9 @@ def test_a_bloc_votes_as_one_and_loses_with_each_no():
     limits = [f"{{metric: losing_share, at_office: {one}, at_most: 0 %}}" for one in ("QN", "QR")]
     result = played("quota: 1/2", BLOCS, 20, more=f"expect: [{{limit: {limits[0]}}}, {{limit: {limits[1]}}}]")
     cast, facts = ballots(result), RunFacts(result)
-    south = [(cast[name, "QR"], cast[name, "QS"]) for name in facts.motions]
+    south = [(cast[name, "QR"], cast[name, "QS"]) for name in facts.motions.by_id]
     assert set(south) == {("yes", "yes"), ("no", "no")}
-    records = build_voting_records(facts.generated_motions)
+    records = build_voting_records(facts.motions.generated)
     assert (records["QR"].lost, records["QR"].sided) == (south.count(("no", "no")), 20)
     assert (records["QM"].voted, records["QM"].sided) == (20, 0)
     assert [one.finding.name for _, one in facts.expectation_verdicts if not one.built_in] == ["HOLDS", "DOES_NOT_HOLD"]
@@ -67,7 +67,7 @@ def test_a_bloc_votes_as_one_and_loses_with_each_no():
 
 def test_a_delay_beyond_the_vote_is_an_absence():
     facts = RunFacts(played("quota: 2/3", "{delay: 10 days}", 5))
-    assert ([one.outcome for one in facts.generated_motions], facts.ballots) == (["lapsed"] * 5, ())
+    assert ([one.outcome for one in facts.motions.generated], facts.motions.ballots) == (["lapsed"] * 5, ())
 
 
 @pytest.mark.slow

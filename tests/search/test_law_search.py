@@ -302,7 +302,7 @@ def test_two_copies_that_differ_in_a_field_of_2027_02_have_different_digests(fie
     scenario, _ = parse(
         f"ipchain: 1\ntitle: One\noffices: [US]\nparties: {{ann: {{name: Ann, home: US}}}}\n{steps}", "one"
     )
-    right = RunFacts(run(scenario, measured=False)).legal_state.rights["nova"]
+    right = RunFacts(run(scenario, measured=False)).law.state.rights["nova"]
     assert to_plain_values(right.with_part(replace(right.parts[0], **field))) != to_plain_values(right)
 
 
@@ -327,7 +327,7 @@ steps:
     scenario, problems = parse(lines, "found")
     assert scenario is not None, problems
     facts = RunFacts(run(scenario, measured=False))
-    right = facts.legal_state.rights["cup"]
+    right = facts.law.state.rights["cup"]
     french, british = (right.find_part(office, facts.end_date) for office in ("FR", "GB"))
     decided_on, expired_on = british.status_history[-1].since, right.find_ending(french).day
     assert expired_on.year == decided_on.year + 5

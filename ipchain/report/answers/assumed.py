@@ -72,13 +72,13 @@ def select_relevant_facts(run: RunFacts, question: Question) -> list[AssumedFact
     if pattern is None or not right_id:
         return []
 
-    right = run.legal_state.rights.get(right_id)
+    right = run.law.state.rights.get(right_id)
     offices = _find_offices_concerned(run, question, step, right)
 
     cited_paths = set()
     if question.kind in {"legal_effect", "owner"}:
-        dealings = [step] if step else [sale for sale in run.list_steps_on(right_id) if sale.verb == "assign"]
-        effects = (effect for dealing in dealings for effect in run.legal_effects.get(dealing.id, ()))
+        dealings = [step] if step else [sale for sale in run.requests.list_steps_on(right_id) if sale.verb == "assign"]
+        effects = (effect for dealing in dealings for effect in run.law.effects.get(dealing.id, ()))
         cited_paths = {(effect.office, path) for effect in effects for path, *_ in effect.grounds}
 
     facts = []
@@ -95,7 +95,7 @@ def _find_offices_concerned(run: RunFacts, question: Question, step: Step | None
     if question.at_office:
         return {question.at_office}
     if step and question.kind == "legal_effect":
-        return {effect.office for effect in run.legal_effects.get(step.id, ())}
+        return {effect.office for effect in run.law.effects.get(step.id, ())}
 
     offices: set[str] = set()
     if right:

@@ -16,10 +16,10 @@ BallotOutcomes = Mapping[OfficeId, str]
 
 def find_ballot_outcomes(run: RunFacts, step: Step) -> BallotOutcomes:
     """Find the outcome of each ballot at the end of the run. Empty unless the step submitted ballots."""
-    if not isinstance(step.act, Vote) or run.step_results[step.id].due_us is None:
+    if not isinstance(step.act, Vote) or run.requests.step_results[step.id].due_us is None:
         return {}
 
-    entries = run.find_ledger(step).entries_by_right.get(step.act.proposal, ())
+    entries = run.find_ledger(step).requests.entries_by_right.get(step.act.proposal, ())
     outcomes = {office: WAITING for office, _ in step.act.ballots}
     for entry in entries:
         # A ballot whose key has ended is signed again, so the last entry counts.

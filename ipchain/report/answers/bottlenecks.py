@@ -70,7 +70,7 @@ def coincides_with_waiting(run: RunFacts, bottlenecks: Sequence[Bottleneck]) -> 
         oldest = waiting[0]
         for bottleneck in bottlenecks:
             overlap_us = min(bottleneck.saturated_us, bottleneck.until_us - oldest.due_us)
-            if bottleneck.ledger == ledger.scenario.ledger and 10 * overlap_us >= ledger.measure_wait(oldest):
+            if bottleneck.ledger == ledger.scenario.ledger and 10 * overlap_us >= ledger.requests.measure_wait(oldest):
                 return True
     return False
 

@@ -205,7 +205,7 @@ def _find_unmistakable_steps(run: RunFacts, question: Question, change: Counterf
     """
     if tuple(change.named_ids) == (question.step or question.of,):
         return run.steps.keys() - set(change.named_ids)
-    refused_ids = {step_id for step_id in run.steps if run.get_step_outcome(step_id) == "refused"}
+    refused_ids = {step_id for step_id in run.steps if run.requests.get_step_outcome(step_id) == "refused"}
     return refused_ids if refused_ids.isdisjoint(change.named_ids) else set()
 
 

@@ -13,7 +13,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def describe_active_fault(run: RunFacts, at_us: Micros, office: OfficeId | None) -> Sentence | None:
     """Describe the first fault that affected the office (any, if None) at this time. None if there was none."""
-    for span in run.faults:
+    for span in run.faults.spans:
         is_affected = office is None or office in span.affected_offices or isinstance(span.fault.what, Broker)
         if is_affected and span.from_us <= at_us < span.until_us:
             return describe_fault_span(run, span)
@@ -25,7 +25,7 @@ def find_waiting_days(run: RunFacts, step_id: str) -> tuple[date, date] | None:
 
     The time that such a step waited in the simulation says nothing of the days that passed in law.
     """
-    result = run.step_results[step_id]
+    result = run.requests.step_results[step_id]
     if run.clock.is_dated or result.due_us is None or result.decided_us is None or result.decided_on is None:
         return None
     if not any(result.due_us < jump_us <= result.decided_us for jump_us, _ in run.calendar.anchors):
@@ -52,7 +52,7 @@ def measure_calendar_time(run: RunFacts, from_us: Micros, until_us: Micros) -> M
 
 def describe_fault_periods(run: RunFacts) -> dict[str, Sentence]:
     """Map each fault that began and ended on different legal days to those days."""
-    spans = ((ledger, span) for ledger in (run, *run.ledgers.values()) for span in ledger.faults)
+    spans = ((ledger, span) for ledger in (run, *run.ledgers.values()) for span in ledger.faults.spans)
     return {span.fault.id: period for ledger, span in spans if (period := describe_fault_period(ledger, span))}
 
 

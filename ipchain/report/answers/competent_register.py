@@ -20,7 +20,7 @@ def describe_recordals_in_place_of_wipo(run: RunFacts) -> Iterator[Sentence]:
 
     steps_by_article: dict[str, dict[str, Step]] = {}
     for ledger in run.ledgers.values() or (run,):
-        for changes in ledger.legal_state.changes.values():
+        for changes in ledger.law.state.changes.values():
             for change in changes:
                 step = run.steps.get(change.entry.reference)
                 if step is not None and _is_in_place_of_wipo(change, step):

@@ -260,14 +260,14 @@ def _find_subject(run: RunFacts, draft: AnswerDraft, first_question: Question) -
     if not step_id:
         step_id = supporting_steps[-1] if supporting_steps else ""
 
-    decided_us = run.step_results[step_id].decided_us if step_id else None
+    decided_us = run.requests.step_results[step_id].decided_us if step_id else None
     source = f"StepDecided {', '.join(supporting_steps)}" if supporting_steps else "the whole trace"
     return _Subject(_classify_question(run, first_question), step_id, decided_us, source)
 
 
 def _classify_question(run: RunFacts, question: Question) -> Topic:
     if question.kind == "always":
-        return "fault" if run.faults and not run.byzantine_offices else "requests"
+        return "fault" if run.faults.spans and not run.byzantine_offices else "requests"
     if question.deal:
         return "deal"
     return _TOPIC_BY_QUESTION_KIND.get(question.kind, "right")
@@ -276,11 +276,13 @@ def _classify_question(run: RunFacts, question: Question) -> Topic:
 def _collect_step_reasons(run: RunFacts) -> dict[str, str]:
     """Map each decided step to the reason code of its result, or else to that of its ledger entry."""
     entry_reasons = {
-        step_id: request.entry.reason for step_id, request in run.requests.items() if request.is_step and request.entry
+        step_id: request.entry.reason
+        for step_id, request in run.requests.by_id.items()
+        if request.is_step and request.entry
     }
     return {
         step_id: result.reason or entry_reasons.get(step_id, "")
-        for step_id, result in run.step_results.items()
+        for step_id, result in run.requests.step_results.items()
         if result.outcome
     }
 

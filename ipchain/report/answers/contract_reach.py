@@ -16,7 +16,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 def describe_contract_reach(run: RunFacts) -> Iterator[Sentence]:
     """Note a sale at WIPO that includes the basic mark, and a term that a closed edition counts from the entry."""
     for ledger in run.ledgers.values() or (run,):
-        for changes in ledger.legal_state.changes.values():
+        for changes in ledger.law.state.changes.values():
             for change in changes:
                 step = run.steps.get(change.entry.reference)
                 if step is None or change.before is None:

@@ -14,12 +14,12 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def describe_correction_step(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Say what an accepted `correct` step changed, or that a later one has corrected this step's entry."""
-    if run.get_step_outcome(step.id) != "final":
+    if run.requests.get_step_outcome(step.id) != "final":
         return
     if step.verb == "correct" and isinstance(step.act, Simple) and not step.act.owner:
         yield answer_clause("line-remark-only")
     elif step.verb == "correct":
-        for correction in run.legal_state.list_owner_corrections(step.right):
+        for correction in run.law.state.list_owner_corrections(step.right):
             if correction.reference == step.id:
                 yield answer_clause("line-corrects-owner", **_collect_facts(run, correction))
     else:
@@ -29,20 +29,20 @@ def describe_correction_step(run: RunFacts, step: Step) -> Iterator[Sentence]:
 
 def explain_corrections(run: RunFacts, right_id: str) -> Iterator[Sentence]:
     """Explain the corrections of a right's owners, the latest first, and name the grants that they put in doubt."""
-    corrections = run.legal_state.list_owner_corrections(right_id)
+    corrections = run.law.state.list_owner_corrections(right_id)
     for correction in reversed(corrections):
         yield question_clause("owner-corrected", **_collect_facts(run, correction))
     if not corrections:
         return
 
-    for step in run.list_steps_on(right_id):
+    for step in run.requests.list_steps_on(right_id):
         if is_contested_grant(run, step):
             yield question_clause("grant-contested", act=run.names.act(step))
 
 
 def is_contested_grant(run: RunFacts, step: Step) -> bool:
     """Return whether the step is a licence or pledge that derives from a wrongly recorded owner."""
-    rows = run.legal_effects.get(step.id, ())
+    rows = run.law.effects.get(step.id, ())
     return step.verb != "assign" and any(effect.reason == "grantor-corrected" for effect in rows)
 
 
@@ -62,13 +62,13 @@ def apply_corrected_assignee(run: RunFacts, step: Step) -> Step:
 
 def _list_corrections_of(run: RunFacts, step: Step) -> Sequence[OwnerCorrectionView]:
     """List the corrections of a step's entry, in its right or in a division of it."""
-    request = run.requests.get(step.id)
+    request = run.requests.by_id.get(step.id)
     if not get_act_kind(step.verb).moves_title or request is None or request.entry is None:
         return ()
-    family = run.right_families.get(step.right.partition("/")[0], ())
+    family = run.law.right_families.get(step.right.partition("/")[0], ())
     corrected_rights = (right for right in family if right.corrections)
     corrections = dict.fromkeys(
-        correction for right in corrected_rights for correction in run.legal_state.list_owner_corrections(right.id)
+        correction for right in corrected_rights for correction in run.law.state.list_owner_corrections(right.id)
     )
     return [correction for correction in corrections if correction.corrected_entry == request.entry.entry]
 

@@ -33,7 +33,7 @@ _SUCCESSFUL_OUTCOMES: Final = frozenset({*EFFECTIVE_OUTCOMES, "accepted", "partl
 
 def list_time_limits(run: RunFacts, step: Step) -> list[Grounds]:
     """List the time limits that the step had to meet, as each office computed them."""
-    reason_code = run.step_results[step.id].reason
+    reason_code = run.requests.step_results[step.id].reason
     all_grounds = find_grounds_by_office(run, step).values()
     return [grounds for grounds in all_grounds if grounds.last_day and is_time_limit(grounds, reason_code)]
 
@@ -42,8 +42,12 @@ def describe_open_absolute_grounds(run: RunFacts) -> Iterator[Sentence]:
     """Point out each invalidity request that was refused as late, where absolute grounds have no time limit."""
     for step in run.steps.values():
         act = step.act
-        right = run.legal_state.rights.get(step.right)
-        if not isinstance(act, Challenge) or not right or run.step_results[step.id].reason != "challenge-too-late":
+        right = run.law.state.rights.get(step.right)
+        if (
+            not isinstance(act, Challenge)
+            or not right
+            or run.requests.step_results[step.id].reason != "challenge-too-late"
+        ):
             continue
 
         fact_path = f"registers.KIND.challenges.{act.ground}.absolute_within"
@@ -56,14 +60,14 @@ def count_days_late(run: RunFacts) -> Iterator[tuple[str, int]]:
     """Yield each step that had a time limit, with the days by which it missed the latest; 0 or less is in time."""
     for step in run.steps.values():
         if last_days := [limit.last_day for limit in list_time_limits(run, step) if limit.last_day]:
-            decided_on = run.step_results[step.id].decided_on or run.end_date
+            decided_on = run.requests.step_results[step.id].decided_on or run.end_date
             yield step.id, (decided_on - max(last_days)).days
 
 
 def describe_unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
     """Point out the steps that were in time only thanks to a weekend for which the legal profile has no source."""
     for step in run.steps.values():
-        result = run.step_results[step.id]
+        result = run.requests.step_results[step.id]
         if result.outcome not in _SUCCESSFUL_OUTCOMES:
             continue
 
@@ -85,9 +89,9 @@ def describe_unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
 
 def describe_earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Sentence]:
     """Point out the acts whose stated date of receipt precedes their submission. An empty `right` means all rights."""
-    steps = run.list_steps_on(right) if right else run.steps.values()
+    steps = run.requests.list_steps_on(right) if right else run.steps.values()
     for step in steps:
-        request = run.requests.get(step.id)
+        request = run.requests.by_id.get(step.id)
         if not step.received_on or not request:
             continue
 
@@ -104,14 +108,14 @@ def explain_dating_rule(run: RunFacts, step: Step, grounds: Sequence[Sentence] =
 
     The days of a missed limit are left out if the other `grounds` give them.
     """
-    request = run.requests.get(step.id)
-    entered_on = run.find_day_of_entry(step.id)
-    if request is None or entered_on is None or not run.legal_state.is_known:
+    request = run.requests.by_id.get(step.id)
+    entered_on = run.requests.find_day_of_entry(step.id)
+    if request is None or entered_on is None or not run.law.state.is_known:
         return
     dated_by = run.all_profiles[request.office].legal.dated_by
     has_rule = run.all_profiles[request.office].legal.has(clauses.RECEIPT)
 
-    for entry, receipt in run.get_step_receipts(step.right, step.id):
+    for entry, receipt in run.law.get_step_receipts(step.right, step.id):
         limit = receipt.grounds
         if entry.verb != step.verb or limit is None:
             continue
@@ -165,7 +169,7 @@ def describe_dealing_in_application(run: RunFacts, rows: Sequence[EffectShown]) 
 
 def list_offices_without_decision(run: RunFacts, right_id: str) -> list[OfficeId]:
     """List the offices at which the right stays an application because the scenario has no step that decides it."""
-    steps = (step for step in run.uncut_run.list_steps_on(right_id) if step.verb in {"grant", "refuse"})
+    steps = (step for step in run.uncut_run.requests.list_steps_on(right_id) if step.verb in {"grant", "refuse"})
     deciding_offices = {step.office for step in steps}
     return [office for office in _list_offices_awaiting_grant(run, right_id) if office not in deciding_offices]
 
@@ -182,20 +186,20 @@ def _list_offices_awaiting_grant(run: RunFacts, right_id: str) -> list[OfficeId]
         for part in list_territorial_parts(run, right_id)
         if part.phase is Phase.PENDING
         and part.opposable_until is None
-        and not run.find_scope_limit(right_id, part.office)
-        and run.all_profiles[part.office].legal.knows(run.legal_state.rights[right_id].kind)
+        and not run.law.find_scope_limit(right_id, part.office)
+        and run.all_profiles[part.office].legal.knows(run.law.state.rights[right_id].kind)
     ]
 
 
 def describe_expired_terms(run: RunFacts) -> Iterator[Sentence]:
     """Describe the terms that ended without a renewal, with the last day of their grace period."""
-    for right_id, right in run.legal_state.rights.items():
+    for right_id, right in run.law.state.rights.items():
         if right_id.partition("/")[0] not in run.names.filings:
             continue
 
         offices_by_expiry: dict[tuple[str, date, date], list[Sentence]] = {}
         for part in list_territorial_parts(run, right_id):
-            if run.find_scope_limit(right_id, part.office):
+            if run.law.find_scope_limit(right_id, part.office):
                 continue
             status = find_status(right, part)
             if not status.last_day_of_term or not status.last_day_of_grace or part.state not in _STATES_AFTER_TERM:
@@ -218,7 +222,7 @@ def describe_expired_terms(run: RunFacts) -> Iterator[Sentence]:
 
 def _name_office(run: RunFacts, right_id: str, part: RegisterPart) -> Sentence:
     """Name the office of this part, with a mark if its dates rest on an unverified legal fact."""
-    kind = run.legal_state.rights[right_id].kind
+    kind = run.law.state.rights[right_id].kind
     law = build_office_law(run.all_profiles[part.office].legal)
     has_grace = part.state in _STATES_AFTER_TERM and not part.has_international_term and kind in law.kinds
     grounds = periods.find_renewal_period(kind, part, law) if has_grace else periods.cite_paid_term(kind, part, law)

@@ -29,7 +29,7 @@ def describe_deciding_event(
         return None
 
     mentioned = {clause for visible_clause in visible_clauses for clause in iter_clauses(visible_clause)}
-    spans = {span.fault.id: (ledger, span) for ledger in (run, *run.ledgers.values()) for span in ledger.faults}
+    spans = {span.fault.id: (ledger, span) for ledger in (run, *run.ledgers.values()) for span in ledger.faults.spans}
     events = []
     for name in change.named_ids:
         if name in spans:
@@ -40,7 +40,7 @@ def describe_deciding_event(
 
 
 def _describe_dealing(run: RunFacts, step: Step, mentioned: set[Sentence]) -> Sentence | None:
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     act = run.names.act(step)
     if not get_act_kind(step.verb).is_dealing or result.outcome != "final" or not result.decided_on or act in mentioned:
         return None

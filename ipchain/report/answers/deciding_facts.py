@@ -22,9 +22,9 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def list_notices(run: RunFacts, right_id: str, steps: Iterable[Step]) -> list[Notice]:
     """List the notice between these steps and their rivals, where both deals are steps of the scenario."""
-    notices = run.legal_state.list_notices(right_id, {step.id for step in steps})
+    notices = run.law.state.list_notices(right_id, {step.id for step in steps})
     if not run.scenario.has_one_title:  # each office knows a contract by the request that was made there
-        get_step_id = run.get_contract_step_id
+        get_step_id = run.law.get_contract_step_id
         notices = [
             replace(notice, earlier=get_step_id(notice.earlier), later=get_step_id(notice.later)) for notice in notices
         ]
@@ -50,7 +50,7 @@ def describe_decisive_notices(run: RunFacts, notices: Iterable[Notice], at_offic
 def find_notice_grounds(run: RunFacts, office: OfficeId, earlier_step: Step, *, is_assumed: bool = False) -> Grounds:
     """Find the office's rule on notice. Under a race-notice rule, that is the rule on the effect of a recordal."""
     profile = run.all_profiles[office].legal
-    kind = run.legal_state.rights[earlier_step.right].kind
+    kind = run.law.state.rights[earlier_step.right].kind
     path = find_rank_rule(profile, kind, KNOWLEDGE_COUNTS, is_licence=earlier_step.verb == "license").path
     if profile.fact(path, kind) is None and earlier_step.verb != "pledge":
         path = find_effect_rule(profile, kind, "assign" if earlier_step.verb == "assign" else "license").path
@@ -63,13 +63,13 @@ def describe_required_consents(run: RunFacts, step: Step) -> Iterator[Sentence]:
     consenting_parties = set(getattr(step.act, "consent", ()))
     if not consenting_parties or step.office not in run.all_profiles:
         return
-    entered_on = run.step_results[step.id].decided_on
-    if run.get_step_outcome(step.id) != "final" or entered_on is None:
+    entered_on = run.requests.step_results[step.id].decided_on
+    if run.requests.get_step_outcome(step.id) != "final" or entered_on is None:
         return
     law = build_office_law(run.all_profiles[step.office].legal)
     acts = (step.verb, "exclusive_license") if getattr(step.act, "exclusive", False) else (step.verb,)
 
-    for change in run.legal_state.changes.get(step.right, ()):
+    for change in run.law.state.changes.get(step.right, ()):
         if change.entry.reference != step.id or change.before is None:
             continue
         kind = change.before.kind
@@ -95,8 +95,8 @@ def _group_parties_by_role(right: Right, on: date) -> dict[str, set[PartyId]]:
 
 def describe_restoration(run: RunFacts, step: Step, *, only_priority: bool = False) -> Iterator[Sentence]:
     """Say that the step restored a right or a priority, with the provision and its time limit."""
-    restored_on = run.step_results[step.id].decided_on
-    if step.verb != "restore" or run.get_step_outcome(step.id) != "final" or restored_on is None:
+    restored_on = run.requests.step_results[step.id].decided_on
+    if step.verb != "restore" or run.requests.get_step_outcome(step.id) != "final" or restored_on is None:
         return
     for office, grounds in find_grounds_by_office(run, step).items():
         is_priority = grounds.clause == clauses.RESTORATION_OF_PRIORITY
@@ -118,9 +118,13 @@ def describe_restoration(run: RunFacts, step: Step, *, only_priority: bool = Fal
 
 def explain_tolerated_conflict(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Cite the rule under which an office recorded a licence despite a conflicting one, if its file states one."""
-    effects = (effect for effect in run.legal_effects.get(step.id, ()) if effect.office == step.office)
-    right = run.legal_state.rights.get(step.right)
-    if right is None or run.get_step_outcome(step.id) != "final" or not any(effect.conflicts for effect in effects):
+    effects = (effect for effect in run.law.effects.get(step.id, ()) if effect.office == step.office)
+    right = run.law.state.rights.get(step.right)
+    if (
+        right is None
+        or run.requests.get_step_outcome(step.id) != "final"
+        or not any(effect.conflicts for effect in effects)
+    ):
         return
     law = build_office_law(run.all_profiles[step.office].legal)
     grounds = law.build_grounds(clauses.LICENCE, right.kind, "licence.exclusivity_blocks")

@@ -18,7 +18,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def find_deposit(run: RunFacts, step: Step) -> Deposited | None:
     """Find the deposit that a step made, or return None if it made none."""
-    return run.legal_state.deposits.get((step.office, step.id)) if step.is_deposit else None
+    return run.law.state.deposits.get((step.office, step.id)) if step.is_deposit else None
 
 
 def describe_deposit(run: RunFacts, step: Step) -> TopicStatement | None:
@@ -27,7 +27,7 @@ def describe_deposit(run: RunFacts, step: Step) -> TopicStatement | None:
     if deposit is None:
         return None
 
-    read_attempts = run.read_attempts.get(step.id, ())
+    read_attempts = run.requests.read_attempts.get(step.id, ())
     checked_offices = {attempt.office for attempt in read_attempts}
     readers = list(dict.fromkeys(attempt.office for attempt in read_attempts if attempt.came_of_it == "read"))
     facts = {"contents": step.id, "count": len(readers), "total": len(checked_offices)}
@@ -57,7 +57,7 @@ def describe_deposit(run: RunFacts, step: Step) -> TopicStatement | None:
     if without_copy and not deposit.is_erased(run.end_date):
         detail = join_clauses((detail, legal_clause("deposit-not-held", offices=run.names.offices(without_copy))))
 
-    decided_us = run.step_results[step.id].decided_us
+    decided_us = run.requests.step_results[step.id].decided_us
     return TopicStatement("secret", summary, detail, f"EntryExecuted and ContentsTried {step.id}", step.id, decided_us)
 
 
@@ -67,7 +67,7 @@ def describe_deposit_step(run: RunFacts, step: Step) -> TopicStatement | None:
     Return None for any other step, and for one that is refused or undecided.
     """
     act = step.act
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     if not isinstance(act, Disclose | Prove | OnDeposit):
         return describe_deposit(run, step) if step.verb == "deposit" else None
 
@@ -98,7 +98,7 @@ def describe_deposit_step(run: RunFacts, step: Step) -> TopicStatement | None:
 
 
 def _was_expelled(run: RunFacts, office: OfficeId, until_us: Micros) -> bool:
-    for at_us, decision in run.list_events(DecisionEnacted):
+    for at_us, decision in run.events.select(DecisionEnacted):
         is_expulsion = decision.kind == "expel-office" and decision.concerns == office
         if is_expulsion and not decision.obstacle and at_us <= until_us:
             return True
@@ -119,7 +119,7 @@ def describe_erasures(run: RunFacts) -> Iterator[Sentence]:
 
 def describe_unregistered_protection(run: RunFacts) -> Iterator[Sentence]:
     """Say where a right is protected without registration or excludes no independent creator, and until when."""
-    for right_id, right in run.legal_state.rights.items():
+    for right_id, right in run.law.state.rights.items():
         for part in list_territorial_parts(run, right_id):
             legal_profile = run.all_profiles[part.office].legal
             clauses = []

@@ -39,7 +39,7 @@ def prefix_with_ledger(ledger: str, clause: Sentence) -> Sentence:
 
 def _diagnose_ledger(run: RunFacts) -> RegisterDiagnosis:
     """Look for a split, then for lost final entries, a violated guarantee and a stall."""
-    split = run.fork
+    split = run.history.fork
     failure: TopicStatement | None
     if split:
         failure = failures.describe_split(run, split)

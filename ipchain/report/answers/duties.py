@@ -31,7 +31,7 @@ ROYALTY_BALANCES: Final = ("royalty-owed", "royalty-settled", "royalty-overpaid"
 
 def describe_defaults(run: RunFacts, right: str) -> Iterator[Sentence]:
     """Describe the fees and declarations on a right that were missed or are overdue."""
-    for account in _rank_by_urgency(run, run.legal_state.list_accounts(right)):
+    for account in _rank_by_urgency(run, run.law.state.list_accounts(right)):
         if account.state in {"missed", "overdue"}:
             yield from _describe_account(run, account)
 
@@ -46,13 +46,13 @@ def explain_debt(run: RunFacts, accounts: Iterable[DutyAccount]) -> Iterator[Sen
 
 def describe_duties(run: RunFacts, right: str) -> Iterator[Sentence]:
     """Describe everything that is due on a right."""
-    for account in _rank_by_urgency(run, run.legal_state.list_accounts(right)):
+    for account in _rank_by_urgency(run, run.law.state.list_accounts(right)):
         yield from _describe_account(run, account)
 
 
 def describe_most_urgent(run: RunFacts) -> Iterator[Sentence]:
     """Describe the most urgent duties across all rights, up to a limit that keeps the answer short."""
-    accounts = (account for right in run.legal_state.rights for account in run.legal_state.list_accounts(right))
+    accounts = (account for right in run.law.state.rights for account in run.law.state.list_accounts(right))
     for account in _rank_by_urgency(run, accounts)[:MAX_LISTED]:
         yield from _describe_account(run, account)
 
@@ -62,7 +62,7 @@ def _rank_by_urgency(run: RunFacts, accounts: Iterable[DutyAccount]) -> list[Dut
     reportable = [
         account
         for account in accounts
-        if account.state in _STATES_BY_URGENCY and not run.find_scope_limit(account.right, account.office)
+        if account.state in _STATES_BY_URGENCY and not run.law.find_scope_limit(account.right, account.office)
     ]
     return sorted(reportable, key=lambda account: _STATES_BY_URGENCY.index(account.state))
 
@@ -114,7 +114,7 @@ def _describe_fee(run: RunFacts, account: DutyAccount) -> Sentence:
 
 
 def _is_lapse_date_known(run: RunFacts, account: DutyAccount) -> bool:
-    right = run.legal_state.rights[account.right]
+    right = run.law.state.rights[account.right]
     part = right.find_part(account.office, run.end_date)
     return part is None or find_status(right, part).last_day is not None
 
@@ -164,7 +164,7 @@ def _find_offices_forbidding_royalty(run: RunFacts, account: DutyAccount) -> lis
     if not (account.right_ended_on and licence.royalty and licence.royalty.after_end):
         return []
 
-    right = run.legal_state.rights[account.right]
+    right = run.law.state.rights[account.right]
     entries = {duty.royalty.licence for duty in right.items.duties if duty.royalty and duty.reference == step.id}
     codes = next((recorded.territory for recorded in right.licences if recorded.entry in entries), ())
 

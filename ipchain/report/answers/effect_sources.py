@@ -46,7 +46,7 @@ def find_treaty_article(run: RunFacts, row: EffectShown) -> str:
     """Find the article under which WIPO's recordal of an assignment counts for a designation. Empty if it does not."""
     if row.verb != "assign" or row.route != RecordalRoute.INTERNATIONAL.value or row.has_effect != "yes":
         return ""
-    right = run.legal_state.rights.get(row.right)
+    right = run.law.state.rights.get(row.right)
     if right is None or right.is_national_at(row.office):
         return ""
     return _ARTICLES_ON_CHANGE_OF_HOLDER.get(right.kind, "")

@@ -119,9 +119,9 @@ def name_headline_verdict(run: RunFacts, row: EffectShown) -> str:
 
 def has_reportable_effect(run: RunFacts, step: str) -> bool:
     """Return whether the act was or will be recorded, or counts in law although it was not."""
-    rows = run.legal_effects.get(step, ())
-    is_entered = run.get_contract_outcome(step) not in ("", "refused")
-    pending_acts = (run.pending_dealings.get(request.id) for request in run.list_contract_requests(step))
+    rows = run.law.effects.get(step, ())
+    is_entered = run.law.get_contract_outcome(step) not in ("", "refused")
+    pending_acts = (run.law.pending_dealings.get(request.id) for request in run.law.list_contract_requests(step))
     is_pending = any(act is not None and not act.refusal for act in pending_acts)
     return any(is_entered or is_pending or counts_without_entry(run, row) for row in rows)
 
@@ -136,16 +136,16 @@ def is_refused_at_office(run: RunFacts, row: EffectShown) -> bool:
     """Return whether an office with its own title has refused the dealing, and has not recorded it by other means."""
     if run.scenario.has_one_title or (row.entered_on and row.route in _ROUTES_OF_RECORDAL):
         return False
-    outcomes = {run.get_step_or_entry_outcome(request.id) for request in list_competent_requests(run, row)}
+    outcomes = {run.requests.get_step_or_entry_outcome(request.id) for request in list_competent_requests(run, row)}
     return outcomes == {"refused"}
 
 
 def list_competent_requests(run: RunFacts, row: EffectShown) -> list[Step]:
     """List the requests for a dealing in the registers that count at the row's office. WIPO's comes first."""
-    right = run.legal_state.rights.get(row.right)
+    right = run.law.state.rights.get(row.right)
     is_designation = right is not None and not right.is_national_at(row.office)
     registers = (INTERNATIONAL_BUREAU, row.office) if is_designation else (row.office,)
-    return list(filter(None, (run.find_request_at(row.act, register) for register in registers)))
+    return list(filter(None, (run.law.find_request_at(row.act, register) for register in registers)))
 
 
 def find_assignment_at(run: RunFacts, row: EffectShown) -> Step:
@@ -162,14 +162,14 @@ def is_assignment_undone(run: RunFacts, step: Step, office: str = "") -> bool:
 
     The ruling of `office` counts if it has one, and otherwise that of any office.
     """
-    rows = run.legal_effects.get(step.id, ())
+    rows = run.law.effects.get(step.id, ())
     own_rows = [row for row in rows if row.office == office]
     return any(row.reason in {"sale-undone", "sale-struck-out"} for row in own_rows or rows)
 
 
 def qualify_interest(run: RunFacts, reference: str, office: str, clause: Sentence) -> Sentence:
     """Add to a clause on a recorded pledge that it is contested, has not come into being, or yields to a sale."""
-    rows = [row for row in run.legal_effects.get(reference, ()) if row.office == office]
+    rows = [row for row in run.law.effects.get(reference, ()) if row.office == office]
     verdicts = {name_verdict(row) for row in rows}
     if "contested" in verdicts:
         return question_clause("contested-burden", burden=clause)
@@ -217,7 +217,7 @@ def _awaits_wipo(run: RunFacts, row: EffectShown) -> bool:
     """Return whether the recordal that an assignment lacks here is WIPO's, because it concerns a designation."""
     if row.verb != "assign" or row.recorded_at != INTERNATIONAL_BUREAU or row.entered_on:
         return False
-    right = run.legal_state.rights.get(row.right)
+    right = run.law.state.rights.get(row.right)
     return row.reason in REASONS_FOR_LACK_OF_RECORDAL and right is not None and not right.is_national_at(row.office)
 
 
@@ -266,7 +266,7 @@ def _add_timely_recordal(run: RunFacts, clause: Sentence, row: EffectShown) -> S
     """Add the dates by which an earlier contract met the time limit for recordal, where it prevails over a rival."""
     if row.reason != "ranks-first" or row.act not in run.steps:
         return clause
-    rival_rows = run.legal_effects.get(dict(row.facts).get("rival", ""), ())
+    rival_rows = run.law.effects.get(dict(row.facts).get("rival", ""), ())
     is_earlier = any(rival.office == row.office and row.contract_on < rival.contract_on for rival in rival_rows)
     limit = next((value for path, value, *_ in row.grounds if "record_within" in path), "")
     term = parse_legal_term(limit)
@@ -285,16 +285,16 @@ def find_day_of_submission(run: RunFacts, row: EffectShown) -> date | None:
     """Find the day from which the act counts as submitted here, even if it was refused. None if it went elsewhere."""
     if row.recorded_at != row.office:
         return None
-    dealings = run.find_ledger(run.steps[row.act]).ledger_legal_state.list_dealings_in_family(row.right)
-    request = run.find_request_at(row.act, row.office) or run.steps[row.act]
+    dealings = run.find_ledger(run.steps[row.act]).law.ledger_state.list_dealings_in_family(row.right)
+    request = run.law.find_request_at(row.act, row.office) or run.steps[row.act]
     return next((act.recorded_on for act in dealings if act.reference == request.id), None)
 
 
 def explain_recordal_elsewhere(run: RunFacts, row: EffectShown) -> Iterator[Sentence]:
     """Say that an act lacks an office's recordal although another office has put it on the ledger."""
     lacks_recordal = row.reason.endswith(("-without-entry", "-as-non-exclusive"))
-    request = run.find_request_at(row.act, row.recorded_at)
-    is_entered = run.get_step_or_entry_outcome(request.id if request else row.act) == "final"
+    request = run.law.find_request_at(row.act, row.recorded_at)
+    is_entered = run.requests.get_step_or_entry_outcome(request.id if request else row.act) == "final"
     if lacks_recordal and row.recorded_at != row.office and is_entered:
         offices = {"other": run.names.office(row.recorded_at), "office": run.names.office(row.office)}
         yield ground_clause("recorded-elsewhere", **offices)
@@ -303,10 +303,10 @@ def explain_recordal_elsewhere(run: RunFacts, row: EffectShown) -> Iterator[Sent
 def explain_recordal_by_other_step(run: RunFacts, step: Step, rows: _Rows) -> Iterator[Sentence]:
     """Point to the step that had a like licence recorded where this one lacks recordal. Each is judged separately."""
     unrecorded_rows = [row for row in rows if row.reason in REASONS_FOR_LACK_OF_RECORDAL]
-    like_steps = (other for other in run.list_steps_on(step.right) if _is_like_licence(step, other))
+    like_steps = (other for other in run.requests.list_steps_on(step.right) if _is_like_licence(step, other))
     groups: dict[tuple[str, OfficeId, str], list[EffectShown]] = {}
     for other in like_steps:
-        for row in run.legal_effects.get(other.id, ()):
+        for row in run.law.effects.get(other.id, ()):
             if row.has_effect != "yes" or not row.entered_on:
                 continue
             if any(_share_territory(row, unrecorded) for unrecorded in unrecorded_rows):
@@ -384,7 +384,7 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
     if not has_reportable_effect(run, step.id):
         return
     rows = _list_effects_of_request(run, step)
-    is_entered = run.get_step_outcome(step.id) not in ("", "refused")
+    is_entered = run.requests.get_step_outcome(step.id) not in ("", "refused")
 
     current_rivals, former_rivals = split_conflicts(run, rows)
     if current_rivals:
@@ -394,7 +394,7 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
 
     for (state, reason_code, day), group in _group_by_standing(run, rows).items():
         if state == "contested":
-            if step.id not in run.crossed_steps:
+            if step.id not in run.law.crossed_steps:
                 yield legal_clause("line-contested", why=legal_clause(reason_code))
         elif state == "ended":
             yield from _describe_end(run, group, day or run.end_date)
@@ -409,10 +409,10 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
 
 def _list_effects_of_request(run: RunFacts, step: Step) -> _Rows:
     """List a step's effects. Of a contract that is requested at several offices, each request has those of its own."""
-    rows = run.legal_effects.get(step.id, ())
+    rows = run.law.effects.get(step.id, ())
     if step.verb != "assign" or run.scenario.has_one_title:
         return rows
-    added_offices = {request.office for request in run.list_contract_requests(step.id) if request.repeats}
+    added_offices = {request.office for request in run.law.list_contract_requests(step.id) if request.repeats}
     if step.repeats:
         return [row for row in rows if step.office in {row.office, row.recorded_at} and row.route != "elsewhere"]
     return [row for row in rows if row.route == "elsewhere" or added_offices.isdisjoint((row.office, row.recorded_at))]
@@ -440,7 +440,7 @@ def _find_last_day_of_effect(run: RunFacts, row: EffectShown, ended_on: date) ->
 
 
 def _find_part(run: RunFacts, row: EffectShown) -> RegisterPart | None:
-    right = run.legal_state.rights.get(row.right)
+    right = run.law.state.rights.get(row.right)
     return right.find_part(row.office, run.end_date) if right else None
 
 
@@ -449,7 +449,7 @@ def split_conflicts(run: RunFacts, rows: _Rows) -> tuple[list[str], list[str]]:
     is_current: dict[str, bool] = {}
     for row in rows:
         for rival in row.conflicts:
-            rival_standings = {classify_effect(other) for other in run.legal_effects.get(rival, ())}
+            rival_standings = {classify_effect(other) for other in run.law.effects.get(rival, ())}
             has_ended = classify_effect(row) == "ended" or rival_standings == {"ended"}
             is_current[rival] = is_current.get(rival, False) or not has_ended
 
@@ -465,13 +465,13 @@ def may_bind_without_recordal(run: RunFacts, row: EffectShown) -> bool:
     """
     if row.verb != "license" or row.reason != "not-made-without-entry":
         return False
-    kind = run.legal_state.rights[row.right].kind
+    kind = run.law.state.rights[row.right].kind
     return bool(find_rule(run.all_profiles[row.office].legal, kind, UNRECORDABLE_BINDS).value)
 
 
 def describe_ineffective_licence(run: RunFacts, step: Step, except_at: Collection[OfficeId]) -> Iterator[Sentence]:
     """Say where a licence on the ledger lacks effect, and which effect it lacks."""
-    rows = run.legal_effects.get(step.id, ())
+    rows = run.law.effects.get(step.id, ())
     ineffective_rows = [
         row
         for row in rows
@@ -486,7 +486,7 @@ def describe_ineffective_licence(run: RunFacts, step: Step, except_at: Collectio
 
 def describe_validity_without_recordal(run: RunFacts, step: Step) -> Sentence | None:
     """Name the offices at which an entered dealing is valid although no recordal counts there, if there are any."""
-    if run.get_step_outcome(step.id) in ("", "refused"):
+    if run.requests.get_step_outcome(step.id) in ("", "refused"):
         return None
     rows = _list_effects_of_request(run, step)
     unrecorded_rows = [

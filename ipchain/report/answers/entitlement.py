@@ -28,7 +28,7 @@ def describe_unknown_entitlement(run: RunFacts) -> Iterator[Sentence]:
     """Name the parties without a home that came to hold a Madrid or Hague designation during the run."""
     holders: set[PartyId] = set()
     for ledger in run.ledgers.values() or (run,):
-        for changes in ledger.legal_state.changes.values():
+        for changes in ledger.law.state.changes.values():
             for change in changes:
                 if change.entry.verb != IMPORT:
                     holders |= _find_holders(change.after, change.day) - _find_holders(change.before, change.day)
@@ -51,7 +51,7 @@ def describe_unconnected_origins(run: RunFacts) -> Iterator[Sentence]:
 def _list_madrid_applicants(run: RunFacts) -> Iterator[tuple[PartyId, OfficeId]]:
     """Yield each owner at the time of a Madrid application, with its office of origin. Later holders need none."""
     for ledger in run.ledgers.values() or (run,):
-        for changes in ledger.legal_state.changes.values():
+        for changes in ledger.law.state.changes.values():
             for change in changes:
                 if change.entry.verb != "extend" or change.before is None or change.before.international:
                     continue

@@ -91,8 +91,8 @@ def _derive_question(run: RunFacts, expectation: Expectation) -> Question | None
     question = derive_question(expectation, run.scenario)
     if question is None or (question.step and run.steps[question.step].verb == "jump"):
         return None
-    if question.kind == "owed" and not question.right and len(run.legal_state.rights) == 1:
-        return replace(question, right=next(iter(run.legal_state.rights)))
+    if question.kind == "owed" and not question.right and len(run.law.state.rights) == 1:
+        return replace(question, right=next(iter(run.law.state.rights)))
     check = expectation.check
     if not isinstance(check, AtEnd) or not check.asks_for_own_register:
         return question
@@ -114,7 +114,7 @@ def _describe_occasions(run: RunFacts, questions: Sequence[Question]) -> dict[Qu
     for attempts in questions_by_act.values():
         if len(attempts) == 1:
             continue
-        days = [run.step_results[question.step].decided_on for question in attempts]
+        days = [run.requests.step_results[question.step].decided_on for question in attempts]
         for question, day in zip(attempts, days, strict=True):
             if day is not None and days.count(day) == 1:
                 occasions[question] = question_clause("occasion-on", day=format_date(day))

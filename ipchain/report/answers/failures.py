@@ -96,7 +96,7 @@ def _describe_missing_entries(run: RunFacts, side: ForkBranch, other_side: ForkB
     missing_digests = other_side.entries - side.entries
     entries = {
         entry.entry: entry
-        for _, entry in run.list_events(EntryExecuted)
+        for _, entry in run.events.select(EntryExecuted)
         if entry.office == other_side.representative and entry.entry in missing_digests and entry.verb != REFOUND
     }
 
@@ -111,7 +111,7 @@ def describe_legal_effect_of_split(run: RunFacts, split: LedgerFork) -> Sentence
     """Name a right whose owner differs between the branches, or else count the entries that some branch lacks."""
     side_by_office = {office: side for side in split.branches for office in side.offices}
     first_record_by_right: dict[str, RegisterShown] = {}
-    for _, record in run.list_events(RegisterShown):
+    for _, record in run.events.select(RegisterShown):
         if record.office not in side_by_office or not record.owners:
             continue
         first_record = first_record_by_right.setdefault(record.right, record)
@@ -122,7 +122,7 @@ def describe_legal_effect_of_split(run: RunFacts, split: LedgerFork) -> Sentence
 
     branches = [side.entries for side in split.branches]
     disputed_entries = frozenset.union(*branches) - frozenset.intersection(*branches)
-    signers = {run.entries[entry][1].signer for entry in disputed_entries if entry in run.entries}
+    signers = {run.requests.entries[entry][1].signer for entry in disputed_entries if entry in run.requests.entries}
     if not signers:
         return legal_clause("law-split-order")
     offices = run.names.offices(office for office in run.profiles if office in signers)
@@ -167,19 +167,19 @@ def describe_waiting_requests(run: RunFacts, waiting: Sequence[Request]) -> Sent
     If `waiting` has only some of the undecided requests, give both counts.
     """
     offices = run.names.offices(request.office for request in waiting)
-    waited_us = round_duration(run.measure_wait(waiting[0]))
-    total = run.request_counts.pending
+    waited_us = round_duration(run.requests.measure_wait(waiting[0]))
+    total = run.requests.counts.pending
     if total == len(waiting):
         return answer_clause("left-waiting", count=total, offices=offices, waited=waited_us)
 
-    shortest_us = min(map(run.measure_wait, waiting))
+    shortest_us = min(map(run.requests.measure_wait, waiting))
     key = "left-waiting-long" if shortest_us >= STALL_US else "left-waiting-some"
     return answer_clause(key, total=total, count=len(waiting), offices=offices, least=STALL_US, waited=waited_us)
 
 
 def describe_overload(run: RunFacts) -> TopicStatement | None:
     """Give the offered load, the throughput and the growth of the queue. None if the register was not overloaded."""
-    overload = find_overload(run, run.request_timings) if run.scenario.load else None
+    overload = find_overload(run, run.requests.timings) if run.scenario.load else None
     if overload is None:
         return None
 
@@ -207,7 +207,7 @@ def describe_stall(run: RunFacts) -> TopicStatement | None:
     if not is_overdue and not has_stalled(run):
         return None
 
-    last_entry_us = max((at_us for at_us, _ in run.entries.values()), default=None)
+    last_entry_us = max((at_us for at_us, _ in run.requests.entries.values()), default=None)
     if last_entry_us is None:
         detail = answer_clause("stall-nothing")
     elif has_stopped(run, waiting):

@@ -28,9 +28,9 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def describe_agreed_ledger(run: RunFacts) -> Sentence:
     """Say that the offices agreed on one ledger, and how many entries it has. This fits any run without a split."""
-    entry_count = run.count_entries_after(-1)
+    entry_count = run.requests.count_entries_after(-1)
     if not entry_count:
-        return answer_clause("nothing-entered" if run.requests else "nothing-asked")
+        return answer_clause("nothing-entered" if run.requests.by_id else "nothing-asked")
     if len(run.profiles) == 1:
         return answer_clause("one-office", office=run.names.offices(run.profiles), count=entry_count)
     return answer_clause(_choose_agreement_key(run), offices=len(run.honest_offices), count=entry_count)
@@ -39,35 +39,39 @@ def describe_agreed_ledger(run: RunFacts) -> Sentence:
 def _choose_agreement_key(run: RunFacts) -> str:
     if run.byzantine_offices:
         return "one-ledger-honest"
-    decisions = (motion.enacted for motion in run.motions.values() if motion.enacted and not motion.enacted.obstacle)
+    decisions = (
+        motion.enacted for motion in run.motions.by_id.values() if motion.enacted and not motion.enacted.obstacle
+    )
     have_members_changed = any(decision.kind in {"admit-office", "expel-office"} for decision in decisions)
-    have_members_changed |= any(name in run.enacted_decisions for name in run.notices)
+    have_members_changed |= any(name in run.motions.enacted_decisions for name in run.motions.notices)
     return "one-ledger-members" if have_members_changed else "one-ledger"
 
 
 def describe_durability(run: RunFacts) -> Sentence:
     """Say whether every committed block still exists at the end of the run."""
-    end_heights = [event.height for _, event in run.list_events(LedgerShown)]
-    entry_count = run.count_entries_after(-1)
+    end_heights = [event.height for _, event in run.events.select(LedgerShown)]
+    entry_count = run.requests.count_entries_after(-1)
     if not end_heights or not entry_count:
         return describe_agreed_ledger(run)
 
-    blocks = [event for _, event in run.list_events(BlockCommitted)]
+    blocks = [event for _, event in run.events.select(BlockCommitted)]
     committed_height = max((block.height for block in blocks), default=0)
     if max(end_heights) < committed_height:
         return answer_clause("blocks-gone", held=max(end_heights), final=committed_height)
 
-    last_entry_height = max((block.height for block in blocks if run.skips.list_executed_entries(block)), default=0)
+    last_entry_height = max(
+        (block.height for block in blocks if run.history.skips.list_executed_entries(block)), default=0
+    )
     complete_copies = sum(height >= last_entry_height for height in end_heights)
     return answer_clause("nothing-lost", count=entry_count, holders=complete_copies, offices=len(run.honest_offices))
 
 
 def describe_lost_votes(run: RunFacts) -> TopicStatement | None:
     """Name an office that may have forgotten its votes, and say whether the others made progress. None if none did."""
-    if not run.lost_votes:
+    if not run.faults.lost_votes:
         return None
     # Prefer an office that never regained its vote, then the earliest loss.
-    loss = min(run.lost_votes, key=lambda lost_vote: (lost_vote.until_us is not None, lost_vote.since_us))
+    loss = min(run.faults.lost_votes, key=lambda lost_vote: (lost_vote.until_us is not None, lost_vote.since_us))
 
     office = run.names.office(loss.office)
     since = round_moment(loss.since_us, run.clock)
@@ -113,13 +117,13 @@ def describe_missed_faults(run: RunFacts) -> Iterator[Sentence]:
 
 def describe_progress_since(run: RunFacts, since_us: Micros) -> Sentence:
     """Say how many entries the register made after this time."""
-    entry_count = run.count_entries_after(since_us)
+    entry_count = run.requests.count_entries_after(since_us)
     return answer_clause("went-on", count=entry_count) if entry_count else answer_clause("nothing-after")
 
 
 def describe_long_wait(run: RunFacts, request: Request) -> Sentence | None:
     """Say how long a step waited and how many later requests overtook it. None if it was in time or has no entry."""
-    if request.entry is None or run.measure_wait(request) < LONG_WAIT_US:
+    if request.entry is None or run.requests.measure_wait(request) < LONG_WAIT_US:
         return None
     detail = _describe_wait_for_refounding(run, request) or _describe_overtaking(run, request, request.entry)
     return join_clauses((_describe_step_wait(run, request), detail))
@@ -128,7 +132,7 @@ def describe_long_wait(run: RunFacts, request: Request) -> Sentence | None:
 def _describe_wait_for_refounding(run: RunFacts, request: Request) -> Sentence | None:
     """Say that the request's office helped to re-establish the ledger while the request waited. None if it did not."""
     ledger = run.find_ledger(run.steps[request.id])
-    for refounded_us, refounding in ledger.refounding_history.refoundings.values():
+    for refounded_us, refounding in ledger.history.refounding_history.refoundings.values():
         is_during_wait = request.due_us < refounded_us <= (request.decided_us or 0)
         if is_during_wait and request.office in refounding.members:
             return answer_clause("waited-for-refounding", offices=run.names.offices(refounding.members))
@@ -139,7 +143,7 @@ def _describe_step_wait(run: RunFacts, request: Request) -> Sentence:
     act = run.names.act(run.steps[request.id])
     if days := find_waiting_days(run, request.id):
         return answer_clause("step-waited-days", act=act, period=format_period(*days))
-    return answer_clause("step-waited", act=act, waited=round_duration(run.measure_wait(request)))
+    return answer_clause("step-waited", act=act, waited=round_duration(run.requests.measure_wait(request)))
 
 
 def _describe_overtaking(run: RunFacts, request: Request, entry: EntryExecuted) -> Sentence:
@@ -147,7 +151,7 @@ def _describe_overtaking(run: RunFacts, request: Request, entry: EntryExecuted) 
     position = (entry.height, entry.index)
     overtaking_offices = [
         rival.office
-        for rival in run.requests.values()
+        for rival in run.requests.by_id.values()
         if rival.entry and rival.due_us > request.due_us and (rival.entry.height, rival.entry.index) < position
     ]
     if not overtaking_offices:

@@ -117,7 +117,7 @@ def is_minor_cause(run: RunFacts, question: Question, cause: Cause) -> bool:
     if question.kind == "decision" and removes_only_ballots and cause.value == "lapsed":
         return True
     is_same_with_database = cause.finding == "same" and cause.change.startswith("central=")
-    return is_same_with_database and not run.ledgers and bool(run.refounding_history.refoundings)
+    return is_same_with_database and not run.ledgers and bool(run.history.refounding_history.refoundings)
 
 
 class NoteSelector:
@@ -189,7 +189,7 @@ class NoteSelector:
             step = self._run.steps.get(question.step or question.of)
             if step is None:
                 return True
-            is_assignment = step.verb == "assign" and self._run.get_step_outcome(step.id) != "refused"
+            is_assignment = step.verb == "assign" and self._run.requests.get_step_outcome(step.id) != "refused"
             is_answered = question.kind == "legal_effect" and not question.at_office and keys & _LEGAL_OWNERS
             if is_assignment and not is_answered:
                 return True
@@ -200,7 +200,7 @@ def _list_relevant_steps(run: RunFacts, question: Question, reply: QuestionReply
     """Yield the steps on the question's subject that came in time to affect the answer."""
     cutoff_us = find_cutoff_us(run, question)
     for step in find_related_steps(run, question):
-        due_us = run.step_results[step.id].due_us
+        due_us = run.requests.step_results[step.id].due_us
         if step.id in reply.step_ids or (due_us is not None and (due_us < cutoff_us or cutoff_us == run.end_us)):
             yield step
 

@@ -41,8 +41,8 @@ def describe_followed_decision(run: RunFacts, step: Step) -> TopicStatement:
     assert isinstance(proposal.act, Propose), proposal
     purpose = run.names.build_localized_text(partial(describe_motion, proposal.act.content))
     facts = {"receiver": step.ledger, "sender": proposal.ledger, "purpose": purpose}
-    result = run.step_results[step.id]
-    journey = next((candidate for candidate in run.packet_journeys if candidate.step_id == step.id), None)
+    result = run.requests.step_results[step.id]
+    journey = next((candidate for candidate in run.requests.packet_journeys if candidate.step_id == step.id), None)
 
     remedy = None
     if not result.outcome:
@@ -64,7 +64,7 @@ def describe_followed_decision(run: RunFacts, step: Step) -> TopicStatement:
 
 
 def _find_constitutions_before(run: RunFacts, until_us: int | None) -> ConstitutionTracker:
-    earlier_events = ((at_us, event) for at_us, event in run.list_events(OnLedger) if at_us < (until_us or 0))
+    earlier_events = ((at_us, event) for at_us, event in run.events.select(OnLedger) if at_us < (until_us or 0))
     return ConstitutionTracker(run.scenario, earlier_events)
 
 
@@ -74,7 +74,7 @@ def _count_votes(run: RunFacts, journey: PacketJourney, receiver: str) -> dict[s
     If the turnout misses the receiver's quorum, give it as `voted` in place of `yes`; `needed` is then the quorum.
     """
     motion = journey.sent.right
-    events = [(at_us, event.seen) for at_us, event in run.list_events(OnLedger) if at_us <= journey.sent_at]
+    events = [(at_us, event.seen) for at_us, event in run.events.select(OnLedger) if at_us <= journey.sent_at]
     ballots = [event.choice for _, event in events if type(event) is BallotTaken and event.motion == motion]
     turnout = len(ballots) - ballots.count("abstain")
     opened_us = next((at_us for at_us, event in events if type(event) is MotionOpened and event.motion == motion), 0)
@@ -124,7 +124,7 @@ def _describe_remedy(run: RunFacts, journey: PacketJourney, step: Step) -> Sente
 
     followed_later = sum(
         later.sent.kind == "decision" and later.has_effect and later.sent_at > journey.sent_at
-        for later in run.packet_journeys
+        for later in run.requests.packet_journeys
         if later.sent.link == journey.sent.link and later.sender == journey.sender
     )
     return join_clauses((remedy, answer_clause("follows-later", count=followed_later) if followed_later else None))
@@ -178,16 +178,16 @@ def _find_steps_by_thief(run: RunFacts, revocation: RevocationProgress) -> Itera
     """Yield the thief's steps that took effect after the revocation, but before it reached their ledger."""
     for step in run.scenario.steps:
         uses_revoked_key = step.by_thief and getattr(step.act, "at_office", None) == revocation.office
-        if not uses_revoked_key or run.get_step_outcome(step.id) not in EFFECTIVE_OUTCOMES:
+        if not uses_revoked_key or run.requests.get_step_outcome(step.id) not in EFFECTIVE_OUTCOMES:
             continue
-        decided_us = run.step_results[step.id].decided_us or 0
+        decided_us = run.requests.step_results[step.id].decided_us or 0
         valid_until_us = revocation.entry_cutoffs.get(step.ledger) or run.end_us
         if revocation.revoked_at <= decided_us <= valid_until_us:
             yield step
 
 
 def _find_corrections(run: RunFacts) -> Iterator[HolderNamed]:
-    for _, event in run.list_events(OnLedger):
+    for _, event in run.events.select(OnLedger):
         if type(event.seen) is HolderNamed and event.seen.version and event.ledger == run.scenario.registry:
             yield event.seen
 
@@ -197,12 +197,16 @@ def describe_registry_steps(run: RunFacts) -> Iterator[tuple[str, tuple[Sentence
 
     An enrolment or correction shows the holder's identifier, and a recognised decision shows `followed`.
     """
-    registry_events = (event.seen for _, event in run.list_events(OnLedger) if event.ledger == run.scenario.registry)
+    registry_events = (event.seen for _, event in run.events.select(OnLedger) if event.ledger == run.scenario.registry)
     holder_by_step = {event.reference: event.holder for event in registry_events if type(event) is HolderNamed}
     for step in run.scenario.steps:
         if step.id in holder_by_step:
             yield step.id, (answer_clause("line-holder", number=str(holder_by_step[step.id])), "done")
-        elif isinstance(step.act, Recognise) and step.act.decision_of and run.get_step_outcome(step.id) == "final":
+        elif (
+            isinstance(step.act, Recognise)
+            and step.act.decision_of
+            and run.requests.get_step_outcome(step.id) == "final"
+        ):
             yield step.id, (answer_clause("line-followed"), "done")
 
 

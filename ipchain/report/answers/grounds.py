@@ -41,10 +41,10 @@ _PATHS_BEHIND_DATES: Final = (".ends", ".falls_on", ".opposition_opens", ".weeke
 
 def find_grounds_by_office(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]:
     """Find, by office, the grounds of the step's own entry and of the responses of the offices that it addressed."""
-    if not run.legal_state.is_known:
+    if not run.law.state.is_known:
         return {}
 
-    journeys = [journey for journey in run.packet_journeys if journey.step_id == step.id]
+    journeys = [journey for journey in run.requests.packet_journeys if journey.step_id == step.id]
     addressed_offices = {journey.sent.to_office for journey in journeys}
     if isinstance(step.act, Extend):
         addressed_offices.update(step.act.to)
@@ -53,10 +53,10 @@ def find_grounds_by_office(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]
     right_id = step.right or next((journey.sent.right for journey in journeys), step.id)
 
     # Responses have other references than the step, so only a step that may get one needs all receipts of the right.
-    receipts = run.get_step_receipts(right_id, step.id)
+    receipts = run.law.get_step_receipts(right_id, step.id)
     is_accepted = any(entry.outcome != "refused" for entry, _ in receipts)
     if deliveries or (addressed_offices and is_accepted):
-        receipts = run.legal_state.receipts.get(right_id, ())
+        receipts = run.law.state.receipts.get(right_id, ())
 
     grounds_by_office: dict[OfficeId, Grounds] = {}
     awaited_offices: set[OfficeId] = set()
@@ -71,7 +71,7 @@ def find_grounds_by_office(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]
             awaited_offices = set() if entry.outcome == "refused" else set(addressed_offices)
         elif is_awaited_response and office is not None:
             awaited_offices.remove(office)
-        elif not (deliveries and entry.verb == "take" and (run.entries[entry.entry][0], office) in deliveries):
+        elif not (deliveries and entry.verb == "take" and (run.requests.entries[entry.entry][0], office) in deliveries):
             continue
 
         if receipt.grounds is not None and office is not None:
@@ -93,13 +93,13 @@ def find_cited_refusal_grounds(run: RunFacts, step: Step, office: OfficeId, code
     A dealing that lost to a rival lost under the office's law on rank. The recognition of a refused entry fails on the
     grounds of that entry.
     """
-    if isinstance(step.act, Recognise) and run.get_step_outcome(step.act.entry_of) == "refused":
+    if isinstance(step.act, Recognise) and run.requests.get_step_outcome(step.act.entry_of) == "refused":
         original = run.steps[step.act.entry_of]
         return find_cited_refusal_grounds(
-            run, original, OfficeId(original.office), run.step_results[original.id].reason
+            run, original, OfficeId(original.office), run.requests.step_results[original.id].reason
         )
 
-    for effect in run.legal_effects.get(step.id, ()):
+    for effect in run.law.effects.get(step.id, ()):
         if code == "not-owner" and effect.office == office and effect.reason == "outranked" and effect.grounds:
             deciding_path = effect.grounds[0][0]
             return Grounds(clauses.RANK, office, facts=((deciding_path, next(find_traced_facts(run, effect))),))
@@ -249,7 +249,7 @@ def find_traced_facts(run: RunFacts, effect: EffectShown) -> Iterator[Fact[str]]
 
 def _find_kind_of_right(run: RunFacts, right: str) -> Kind | None:
     """Find the kind of a right in the registers, or else in the scenario's filings and holdings."""
-    if right in run.legal_state.rights:
-        return run.legal_state.rights[right].kind
+    if right in run.law.state.rights:
+        return run.law.state.rights[right].kind
     declaration = run.names.filings.get(right) or run.names.imported_rights.get(right)
     return Kind(declaration.kind) if declaration else None

@@ -111,16 +111,16 @@ def name_holder(run: RunFacts, party: str, right: Right | None, office: str = ""
 def name_renamed_parties(run: RunFacts, step: Step) -> dict[str, Sentence]:
     """Name each party whose change of name was on record for the step's right before the step was decided."""
     ledger = run.find_ledger(step)
-    final_right = ledger.ledger_legal_state.rights.get(step.right)
-    if final_right is None or not final_right.name_changes or step.id not in ledger.step_heights:
+    final_right = ledger.law.ledger_state.rights.get(step.right)
+    if final_right is None or not final_right.name_changes or step.id not in ledger.requests.step_heights:
         return {}
 
-    history = ledger.ledger_legal_state.list_changes(step.right, ledger.step_heights[step.id].office_height)
+    history = ledger.law.ledger_state.list_changes(step.right, ledger.requests.step_heights[step.id].office_height)
     earlier_changes = list(takewhile(lambda change: change.entry.reference != step.id, history))
     if not earlier_changes:
         return {}
     right = earlier_changes[-1].after
-    day = run.step_results[step.id].decided_on
+    day = run.requests.step_results[step.id].decided_on
     return {change.party: name_holder(run, change.party, right, step.office, day) for change in right.name_changes}
 
 
@@ -146,9 +146,9 @@ def explain_names(run: RunFacts, right: Right, registers: Registers) -> Iterator
 
 def describe_name_change_step(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Say which other registers an accepted change of name has reached, and which it has left as they were."""
-    if step.verb != "record" or not run.legal_state.is_known:
+    if step.verb != "record" or not run.law.state.is_known:
         return
-    for right_change in run.legal_state.changes.get(step.right, ()):
+    for right_change in run.law.state.changes.get(step.right, ()):
         right = right_change.after
         if right_change.entry.reference != step.id or not right.name_changes:
             continue

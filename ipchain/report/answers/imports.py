@@ -12,7 +12,7 @@ def describe_imports(run: RunFacts) -> Iterator[Sentence]:
     """Yield one clause for each office that has existing rights to import."""
     if not run.scenario.holdings:
         return
-    imports = run.apply_fold(ImportTracker())
+    imports = run.events.apply_fold(ImportTracker())
     for holdings in run.scenario.holdings:
         progress = imports.by_office.get(holdings.office)
         if progress is None:

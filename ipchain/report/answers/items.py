@@ -50,7 +50,7 @@ _Owners = tuple[tuple[str, int, int], ...]
 
 def describe_items(run: RunFacts, right_id: str) -> list[Sentence]:
     """Describe each item of a right in one clause, the most important first."""
-    items = run.registered_items.get(right_id)
+    items = run.law.registered_items.get(right_id)
     if not items:
         return []
     return [
@@ -66,7 +66,7 @@ def describe_items(run: RunFacts, right_id: str) -> list[Sentence]:
 
 def describe_challenges(run: RunFacts, right_id: str, ground: str = "") -> Iterator[Sentence]:
     """Describe the challenges to a right on this ground. Without a ground, describe all but those to its title."""
-    items = run.registered_items.get(right_id)
+    items = run.law.registered_items.get(right_id)
     if not items:
         return
     if ground:
@@ -78,8 +78,8 @@ def describe_challenges(run: RunFacts, right_id: str, ground: str = "") -> Itera
 
 def describe_proof_of_use(run: RunFacts, right_id: str) -> Iterator[Sentence]:
     """Describe the recorded use of a right, if it was challenged for non-use."""
-    right = run.legal_state.rights[right_id]
-    items = run.registered_items.get(right_id)
+    right = run.law.state.rights[right_id]
+    items = run.law.registered_items.get(right_id)
     if items and any(challenge.ground == "non-use" for challenge in right.items.challenges):
         yield from _describe_uses(run, items)
 
@@ -87,15 +87,15 @@ def describe_proof_of_use(run: RunFacts, right_id: str) -> Iterator[Sentence]:
 def list_item_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Point out, for every right, an owner in law who is not on record, what the right lost, and gaps in the law."""
     rights_by_mark: dict[str, list[Right]] = {}
-    for right in run.legal_state.rights.values():
+    for right in run.law.state.rights.values():
         rights_by_mark.setdefault(normalise_mark(right.words), []).append(right)
 
     # An answer on who owns a right everywhere on the last day has already named its owners in law.
     questions = (question for question in list_questions(run.scenario) if question.kind == "owner")
     answered_rights = {question.right for question in questions if not question.at_office and not question.as_of}
 
-    for items in run.registered_items.values():
-        mark = normalise_mark(run.legal_state.rights[items.right].words)
+    for items in run.law.registered_items.values():
+        mark = normalise_mark(run.law.state.rights[items.right].words)
         if items.right.partition("/")[0] not in answered_rights:
             yield from _describe_owners_in_law(run, items)
         yield from _describe_lost_classes(run, items)
@@ -123,7 +123,7 @@ def _describe_missing_facts(run: RunFacts, items: ItemsShown) -> Iterator[Senten
 
 def _describe_owners_in_law(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
     """Name the registers under whose law someone other than the owner of record owns the right, or may own it."""
-    right = run.legal_state.rights[items.right]
+    right = run.law.state.rights[items.right]
     for owners, all_offices in _group_offices_by_owners_in_law(run, right, items).items():
         for owners_of_record, offices in group_offices_by_owners(right, all_offices).items():
             laws = [
@@ -213,7 +213,7 @@ def _describe_separate_assignments(
     run: RunFacts, items: ItemsShown, identical_marks: Sequence[Right]
 ) -> Iterator[Sentence]:
     """Point out that a mark was assigned without the assignor's identical mark, where the law on that is unknown."""
-    right = run.legal_state.rights[items.right]
+    right = run.law.state.rights[items.right]
     if right.kind is not Kind.TRADE_MARK or not right.words:
         return
 
@@ -238,8 +238,8 @@ def _is_kept_by_assignor(mark: Right, assigned_right: Right, assignment: Assign,
 
 
 def _find_recorded_assignments(run: RunFacts, items: ItemsShown) -> Iterator[Assign]:
-    for step in run.list_steps_on(items.right):
-        if run.get_step_or_entry_outcome(step.id) == "final" and isinstance(step.act, Assign):
+    for step in run.requests.list_steps_on(items.right):
+        if run.requests.get_step_or_entry_outcome(step.id) == "final" and isinstance(step.act, Assign):
             yield step.act
 
 
@@ -249,7 +249,7 @@ def _describe_interests(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
     for office, _, kind, holder, rank in items.interests:
         clause = legal_clause(
             f"interest-{kind}",
-            party=name_holder(run, holder, run.legal_state.rights.get(items.right), office),
+            party=name_holder(run, holder, run.law.state.rights.get(items.right), office),
             right=run.names.right(items.right),
             office=run.names.office(office),
         )
@@ -263,7 +263,7 @@ def _describe_interests(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
 def _describe_claims(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
     """Describe the refused deals that still rank as claims, because they have no flaw and have not ended."""
     for office, step_id, _, _, contract_on, is_claim, result, _ in items.rival_deals:
-        effect = next((row for row in run.legal_effects.get(step_id, ()) if row.office == office), None)
+        effect = next((row for row in run.law.effects.get(step_id, ()) if row.office == office), None)
         if not is_claim or effect is None or effect.reason != result:
             continue
 

@@ -65,13 +65,13 @@ def _list_dealings(run: RunFacts, question: Question) -> list[RecordedAct]:
         right_id = question.right
     elif question.kind == "legal_effect" and run.steps[question.of].verb != "extend":
         right_id = run.steps[question.of].right
-    if right_id not in run.legal_state.rights:
+    if right_id not in run.law.state.rights:
         return []
 
-    family = {right.id for right in run.list_with_divisions(right_id.partition("/")[0])}
+    family = {right.id for right in run.law.list_with_divisions(right_id.partition("/")[0])}
     acts: dict[str, RecordedAct] = {}
     for ledger in run.ledgers.values() or (run,):
-        for act in ledger.ledger_legal_state.list_dealings_in_family(right_id):
+        for act in ledger.law.ledger_state.list_dealings_in_family(right_id):
             if CLAUSE_BY_REASON.get(act.refusal) is clauses.CONTRACT_ONCE:
                 continue  # neither a recordal nor a claim, so it counts from no day
             is_dealing = isinstance(act.action, Assign | License | Pledge | Record) and act.action.right in family
@@ -100,7 +100,7 @@ def _select_acts_to_name(run: RunFacts, question: Question, acts: Sequence[Recor
     if question.kind == "owner":
         subjects = [act for act in acts if isinstance(act.action, Assign | Record)]
     else:
-        request_ids = {request.id for request in run.list_contract_requests(question.of)}
+        request_ids = {request.id for request in run.law.list_contract_requests(question.of)}
         subjects = [act for act in acts if act.reference in request_ids]
     return (subjects or acts)[:_MAX_NAMED_ACTS]
 
@@ -110,7 +110,7 @@ def _explain_choice_of_day(
 ) -> QuestionReply:
     """Say why these recordals count from their day. The other day would have given `other_reply`."""
     profile = run.all_profiles[acts[0].register].legal
-    kind = run.legal_state.rights[acts[0].action.right].kind
+    kind = run.law.state.rights[acts[0].action.right].kind
     rule = find_rank_rule(profile, kind, RECORDAL_FROM, is_licence=isinstance(acts[0].action, License))
     counts_from = acts[0].all_days.counts_from
     descriptions = [add_processing_time(run, run.steps[act.reference], _describe_days(run, act)) for act in acts]
@@ -169,7 +169,7 @@ def _name_dealing(run: RunFacts, act: RecordedAct) -> Sentence:
     """Name the dealing of an act. That of a `record` step is the assignment that it records last."""
     step = run.steps[act.reference]
     if step.verb == "record" and not step.repeats:
-        steps = list(run.list_steps_on(step.right))
+        steps = list(run.requests.list_steps_on(step.right))
         step = next((sale for sale in reversed(steps[: steps.index(step)]) if sale.verb == "assign"), step)
     return run.names.written_act(step)
 
@@ -178,18 +178,18 @@ def _find_day_of_entry(run: RunFacts, act: RecordedAct) -> date:
     """Find the day on which the act was entered. Before the edition 2027-04, the ledger's own day could lag behind."""
     if run.all_profiles[act.register].legal.has(clauses.CORRECTIONS_2027_04) or act.all_days.counts_from == "entry":
         return act.all_days.ordered_on
-    return run.uncut_run.find_day_of_entry(act.reference) or act.all_days.ordered_on
+    return run.uncut_run.requests.find_day_of_entry(act.reference) or act.all_days.ordered_on
 
 
 def _explain_pending_dealings(run: RunFacts, question: Question, acts: Sequence[RecordedAct]) -> Iterator[Sentence]:
     """Say which dealings the answer includes although the ledger does not show them yet."""
     pending_acts = [act for act in acts if act.pending_on and not isinstance(act.action, Record)]
     pending_acts = [
-        act for act in pending_acts if run.steps[act.reference].repeats or not run.is_further_request(act.reference)
+        act for act in pending_acts if run.steps[act.reference].repeats or not run.law.is_further_request(act.reference)
     ]
     if question.kind == "legal_effect":
-        rivals = {dict(row.facts).get("rival") for row in run.legal_effects.get(question.of, ())}
-        requests = (run.list_contract_requests(step_id) for step_id in filter(None, (question.of, *rivals)))
+        rivals = {dict(row.facts).get("rival") for row in run.law.effects.get(question.of, ())}
+        requests = (run.law.list_contract_requests(step_id) for step_id in filter(None, (question.of, *rivals)))
         request_ids = {request.id for request in chain.from_iterable(requests)}
         pending_acts = [act for act in pending_acts if act.reference in request_ids]
     if question.at_office and not run.scenario.has_one_title:
@@ -203,7 +203,7 @@ def _explain_pending_dealings(run: RunFacts, question: Question, acts: Sequence[
 
 def _explain_order_of_entries(run: RunFacts, question: Question, acts: Sequence[RecordedAct]) -> Iterator[Sentence]:
     """Name each dealing that was refused because a rival that was requested on a later day reached the ledger first."""
-    request_ids = {request.id for request in run.list_contract_requests(question.of)}
+    request_ids = {request.id for request in run.law.list_contract_requests(question.of)}
     for position, act in enumerate(acts):
         if act.days is None or act.pending_on or act.refusal not in _REFUSALS_FOR_A_RIVAL:
             continue

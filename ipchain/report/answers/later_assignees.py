@@ -85,7 +85,9 @@ def judge_later_assignees(run: RunFacts, step: Step, rows: Sequence[EffectShown]
         return []
 
     entries = (
-        entry for _, entry in run.entries.values() if not is_resubmitted_copy(entry, run.steps.get(entry.reference))
+        entry
+        for _, entry in run.requests.entries.values()
+        if not is_resubmitted_copy(entry, run.steps.get(entry.reference))
     )
     positions = {entry.reference: position for position, entry in enumerate(entries)}
     changes = _index_changes(run, step.right)
@@ -174,17 +176,17 @@ def _is_entered(run: RunFacts, row: EffectShown) -> bool:
     """Return whether some office has entered the dealing, or it binds its parties although none has."""
     if effects.counts_without_entry(run, row) and not run.scenario.has_one_title:
         return True
-    pending_act = run.pending_dealings.get(row.act)
+    pending_act = run.law.pending_dealings.get(row.act)
     if pending_act is not None and not pending_act.refusal and row.validity == "between-parties":
         return True
-    return run.get_contract_outcome(row.act) == "final" and not effects.is_refused_at_office(run, row)
+    return run.law.get_contract_outcome(row.act) == "final" and not effects.is_refused_at_office(run, row)
 
 
 def _judge_assignees(
     run: RunFacts, row: EffectShown, assignments: Sequence[Deal], positions: Mapping[str, int]
 ) -> list[AssigneeRuling]:
     """Follow the title from the grantor through the later assignments, and judge each assignee once."""
-    law = RankingLaw(run.all_profiles[row.office].legal, run.legal_state.rights[row.right].kind, run.end_date)
+    law = RankingLaw(run.all_profiles[row.office].legal, run.law.state.rights[row.right].kind, run.end_date)
     repetitions = _list_effects_at(run, _list_repetitions(run, run.steps[row.act]), row.office)
     is_effective_by_repetition = row.has_effect != "yes" and any(other.has_effect == "yes" for other in repetitions)
     if is_effective_by_repetition:
@@ -193,7 +195,7 @@ def _judge_assignees(
     notice_positions = _find_first_notices(run, run.steps[row.act], same_contract, positions)
 
     dealing = drop_unrecorded_exclusivity(_build_deal(run, row, positions), law.profile, law.kind)
-    ledger_state = run.find_ledger(run.steps[row.act]).ledger_legal_state
+    ledger_state = run.find_ledger(run.steps[row.act]).law.ledger_state
     dealing = replace(dealing, published_on=ledger_state.find_publication_day(row.right, row.act, row.office))
     bindings: dict[PartyId, Binding] = {dealing.grantor: "bound"}
     rulings: dict[PartyId, AssigneeRuling] = {}
@@ -220,11 +222,11 @@ def _find_first_notices(
 ) -> dict[PartyId, int]:
     """Find for each party the position of its first dealing with notice of the contract. It still knows later on."""
     first_positions: dict[PartyId, int] = {}
-    for right in run.list_with_divisions(step.right):
-        for other in run.list_steps_on(right.id):
+    for right in run.law.list_with_divisions(step.right):
+        for other in run.requests.list_steps_on(right.id):
             if isinstance(other.act, Assign | License | Pledge) and other.act.knew_of in contract_ids:
                 _, grantee = _get_parties(other)
-                position = positions.get(other.id, len(run.entries))
+                position = positions.get(other.id, len(run.requests.entries))
                 first_positions[grantee] = min(position, first_positions.get(grantee, position))
     return first_positions
 
@@ -271,10 +273,12 @@ def _find_winner(law: RankingLaw, dealing: Deal, assignment: Deal) -> Deal | Non
 
 def _list_assignments(run: RunFacts, step: Step) -> list[Step]:
     """List the assignments on the dealing's ledger, of its right and of the divisions that were split off after it."""
-    family = (right.id for right in run.list_with_divisions(step.right))
+    family = (right.id for right in run.law.list_with_divisions(step.right))
     right_ids = [right_id for right_id in family if right_id == step.right or _was_split_off_after(run, right_id, step)]
-    others = (other for right_id in right_ids for other in run.list_steps_on(right_id) if other.ledger == step.ledger)
-    others = (other for other in others if not run.is_further_request(other.id))
+    others = (
+        other for right_id in right_ids for other in run.requests.list_steps_on(right_id) if other.ledger == step.ledger
+    )
+    others = (other for other in others if not run.law.is_further_request(other.id))
     # A court's order settles all earlier claims.
     return [other for other in others if isinstance(other.act, Assign) and not other.act.ordered]
 
@@ -282,8 +286,8 @@ def _list_assignments(run: RunFacts, step: Step) -> list[Step]:
 def _was_split_off_after(run: RunFacts, division_id: str, step: Step) -> bool:
     """Return whether a division, or the one that it stems from, left the step's right after the step was executed."""
     number = division_id.removeprefix(f"{step.right}/").partition("/")[0]
-    changes = run.legal_state.changes.get(f"{step.right}/{number}")
-    references = [entry.reference for entry in run.entries_by_right.get(step.right, ())]
+    changes = run.law.state.changes.get(f"{step.right}/{number}")
+    references = [entry.reference for entry in run.requests.entries_by_right.get(step.right, ())]
     if not changes or step.id not in references:
         return False
     return changes[0].entry.reference in references[references.index(step.id) :]
@@ -291,7 +295,7 @@ def _was_split_off_after(run: RunFacts, division_id: str, step: Step) -> bool:
 
 def _has_ended_in_a_division(run: RunFacts, step: Step) -> bool:
     """Return whether the dealing may have ended in one part of a divided right. Its effect covers only the others."""
-    family = run.list_with_divisions(step.right)
+    family = run.law.list_with_divisions(step.right)
     if len(family) < 2:
         return False
     if step.verb == "pledge":
@@ -306,8 +310,8 @@ def _index_changes(run: RunFacts, right_id: str) -> dict[tuple[str, str], RightC
     """Index the changes of a right and its divisions, by right and step. Resubmitted copies come later."""
     return {
         (right.id, change.entry.reference): change
-        for right in run.list_with_divisions(right_id)
-        for change in reversed(run.legal_state.changes.get(right.id, ()))
+        for right in run.law.list_with_divisions(right_id)
+        for change in reversed(run.law.state.changes.get(right.id, ()))
     }
 
 
@@ -321,9 +325,9 @@ def _overlaps(
     run: RunFacts, step: Step, assignment: Step, office: OfficeId, changes: Mapping[tuple[str, str], RightChange]
 ) -> bool:
     """Return whether an assignment includes any class of the dealing at this office, after earlier partial ones."""
-    assignment = run.find_request_at(assignment.id, office) or assignment
+    assignment = run.law.find_request_at(assignment.id, office) or assignment
     change = changes.get((assignment.right, assignment.id))
-    right = change.before if change and change.before else run.legal_state.rights[assignment.right]
+    right = change.before if change and change.before else run.law.state.rights[assignment.right]
     part = right.find_part(office, change.day if change else run.end_date)
     if part is None and right.find_designation(office) is None:
         return False
@@ -336,7 +340,7 @@ def _overlaps(
 
 def _list_effects_at(run: RunFacts, steps: Sequence[Step], office: str) -> list[EffectShown]:
     """List the effects of these steps at an office. An entry that came from another ledger has no step of its own."""
-    rows = (row for step in steps for row in run.legal_effects.get(step.id, ()))
+    rows = (row for step in steps for row in run.law.effects.get(step.id, ()))
     return [row for row in rows if row.office == office and row.act in run.steps]
 
 
@@ -351,7 +355,9 @@ def _may_have_passed_title(run: RunFacts, row: EffectShown) -> bool:
 
 def _list_repetitions(run: RunFacts, step: Step) -> list[Step]:
     """List the other such steps between the same parties, who may have one contract recorded at several offices."""
-    others = (other for other in run.list_steps_on(step.right) if other.id != step.id and other.verb == step.verb)
+    others = (
+        other for other in run.requests.list_steps_on(step.right) if other.id != step.id and other.verb == step.verb
+    )
     return [other for other in others if _get_parties(other) == _get_parties(step)]
 
 
@@ -373,11 +379,11 @@ def _build_deal(run: RunFacts, row: EffectShown, positions: Mapping[str, int]) -
     assert isinstance(act, Assign | License | Pledge), step
     grantor, grantee = _get_parties(step)
     # Without a stated date, a contract is no younger than the day from which its entry counts.
-    entry_days = [] if act.signed else [own.entered_on for own in run.legal_effects[step.id] if own.entered_on]
-    request = run.find_request_at(step.id, row.office) or step
+    entry_days = [] if act.signed else [own.entered_on for own in run.law.effects[step.id] if own.entered_on]
+    request = run.law.find_request_at(step.id, row.office) or step
     return Deal(
         reference=step.id,
-        position=positions.get(request.id, len(run.entries)),
+        position=positions.get(request.id, len(run.requests.entries)),
         verb=cast("DealingVerb", step.verb),
         grantor=grantor,
         grantee=grantee,

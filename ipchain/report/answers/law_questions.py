@@ -19,7 +19,7 @@ def can_assume(run: RunFacts) -> bool:
     """Return whether the scenario could have the key `assume`: not under an old edition, nor with a change of law."""
     if get_edition(run.scenario.law) < EDITION_2027:
         return False
-    return not any(parse_law_version(decision.concerns) for _, decision in run.list_events(DecisionEnacted))
+    return not any(parse_law_version(decision.concerns) for _, decision in run.events.select(DecisionEnacted))
 
 
 def list_law_questions(run: RunFacts, missing_facts: tuple[tuple[str, str], ...]) -> Iterator[LawQuestion]:

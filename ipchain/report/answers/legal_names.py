@@ -62,7 +62,7 @@ def name_act(run: RunFacts, reference: str) -> Sentence:
 
 def name_acts(run: RunFacts, references: Iterable[str]) -> Sentence:
     """Name several acts. Those that would read alike are told apart by their offices."""
-    acts = {reference: name_act(run, reference) for reference in map(run.get_written_step_id, references)}
+    acts = {reference: name_act(run, reference) for reference in map(run.requests.get_written_step_id, references)}
     counts = Counter(acts.values())
     return join_with_and(
         ground_clause("act-at", act=act, office=run.names.office(run.steps[reference].office))

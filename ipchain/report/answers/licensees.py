@@ -17,7 +17,7 @@ def list_current_licences(run: RunFacts, right_id: str, at_office: str) -> list[
     """List the licences in force on any ledger; with `at_office`, those that cover this office or member state."""
     licences: dict[object, Licence] = {}
     for ledger in run.ledgers.values() or (run,):
-        right = ledger.ledger_legal_state.rights.get(right_id)
+        right = ledger.law.ledger_state.rights.get(right_id)
         if right is None:
             continue
         contracts = {recordal.entry: recordal.contract for recordal in right.recordals}

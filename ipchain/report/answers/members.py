@@ -35,7 +35,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def describe_motion_load(run: RunFacts) -> Sentence | None:
     """Count the generated motions by their outcome. Return None if the scenario generates no motions."""
-    motions = run.generated_motions
+    motions = run.motions.generated
     if not motions:
         return None
     counts = Counter(motion.outcome or "open" for motion in motions)
@@ -60,14 +60,14 @@ def describe_membership_changes(run: RunFacts, motion: str = "") -> TopicStateme
         if decision.kind in ("admit-office", "expel-office")
     ]
     motion_ids = [decision.motion for _, decision in changes]
-    is_notable = len(changes) > 1 or not run.notices.keys().isdisjoint(motion_ids)
+    is_notable = len(changes) > 1 or not run.motions.notices.keys().isdisjoint(motion_ids)
     if not is_notable or (motion and motion not in motion_ids):
         return None
 
     offices_mentioned: set[str] = set()
     clauses = []
     for _, decision in changes:
-        if decision.motion in run.notices:
+        if decision.motion in run.motions.notices:
             key = "member-withdrew"
         elif decision.kind == "expel-office":
             key = "member-expelled"
@@ -80,7 +80,7 @@ def describe_membership_changes(run: RunFacts, motion: str = "") -> TopicStateme
 
     last_change_us, last_decision = changes[-1]
     summary = join_with_and(clauses)
-    if run.notices.keys().isdisjoint(motion_ids):
+    if run.motions.notices.keys().isdisjoint(motion_ids):
         summary = answer_clause("members", changes=summary)
     source = f"DecisionEnacted of {', '.join(motion_ids)}"
     return TopicStatement(
@@ -99,8 +99,8 @@ def list_former_members(run: RunFacts) -> list[str]:
 
 def describe_reduced_tolerance(run: RunFacts) -> Iterator[Sentence]:
     """Warn if the validators at the end tolerate fewer Byzantine offices than the initial ones did."""
-    initial = run.validator_history.initial
-    final = run.validator_history.current
+    initial = run.history.validator_history.initial
+    final = run.history.validator_history.current
     if final.max_byzantine < initial.max_byzantine:
         yield answer_clause(
             "fewer-liars",
@@ -114,7 +114,7 @@ def describe_reduced_tolerance(run: RunFacts) -> Iterator[Sentence]:
 def describe_motion(run: RunFacts, step: Step) -> TopicStatement | None:
     """Give the result of a motion, with the votes that it got and needed. None if the step opened no motion."""
     act = step.act
-    motion = run.motions.get(step.id)
+    motion = run.motions.by_id.get(step.id)
     if motion is None or not isinstance(act, Propose):
         return None
 
@@ -137,7 +137,7 @@ def describe_motion(run: RunFacts, step: Step) -> TopicStatement | None:
         detail = answer_clause("motion-obstacle", reason=describe_reason_code(motion.enacted.obstacle))
     elif motion.enacted and 0 < motion.requested_height < motion.enacted.height:
         detail = answer_clause("motion-block-passed", block=motion.requested_height, height=motion.enacted.height)
-    elif motion.enacted and run.find_ledger(step).is_future_height(motion.requested_height):
+    elif motion.enacted and run.find_ledger(step).history.is_future_height(motion.requested_height):
         detail = answer_clause("motion-block-ahead", block=motion.requested_height)
     elif motion.is_scheduled and act.in_force_from:
         key = "motion-in-force-on" if motion.enacted else "motion-not-yet-in-force"
@@ -155,8 +155,8 @@ def _list_enacted_decisions(run: RunFacts) -> list[tuple[int, DecisionEnacted]]:
     """List the ledger's own decisions that came into force, each with its time, in the order of the ledger."""
     return [
         (enacted_us, decision)
-        for name, (enacted_us, decision) in run.enacted_decisions.items()
-        if not decision.obstacle and (name in run.motions or name in run.notices)
+        for name, (enacted_us, decision) in run.motions.enacted_decisions.items()
+        if not decision.obstacle and (name in run.motions.by_id or name in run.motions.notices)
     ]
 
 
@@ -172,10 +172,10 @@ def find_electorate(run: RunFacts, act: Propose, opened: MotionOpened) -> Electo
     """Find who votes on a motion and by which rule, under the constitution in force when it was opened."""
     changes: dict[str, tuple[Height, DecisionEnacted | Refounded]] = {
         step_id: (decision.height, decision)
-        for step_id, (_, decision) in run.enacted_decisions.items()
+        for step_id, (_, decision) in run.motions.enacted_decisions.items()
         if not decision.obstacle
     }
-    for at_us, refounding in run.list_events(Refounded):
+    for at_us, refounding in run.events.select(Refounded):
         if refounding.office == opened.proposer and at_us <= opened.opened_at:
             changes[refounding.step] = (refounding.last_block + 1, refounding)
     heights = {step_id: height for step_id, (height, _) in changes.items()}
@@ -222,16 +222,18 @@ def describe_key_theft(run: RunFacts) -> TopicStatement | None:
     Of several stolen keys, the first that was used with success is described, or else the first that was tried.
     """
     thefts = [
-        span for span in run.faults if isinstance(span.fault.what, KeyFault) and span.fault.what.event == "stolen"
+        span for span in run.faults.spans if isinstance(span.fault.what, KeyFault) and span.fault.what.event == "stolen"
     ]
-    all_attempts = [step for step in run.scenario.steps if step.by_thief and run.get_step_outcome(step.id)]
+    all_attempts = [step for step in run.scenario.steps if step.by_thief and run.requests.get_step_outcome(step.id)]
     if not thefts or not all_attempts:
         return None
 
-    first_step = next((step for step in all_attempts if run.get_step_outcome(step.id) != "refused"), all_attempts[0])
+    first_step = next(
+        (step for step in all_attempts if run.requests.get_step_outcome(step.id) != "refused"), all_attempts[0]
+    )
     office = first_step.office
     attempts = [step for step in all_attempts if step.office == office]
-    recorded_steps = [step for step in attempts if run.get_step_outcome(step.id) != "refused"]
+    recorded_steps = [step for step in attempts if run.requests.get_step_outcome(step.id) != "refused"]
     stolen_us = next((theft.from_us for theft in thefts if office in theft.affected_offices), thefts[0].from_us)
 
     key_end = _describe_key_end(run, office, stolen_us)
@@ -253,13 +255,13 @@ def describe_key_theft(run: RunFacts) -> TopicStatement | None:
         details.append(answer_clause("thief-refused", count=refused_count))
 
     source = f"StepDecided {first_step.id}; FaultBegan and KeyChanged of {office}"
-    decided_us = run.step_results[first_step.id].decided_us
+    decided_us = run.requests.step_results[first_step.id].decided_us
     return TopicStatement("key", summary, join_clauses(details), source, first_step.id, decided_us)
 
 
 def _describe_key_end(run: RunFacts, office: str, stolen_us: Micros) -> Sentence:
     """Say how long the office's event key stayed valid after the theft."""
-    for at_us, event in run.list_events(KeyChanged):
+    for at_us, event in run.events.select(KeyChanged):
         if event.owner == office and event.role == KeyRole.EVENT.value and at_us >= stolen_us:
             return answer_clause("key-ended", after=round_duration(run.clock.measure(stolen_us, at_us)))
     return answer_clause("key-never-ended")
@@ -267,16 +269,16 @@ def _describe_key_end(run: RunFacts, office: str, stolen_us: Micros) -> Sentence
 
 def describe_key_rotation(run: RunFacts, step: Step) -> TopicStatement | None:
     """Describe a planned key rotation. Return None if the step is none, or if it did not take effect."""
-    request = run.requests.get(step.id)
+    request = run.requests.by_id.get(step.id)
     if not isinstance(step.act, RotateKey) or request is None or request.entry is None:
         return None
-    if run.get_step_outcome(step.id) != "final":
+    if run.requests.get_step_outcome(step.id) != "final":
         return None
 
     role = step.act.role.value
     office = step.act.at_office
     entry_height = request.entry.height
-    for at_us, event in run.list_events(KeyChanged):
+    for at_us, event in run.events.select(KeyChanged):
         if event.owner == office and event.role == role and event.height >= entry_height:
             summary = answer_clause("new-key", office=run.names.office(office), which=role)
             source = f"StepDecided {step.id}; KeyChanged of {office}"

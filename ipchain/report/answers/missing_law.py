@@ -71,7 +71,7 @@ def find_missing_for_royalty(run: RunFacts, account: DutyAccount) -> MissingFact
         return ()
 
     missing_facts = []
-    for note in run.legal_state.rights[account.right].items.missing_facts:
+    for note in run.law.state.rights[account.right].items.missing_facts:
         if note.reference != account.reference:
             continue
         decides_creditors = note.path.endswith(".royalties.shared") and any(amount for _, amount in account.owed)
@@ -80,6 +80,6 @@ def find_missing_for_royalty(run: RunFacts, account: DutyAccount) -> MissingFact
             missing_facts.append((note.office, note.path))
 
     if account.ended_on is not None:
-        for effect in run.legal_effects.get(account.reference, ()):
+        for effect in run.law.effects.get(account.reference, ()):
             missing_facts += (fact for fact in effect.missing_facts if fact[1].endswith(".sublicence_survives"))
     return tuple(missing_facts)

@@ -39,7 +39,7 @@ def explain_missing_subject(run: RunFacts, question: Question, reply: QuestionRe
             continue
         act = reply.question.arguments.get("motion") or run.names.act(step)
         reasons.append(question_clause(f"subject-{absence}", act=act))
-        if run.get_step_outcome(step.id) == "refused":
+        if run.requests.get_step_outcome(step.id) == "refused":
             refusals.append(rights.describe_refusal(run, step))
     if not reasons:
         return reply
@@ -61,7 +61,7 @@ def _list_subject_steps(run: RunFacts, question: Question) -> list[Step]:
         steps = (step for step in run.steps.values() if question.right in {"", step.right})
         return [step for step in steps if _creates_duty(step, question.by)]
     if question.right:
-        is_on_ledger = question.right in run.legal_state.rights
+        is_on_ledger = question.right in run.law.state.rights
         return [] if is_on_ledger else _list_filings(run, question.right)
     step_id = question.of or question.proposal
     return [run.steps[step_id]] if step_id in run.steps else []
@@ -74,15 +74,15 @@ def _creates_duty(step: Step, party: str) -> bool:
 
 
 def _list_filings(run: RunFacts, right_id: str) -> list[Step]:
-    return [step for step in run.list_steps_on(right_id) if step.verb == "register"]
+    return [step for step in run.requests.list_steps_on(right_id) if step.verb == "register"]
 
 
 def _find_absence(run: RunFacts, step: Step) -> _Absence | None:
     """Find why a step has had no effect on the ledger. Return None if it has had one."""
-    outcome = run.get_step_or_entry_outcome(step.id)
+    outcome = run.requests.get_step_or_entry_outcome(step.id)
     if outcome:
         return "refused" if outcome == "refused" else None
-    return "unsubmitted" if run.step_results[step.id].due_us is None else "pending"
+    return "unsubmitted" if run.requests.step_results[step.id].due_us is None else "pending"
 
 
 def _explain_missing_right(run: RunFacts, right_id: str) -> Sentence:
@@ -91,7 +91,7 @@ def _explain_missing_right(run: RunFacts, right_id: str) -> Sentence:
     A right that no filing creates, such as a division or a deposited work, is only said to be missing.
     """
     right = run.names.right(right_id)
-    steps = run.list_steps_on(right_id)
+    steps = run.requests.list_steps_on(right_id)
     filings = _list_filings(run, right_id)
     if not filings:
         is_deposited = any(step.is_deposit for step in steps)

@@ -28,14 +28,14 @@ _FORGERIES_WITHOUT_VALID_KEYS = frozenset({"too-few-keys", "former-keys", "non-m
 
 def describe_cross_ledger_step(run: RunFacts, step: Step) -> TopicStatement:
     """Describe the outcome of a step that goes to another ledger."""
-    journeys = [journey for journey in run.packet_journeys if journey.step_id == step.id]
+    journeys = [journey for journey in run.requests.packet_journeys if journey.step_id == step.id]
     if isinstance(step.act, Recognise) and step.act.decision_of:
         return describe_followed_decision(run, step)
     if isinstance(step.act, Move) and journeys:
         return _describe_move(run, step, journeys[0])
 
     summary = _describe_delivery(run, step, journeys)
-    decided_us = run.step_results[step.id].decided_us
+    decided_us = run.requests.step_results[step.id].decided_us
     return TopicStatement("crossing", summary, None, f"OnLedger and StepDecided of {step.id}", step.id, decided_us)
 
 
@@ -44,7 +44,7 @@ def _describe_delivery(run: RunFacts, step: Step, journeys: list[PacketJourney])
     original_step = run.steps[step.act.entry_of] if isinstance(step.act, Recognise) else step
     facts = {"act": run.names.act(original_step), "ledger": original_step.ledger}
     destinations = list_remote_offices(step, run.scenario)
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     if result.due_us is None:
         return answer_clause("link-never-due", offices=run.names.offices(destinations), **facts)
     if result.decided_us is None:
@@ -64,7 +64,9 @@ def _describe_delivery(run: RunFacts, step: Step, journeys: list[PacketJourney])
 
     if not journeys:
         failed_result = (
-            run.step_results[original_step.id] if run.get_step_outcome(original_step.id) == "refused" else result
+            run.requests.step_results[original_step.id]
+            if run.requests.get_step_outcome(original_step.id) == "refused"
+            else result
         )
         return answer_clause("link-not-sent", reason=describe_reason_code(failed_result.reason), **facts)
 
@@ -83,7 +85,9 @@ def _describe_move(run: RunFacts, step: Step, journey: PacketJourney) -> TopicSt
         "office": run.names.office(office),
         "took": round_duration(run.clock.measure(journey.sent_at, journey.arrived_at or run.end_us)),
     }
-    refusal_code = run.step_results[step.id].reason if run.get_step_outcome(step.id) else journey.settled_as
+    refusal_code = (
+        run.requests.step_results[step.id].reason if run.requests.get_step_outcome(step.id) else journey.settled_as
+    )
 
     detail = answer_clause("move-no-dealing")
     if journey.arrived_at is None:
@@ -112,18 +116,18 @@ def find_accepted_forgeries(run: RunFacts) -> Iterator[tuple[Micros, str, Packet
     A "second story" is a false list of what left a ledger, signed with real keys: Byzantine or stolen ones.
     """
     forgeries = {
-        (proof.ledger, proof.reference) for _, proof in run.list_events(ProofCarried) if proof.how == "second-story"
+        (proof.ledger, proof.reference) for _, proof in run.events.select(ProofCarried) if proof.how == "second-story"
     }
     if not forgeries:
         return
-    for time_us, event in run.list_events(OnLedger):
+    for time_us, event in run.events.select(OnLedger):
         if isinstance(event.seen, PacketTaken | PacketSettled) and (event.ledger, event.seen.reference) in forgeries:
             yield time_us, event.ledger, event.seen
 
 
 def describe_dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
     """Describe the dealings that other ledgers entered while a title was in transit."""
-    for journey in run.packet_journeys:
+    for journey in run.requests.packet_journeys:
         if journey.sent.kind != "title":
             continue
         dealings = [step for step in run.steps.values() if _is_dealing_in_transit(run, step, journey)]
@@ -137,17 +141,17 @@ def _is_dealing_in_transit(run: RunFacts, step: Step, journey: PacketJourney) ->
     if (
         step.right != journey.sent.right
         or not get_act_kind(step.verb).is_dealing
-        or run.get_step_outcome(step.id) != "final"
+        or run.requests.get_step_outcome(step.id) != "final"
     ):
         return False
-    decided_us = run.step_results[step.id].decided_us or 0
+    decided_us = run.requests.step_results[step.id].decided_us or 0
     arrival_us = journey.arrived_at or run.end_us + 1
     return journey.sent_at < decided_us < arrival_us
 
 
 def describe_titles_in_transit(run: RunFacts) -> Iterator[Sentence]:
     """Describe the titles that are still in transit at the end of the run."""
-    for journey in run.packet_journeys:
+    for journey in run.requests.packet_journeys:
         if journey.sent.kind == "title" and journey.arrived_at is None and journey.step_id in run.steps:
             yield _describe_move(run, run.steps[journey.step_id], journey).main_clause
 
@@ -195,7 +199,9 @@ def list_link_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Yield warnings about the links that matter even if no guarantee broke."""
     links = {link.id: link for link in run.scenario.links}
     releases = [
-        journey for journey in run.packet_journeys if journey.settled_as == "released" and journey.sent.kind == "title"
+        journey
+        for journey in run.requests.packet_journeys
+        if journey.settled_as == "released" and journey.sent.kind == "title"
     ]
     if releases:
         first_release = releases[0]
@@ -203,7 +209,7 @@ def list_link_remarks(run: RunFacts) -> Iterator[Sentence]:
         right_name = run.names.right(first_release.sent.right)
         yield answer_clause("move-danger", right=right_name, receiver=receiver, count=len(releases))
 
-    if legal_gaps := [journey for journey in run.packet_journeys if journey.is_legal_gap]:
+    if legal_gaps := [journey for journey in run.requests.packet_journeys if journey.is_legal_gap]:
         offices = run.names.offices(journey.sent.to_office for journey in legal_gaps)
         licences = dict.fromkeys(name_act(run, journey.step_id) for journey in legal_gaps)
         yield answer_clause("link-gap", acts=join_with_and(licences), count=len(licences), offices=offices)
@@ -217,10 +223,10 @@ def _count_refused_forgeries(run: RunFacts) -> int:
     """Count the refusals of forged proofs that lacked enough valid keys."""
     forgeries = {
         (proof.ledger, proof.reference)
-        for _, proof in run.list_events(ProofCarried)
+        for _, proof in run.events.select(ProofCarried)
         if proof.how in _FORGERIES_WITHOUT_VALID_KEYS
     }
     return sum(
         type(event.seen) is ProofRefused and (event.ledger, event.seen.reference) in forgeries
-        for _, event in run.list_events(OnLedger)
+        for _, event in run.events.select(OnLedger)
     )

@@ -28,7 +28,7 @@ def binds_those_with_notice(run: RunFacts, row: EffectShown) -> bool:
     if not isinstance(act, Assign | License | Pledge) or not profile.has(clauses.RANK):
         return False
 
-    kind = run.legal_state.rights[row.right].kind
+    kind = run.law.state.rights[row.right].kind
     return is_notice_decisive(
         profile,
         kind,
@@ -45,7 +45,7 @@ def has_lost_for_lack_of_notice(run: RunFacts, row: EffectShown) -> bool:
     rival = dict(row.facts).get("rival")
     return any(
         notice.is_decisive and not notice.had_notice
-        for notice in run.legal_state.list_notices(row.right, {row.act})
+        for notice in run.law.state.list_notices(row.right, {row.act})
         if (notice.office, notice.earlier, notice.later) == (row.office, row.act, rival)
     )
 
@@ -63,18 +63,18 @@ def explain_irrelevant_notice(run: RunFacts, question: Question, change: Counter
         return _say("notice-not-on-record")
     if question.kind == "owner" and earlier.verb != "assign":
         return _say("notice-not-on-title")
-    if run.get_step_outcome(earlier.id) != "refused" or _is_competing_claim(run, earlier):
+    if run.requests.get_step_outcome(earlier.id) != "refused" or _is_competing_claim(run, earlier):
         return None
 
     if _was_concluded_after(run, earlier, later):
         return _say("notice-of-later", act=run.names.act(earlier), later=run.names.act(later))
-    refusal = describe_reason_code(run.step_results[earlier.id].reason, earlier.verb)
+    refusal = describe_reason_code(run.requests.step_results[earlier.id].reason, earlier.verb)
     return _say("notice-of-refused", act=run.names.act(earlier), reason=refusal)
 
 
 def _is_competing_claim(run: RunFacts, step: Step) -> bool:
     """Return whether a refused dealing is still ranked in law against the recorded ones."""
-    right_items = run.registered_items.get(step.right)
+    right_items = run.law.registered_items.get(step.right)
     return right_items is not None and any(deal[1] == step.id for deal in right_items.rival_deals)
 
 
@@ -82,8 +82,8 @@ def _was_concluded_after(run: RunFacts, step: Step, other: Step) -> bool:
     """Return whether the step's contract is the later one. Of two on one day, that is the one decided later."""
     moments = []
     for dealing in (step, other):
-        rows = run.legal_effects.get(dealing.id)
-        decided_us = run.step_results[dealing.id].decided_us
+        rows = run.law.effects.get(dealing.id)
+        decided_us = run.requests.step_results[dealing.id].decided_us
         if not rows or decided_us is None:
             return False
         moments.append((rows[0].contract_on, decided_us))

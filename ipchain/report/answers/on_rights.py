@@ -119,10 +119,10 @@ def answer_owner(run: RunFacts, question: Question) -> QuestionReply:
     registers show different owners, `record` is that of the first, and `record_by_office` has them all.
     """
     question_text = _format_question(run, question)
-    if question.right not in run.legal_state.rights:
+    if question.right not in run.law.state.rights:
         return _reply_without_right(run, question, question_text)
 
-    family = run.list_with_divisions(question.right)
+    family = run.law.list_with_divisions(question.right)
     family_at_office = [right for right in family if right.find_part(OfficeId(question.at_office), run.end_date)]
     family = family_at_office or family
 
@@ -145,7 +145,7 @@ def answer_owner(run: RunFacts, question: Question) -> QuestionReply:
 
 def _list_missing_for_owners(run: RunFacts, right_id: str, title: Mapping[str, Any]) -> MissingFacts:
     """List the missing facts that would decide the owners in law where the answer `title` does not know them."""
-    right_items = run.registered_items.get(right_id)
+    right_items = run.law.registered_items.get(right_id)
     rows = right_items.missing_for_owners if right_items else ()
     return tuple((office, path) for register, office, path in rows if title["in_law"].get(register) == "unknown")
 
@@ -159,7 +159,7 @@ def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right
     assignment_grounds: list[Sentence] = []
     for step in reversed(assignments):
         if effects.has_reportable_effect(run, step.id):
-            all_effects = _filter_effects(run.legal_effects[step.id], question.at_office)
+            all_effects = _filter_effects(run.law.effects[step.id], question.at_office)
             office_effects = [effect for effect in all_effects if not _is_explained_by_rival(run, effect)]
             assignment_grounds += _explain_assignment(run, office_effects)
 
@@ -177,27 +177,29 @@ def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right
         on_title = (notice for notice in notices if {notice.earlier, notice.later} <= assignments_by_id.keys())
         grounds += deciding_facts.describe_decisive_notices(run, on_title, question.at_office)
     grounds += deadlines.describe_earlier_receipts(run, question.right)
-    lost_to_rivals = [step for step in assignments if run.step_results[step.id].reason in _REASONS_OF_LOST_TITLE]
+    lost_to_rivals = [
+        step for step in assignments if run.requests.step_results[step.id].reason in _REASONS_OF_LOST_TITLE
+    ]
     grounds += (rights.describe_refusal(run, step) for step in lost_to_rivals if _has_no_effect(run, step))
     grounds += assignment_grounds[1:]
     for step in assignments:
         if not run.scenario.has_one_title:
             grounds += _explain_refused_requests(run, step, question.at_office)
-        elif run.get_step_outcome(step.id) == "refused":
+        elif run.requests.get_step_outcome(step.id) == "refused":
             grounds += (rights.describe_refusal(run, step), *rights.describe_refusal_grounds(run, step, only_law=True))
         grounds += deciding_facts.describe_required_consents(run, step)
-    for step in run.list_steps_on(question.right):
-        is_recordal = step.verb == "assign" and run.is_further_request(step.id)
+    for step in run.requests.list_steps_on(question.right):
+        is_recordal = step.verb == "assign" and run.law.is_further_request(step.id)
         if (is_recordal and run.scenario.has_one_title) or (isinstance(step.act, Simple) and step.act.owner):
             grounds += _explain_refusal(run, step)
 
-    has_decided_assignment = any(run.get_step_or_entry_outcome(step.id) for step in assignments)
+    has_decided_assignment = any(run.requests.get_step_or_entry_outcome(step.id) for step in assignments)
     if not has_decided_assignment and not grounds:
         grounds.append(question_clause("never-sold"))
-    if has_decided_assignment and question.right not in run.registered_items:
+    if has_decided_assignment and question.right not in run.law.registered_items:
         edition = run.scenario.law.partition(" ")[0]
         grounds.append(question_clause("edition-without-owners", edition=edition))
-    licences = [step for step in run.list_steps_on(question.right) if step.verb == "license"]
+    licences = [step for step in run.requests.list_steps_on(question.right) if step.verb == "license"]
     if licences and not any(corrections.is_contested_grant(run, licence) for licence in licences):
         grounds.append(states.describe_licensees(run, question.right))
     return tuple(grounds)
@@ -221,7 +223,7 @@ def _explain_assignment(run: RunFacts, office_effects: Sequence[EffectShown]) ->
 
 def _has_no_effect(run: RunFacts, step: Step) -> bool:
     """Return whether an assignment was refused, and does not count in law either."""
-    return run.get_step_outcome(step.id) == "refused" and not effects.has_reportable_effect(run, step.id)
+    return run.requests.get_step_outcome(step.id) == "refused" and not effects.has_reportable_effect(run, step.id)
 
 
 def _is_explained_by_rival(run: RunFacts, effect: EffectShown) -> bool:
@@ -231,7 +233,7 @@ def _is_explained_by_rival(run: RunFacts, effect: EffectShown) -> bool:
         return False
     return any(
         (row.office, row.reason, dict(row.facts).get("rival")) == (effect.office, "ranks-first", effect.act)
-        for row in run.legal_effects.get(rival.id, ())
+        for row in run.law.effects.get(rival.id, ())
     )
 
 
@@ -305,7 +307,7 @@ def _compare_record_with_law(
 def _describe_owners_in_law(
     run: RunFacts, right: Right, owners_in_law: Mapping[OfficeId, Owners | str], unverified_offices: set[OfficeId]
 ) -> Sentence:
-    is_forked = set(run.step_flaws.values()) == {"ledgers-differ"} and not run.ledgers
+    is_forked = set(run.law.step_flaws.values()) == {"ledgers-differ"} and not run.ledgers
     answers: dict[OfficeId, _OfficeAnswer] = {}
     for office, owners in owners_in_law.items():
         if owners == "contested" and is_forked:
@@ -329,7 +331,7 @@ def _describe_owners_in_law(
 
 
 def _list_burdens(run: RunFacts, right: Right, offices: Sequence[OfficeId]) -> list[_Burden]:
-    right_items = run.registered_items.get(right.id)
+    right_items = run.law.registered_items.get(right.id)
     interests = right_items.interests if right_items else ()
     return [
         _Burden(sort, holder, office, reference)
@@ -403,10 +405,10 @@ def answer_holder_name(run: RunFacts, question: Question) -> QuestionReply:
     The value maps the right and each of its divisions to its offices, and each office to the names by party.
     """
     question_text = _format_question(run, question)
-    if question.right not in run.legal_state.rights:
+    if question.right not in run.law.state.rights:
         return _reply_without_right(run, question, question_text)
 
-    family = run.list_with_divisions(question.right)
+    family = run.law.list_with_divisions(question.right)
     value = {}
     clauses = []
     grounds: list[Sentence] = []
@@ -414,7 +416,7 @@ def answer_holder_name(run: RunFacts, question: Question) -> QuestionReply:
     for right in family:
         all_registers = holder_names.find_registers(right, run.end_date, question.at_office)
         registers = {
-            office: part for office, part in all_registers.items() if not run.find_scope_limit(right.id, office)
+            office: part for office, part in all_registers.items() if not run.law.find_scope_limit(right.id, office)
         }
         if not registers:
             continue
@@ -422,7 +424,7 @@ def answer_holder_name(run: RunFacts, question: Question) -> QuestionReply:
         clauses.append(_label_division(run, right, family, holder_names.describe_names(run, right, registers)))
         grounds += holder_names.explain_names(run, right, registers)
         step_ids += _find_steps_that_changed(run, right.id, _get_owners_and_names)
-    for step in run.list_steps_on(question.right):
+    for step in run.requests.list_steps_on(question.right):
         if isinstance(step.act, Simple) and step.act.new_name:
             grounds += _explain_refusal(run, step)
 
@@ -443,10 +445,10 @@ def answer_licensees(run: RunFacts, question: Question) -> QuestionReply:
     The value maps the right and each of its divisions to its licensees.
     """
     question_text = _format_question(run, question)
-    if question.right not in run.legal_state.rights:
+    if question.right not in run.law.state.rights:
         return _reply_without_right(run, question, question_text)
 
-    family = run.list_with_divisions(question.right)
+    family = run.law.list_with_divisions(question.right)
     value = {}
     clauses = []
     grounds: list[Sentence] = []
@@ -460,7 +462,7 @@ def answer_licensees(run: RunFacts, question: Question) -> QuestionReply:
         step_ids += _find_steps_that_changed(run, right.id, _get_licences)
 
     clauses += states.list_licence_caveats(run, question.right, set(chain(*value.values())))
-    steps = [step for right in family for step in run.list_steps_on(right.id) if not step.repeats]
+    steps = [step for right in family for step in run.requests.list_steps_on(right.id) if not step.repeats]
     grounds += _explain_licence_steps(run, steps, question.at_office)
     if not grounds:
         grounds.append(question_clause("no-licence-recorded"))
@@ -470,14 +472,14 @@ def answer_licensees(run: RunFacts, question: Question) -> QuestionReply:
 def _explain_licence_steps(run: RunFacts, steps: Sequence[Step], at_office: str) -> Iterator[Sentence]:
     """Say which licences or terminations were refused or still wait, and which licences have ended, and why."""
     for step in steps:
-        if step.verb not in {"license", "end-licence"} or run.step_results[step.id].due_us is None:
+        if step.verb not in {"license", "end-licence"} or run.requests.step_results[step.id].due_us is None:
             continue
-        if not run.get_step_or_entry_outcome(step.id):
+        if not run.requests.get_step_or_entry_outcome(step.id):
             yield question_clause("subject-pending", act=run.names.act(step))
         yield from _explain_refusal(run, step)
-        if run.is_further_request(step.id):
+        if run.law.is_further_request(step.id):
             continue
-        office_effects = _filter_effects(run.legal_effects.get(step.id, ()), at_office)
+        office_effects = _filter_effects(run.law.effects.get(step.id, ()), at_office)
         ended_effects = [effect for effect in office_effects if effects.classify_effect(effect) == "ended"]
         yield from effects.explain_effect(run, ended_effects, step)
 
@@ -497,7 +499,7 @@ def answer_status(run: RunFacts, question: Question) -> QuestionReply:
     """
     question_text = _format_question(run, question)
     right_id = question.right
-    if right_id not in run.legal_state.rights:
+    if right_id not in run.law.state.rights:
         return _reply_without_right(run, question, question_text)
 
     unknown_offices = scope.find_limits(run, question)
@@ -514,7 +516,7 @@ def answer_status(run: RunFacts, question: Question) -> QuestionReply:
         answers[office] = (question_clause("unknown"), False)
     if not answers:
         office = OfficeId(question.at_office)
-        is_designated = bool(run.legal_state.rights[right_id].find_designation(office))
+        is_designated = bool(run.law.state.rights[right_id].find_designation(office))
         value[office] = {"is": "not-yet" if is_designated else "no", "day": None, "classes": []}
         answers[office] = (question_clause("unanswered" if is_designated else "not-there"), False)
 
@@ -546,7 +548,9 @@ def _explain_status(
     """Yield the grounds for a right's status, with None for each that does not apply."""
     right_id = question.right
     steps = [
-        step for step in run.list_steps_on(right_id) if question.at_office in {"", step.office} or step.verb == "extend"
+        step
+        for step in run.requests.list_steps_on(right_id)
+        if question.at_office in {"", step.office} or step.verb == "extend"
     ]
     for step in steps:
         yield rights.describe_late_refusals(run, step)
@@ -706,7 +710,7 @@ def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
     """
     office = _choose_ranking_office(run, question)
     question_text = _format_question(run, question, office)
-    if question.right not in run.legal_state.rights:
+    if question.right not in run.law.state.rights:
         return _reply_without_right(run, question, question_text)
 
     parts_by_office = group_parts_by_office(run, question.right, office)
@@ -723,7 +727,7 @@ def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
         reasons = tuple(explain_missing_facts(run, missing_facts))
         return QuestionReply(question_text, "unknown", question_clause("unknown"), reasons, missing_facts=missing_facts)
 
-    if assignment_id := run.legal_state.find_curing_assignment(right.id, office):
+    if assignment_id := run.law.state.find_curing_assignment(right.id, office):
         ground = ground_clause("signed-before-claim", act=name_act(run, assignment_id))
         return QuestionReply(question_text, "unknown", question_clause("unknown"), (ground,))
 
@@ -748,10 +752,10 @@ def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
     rivals = {rival_id: _compare_rank(rank_day, rival_day) for rival_id, rival_day in _find_rivals(run, right, office)}
     clauses = [rank]
     for rival_id, position in rivals.items():
-        rival = run.legal_state.rights[rival_id]
+        rival = run.law.state.rights[rival_id]
         rival_owners = describe_owners(run, rival.get_title_at(office).list_owners(), rival, office)
         clauses.append(question_clause(f"rank-{position}", owners=rival_owners))
-    if not part.is_live and not run.find_scope_limit(right.id, office):
+    if not part.is_live and not run.law.find_scope_limit(right.id, office):
         clauses.append(question_clause("has-ended"))
 
     def get_rank_day(version: Right, day: date) -> date | None:
@@ -767,7 +771,7 @@ def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
 def _name_kept_date(run: RunFacts, transformed_id: str, office: OfficeId, rank_day: date) -> Sentence:
     """Name the date that a transformation keeps (Madrid Protocol Art. 9quinquies)."""
     designation_days: dict[OfficeId, date] = {}
-    if transformed := run.legal_state.rights.get(transformed_id):
+    if transformed := run.law.state.rights.get(transformed_id):
         parts = transformed.list_parts_on(run.end_date)
         designation_days |= {part.office: part.filed_on for part in parts if part.route == "madrid"}
         pending = transformed.pending_designations
@@ -785,7 +789,7 @@ def _choose_ranking_office(run: RunFacts, question: Question) -> OfficeId:
         return OfficeId(question.at_office)
     if filing := run.names.filings.get(question.right):
         return OfficeId(filing.at_office)
-    if right := run.legal_state.rights.get(question.right):
+    if right := run.law.state.rights.get(question.right):
         return right.origin
     return OfficeId("")
 
@@ -800,12 +804,12 @@ def _compare_rank(rank_day: date, rival_day: date) -> str:
 
 def _explain_rank(run: RunFacts, right: Right, claim: str, *, has_basis: bool) -> Iterator[Sentence | None]:
     """Yield the grounds for a right's rank. `has_basis` means that its filing here names an earlier right."""
-    steps = run.list_steps_on(right.id) if has_basis else ()
+    steps = run.requests.list_steps_on(right.id) if has_basis else ()
     restorations = [
         clause for step in steps for clause in deciding_facts.describe_restoration(run, step, only_priority=True)
     ]
     yield from restorations
-    claims = [priority for priority in run.priority_claims if has_basis and priority.right == right.id]
+    claims = [priority for priority in run.law.priority_claims if has_basis and priority.right == right.id]
     yield from (rights.describe_priority_dates(run, priority) for priority in claims)
     yield from deadlines.describe_earlier_receipts(run, right.id)
 
@@ -827,7 +831,7 @@ def _find_rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tupl
     """Yield the id and rank date of each live mark of other owners with the same words and a class in common."""
     if not right.words:
         return
-    for candidate in run.rights_by_mark_text[normalise_mark(right.words)]:
+    for candidate in run.law.rights_by_mark_text[normalise_mark(right.words)]:
         if candidate.kind != right.kind or set(candidate.nice_classes).isdisjoint(right.nice_classes):
             continue
         if set(candidate.get_title_at(office).list_owners()) == set(right.get_title_at(office).list_owners()):
@@ -846,7 +850,7 @@ def answer_settles(run: RunFacts, question: Question) -> QuestionReply:
     The value maps each office to the day since which nobody can oppose, or to open, ended or unknown.
     """
     question_text = _format_question(run, question)
-    right = run.legal_state.rights.get(question.right)
+    right = run.law.state.rights.get(question.right)
     if right is None:
         return _reply_without_right(run, question, question_text)
 
@@ -858,7 +862,7 @@ def answer_settles(run: RunFacts, question: Question) -> QuestionReply:
         if office in offices_outside_scope:
             continue
         if run.all_profiles[office].legal.knows(right.kind):
-            lives += [life for life in run.legal_state.list_life_cycles(right_at_office.id) if life.office == office]
+            lives += [life for life in run.law.state.list_life_cycles(right_at_office.id) if life.office == office]
         else:
             offices_of_unknown_law.append(office)
     lives.sort(key=lambda life: (life.settled_on or "9999", life.office))  # those still open come last
@@ -924,13 +928,13 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
 
     recognitions = [
         later_step
-        for later_step in run.list_steps_referring_to(step.id)
+        for later_step in run.requests.list_steps_referring_to(step.id)
         if isinstance(later_step.act, Recognise)
         and later_step.act.entry_of == step.id
         and not _is_yet_to_come(run, later_step)
     ]
     related_steps = (step, *recognitions)
-    effect_by_office = {effect.office: effect for effect in run.legal_effects.get(step.id, ())}
+    effect_by_office = {effect.office: effect for effect in run.law.effects.get(step.id, ())}
     office_effects = _filter_effects(effect_by_office.values(), at_office)
 
     refusals = [clause for related in related_steps for clause in _explain_refusal(run, related)]
@@ -938,12 +942,12 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
         refusals = list(_explain_refused_requests(run, step, at_office))
     if run.ledgers:
         # A refused recognition is explained above, unless the licence never left its own ledger.
-        explained = {"final"} if run.get_step_outcome(step.id) == "refused" else {"final", "refused"}
-        unfinished = [later for later in recognitions if run.get_step_outcome(later.id) not in explained]
+        explained = {"final"} if run.requests.get_step_outcome(step.id) == "refused" else {"final", "refused"}
+        unfinished = [later for later in recognitions if run.requests.get_step_outcome(later.id) not in explained]
         refusals += [moves.describe_cross_ledger_step(run, recognition).main_clause for recognition in unfinished]
 
     is_pledge_at_wipo = step.verb == "pledge" and step.office == INTERNATIONAL_BUREAU
-    if not office_effects and is_pledge_at_wipo and run.get_step_or_entry_outcome(step.id) == "final":
+    if not office_effects and is_pledge_at_wipo and run.requests.get_step_or_entry_outcome(step.id) == "final":
         ground = question_clause("pledge-at-wipo")
         return QuestionReply(question_text, "unknown", question_clause("unknown"), (ground,), (step.id,))
 
@@ -959,7 +963,7 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
 
     if not office_effects:
         answer = _describe_absent_effect(run, step, at_office)
-        if not run.legal_state.is_known:
+        if not run.law.state.is_known:
             return QuestionReply(question_text, "unknown", answer, (answer_clause("law-not-known"),))
         return QuestionReply(question_text, None, answer, tuple(refusals))
 
@@ -973,7 +977,7 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
     answer = later_assignees.add_exceptions(run, answer, rulings)
 
     # A refusal has already named the missing consent, or the conflicting licence.
-    refusal_codes = {run.step_results[related.id].reason for related in related_steps}
+    refusal_codes = {run.requests.step_results[related.id].reason for related in related_steps}
     is_conflict_explained = "exclusive-conflict" in refusal_codes and len(office_effects) == 1
     unexplained_effects = [effect for effect in office_effects if not _is_explained_by_refusal(effect, refusal_codes)]
     effect_grounds = (
@@ -990,7 +994,9 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
     is_decided_by_law = any(
         effect.has_effect == "yes" or effect.reason in _REASONS_BEFORE_REFUSAL for effect in office_effects
     )
-    is_refused = run.get_step_outcome(step.id) == "refused" and run.get_contract_outcome(step.id) == "refused"
+    is_refused = (
+        run.requests.get_step_outcome(step.id) == "refused" and run.law.get_contract_outcome(step.id) == "refused"
+    )
     refusal_decides = is_refused and not is_decided_by_law
     grounds = (*refusals, *effect_grounds) if refusal_decides else (*effect_grounds, *refusals)
     notices = deciding_facts.list_notices(run, step.right, (step,))
@@ -999,7 +1005,7 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
 
     recordals = (*_list_other_requests(run, step), *_list_recordals(run, step, office_effects))
     step_ids = tuple(
-        related.id for related in (*related_steps, *recordals) if run.get_step_or_entry_outcome(related.id)
+        related.id for related in (*related_steps, *recordals) if run.requests.get_step_or_entry_outcome(related.id)
     )
     validity: dict[str, str] = {effect.office: effect.validity for effect in office_effects if effect.validity}
     missing_facts = merge_missing_facts(*(effect.missing_facts for effect in office_effects))
@@ -1037,7 +1043,7 @@ def _format_effect_question(run: RunFacts, step: Step, at_office: str) -> Senten
     key = "protects" if step.verb == "extend" else "binds"
     if at_office:
         office_name = run.names.office(at_office)
-        for effect in run.legal_effects.get(step.id, ()):
+        for effect in run.law.effects.get(step.id, ()):
             if effect.office == at_office:
                 office_name = effects.limit_to_licensed_states(run, run.names.office(at_office), effect)
         return question_clause(f"{key}-at", office=office_name, **facts)
@@ -1046,11 +1052,11 @@ def _format_effect_question(run: RunFacts, step: Step, at_office: str) -> Senten
 
 def _list_unanswered_designations(run: RunFacts, step: Step, at_office: str) -> list[OfficeId]:
     """List the offices that were designated before an assignment of the whole right, and accepted on a later day."""
-    right = run.legal_state.rights.get(step.right)
-    assigned_on = run.step_results[step.id].decided_on
+    right = run.law.state.rights.get(step.right)
+    assigned_on = run.requests.step_results[step.id].decided_on
     if right is None or assigned_on is None:
         return []
-    if not isinstance(step.act, Assign) or step.act.territory or run.get_step_outcome(step.id) != "final":
+    if not isinstance(step.act, Assign) or step.act.territory or run.requests.get_step_outcome(step.id) != "final":
         return []
 
     offices = list_offices_answering_later(right, assigned_on, run.end_date)
@@ -1059,15 +1065,20 @@ def _list_unanswered_designations(run: RunFacts, step: Step, at_office: str) -> 
 
 def _is_yet_to_come(run: RunFacts, step: Step) -> bool:
     """Return whether the step is submitted only after the past day in question."""
-    return run.step_results[step.id].due_us is None and run.uncut_run.step_results[step.id].due_us is not None
+    return (
+        run.requests.step_results[step.id].due_us is None
+        and run.uncut_run.requests.step_results[step.id].due_us is not None
+    )
 
 
 def _describe_absent_effect(run: RunFacts, step: Step, at_office: str) -> Sentence:
     """Word the answer for an act of which no office in question reports an effect."""
-    if run.step_results[step.id].due_us is None:
+    if run.requests.step_results[step.id].due_us is None:
         return question_clause("no-such-act")
     is_known = (
-        run.legal_state.is_known and run.get_step_or_entry_outcome(step.id) and step.right in run.legal_state.rights
+        run.law.state.is_known
+        and run.requests.get_step_or_entry_outcome(step.id)
+        and step.right in run.law.state.rights
     )
     if not is_known:
         return question_clause("unknown")
@@ -1150,9 +1161,9 @@ def _describe_conflicts(run: RunFacts, office_effects: Sequence[EffectShown]) ->
 
 def _list_other_requests(run: RunFacts, step: Step) -> list[Step]:
     """List the other written steps about the same contract."""
-    contract_step_id = run.get_contract_step_id(step.id)
-    others = (other for other in run.list_steps_on(step.right) if other.id != step.id and not other.repeats)
-    return [other for other in others if run.get_contract_step_id(other.id) == contract_step_id]
+    contract_step_id = run.law.get_contract_step_id(step.id)
+    others = (other for other in run.requests.list_steps_on(step.right) if other.id != step.id and not other.repeats)
+    return [other for other in others if run.law.get_contract_step_id(other.id) == contract_step_id]
 
 
 def _list_recordals(run: RunFacts, step: Step, office_effects: Sequence[EffectShown]) -> list[Step]:
@@ -1161,7 +1172,9 @@ def _list_recordals(run: RunFacts, step: Step, office_effects: Sequence[EffectSh
         return []
     recording_offices = {effect.office for effect in office_effects if effect.office == effect.recorded_at}
     recordals = (
-        candidate for candidate in run.list_steps_on(step.right) if candidate.verb == "record" and not candidate.repeats
+        candidate
+        for candidate in run.requests.list_steps_on(step.right)
+        if candidate.verb == "record" and not candidate.repeats
     )
     return [
         recordal
@@ -1184,15 +1197,15 @@ def answer_owed(run: RunFacts, question: Question) -> QuestionReply:
         right=run.names.right(question.right),
         day=format_date(run.end_date),
     )
-    requested_ids = [question.right] if question.right else list(run.legal_state.rights)
-    if not run.legal_state.is_known or any(right_id not in run.legal_state.rights for right_id in requested_ids):
+    requested_ids = [question.right] if question.right else list(run.law.state.rights)
+    if not run.law.state.is_known or any(right_id not in run.law.state.rights for right_id in requested_ids):
         return _reply_without_right(run, question, question_text)
 
-    right_ids = dict.fromkeys(right.id for right_id in requested_ids for right in run.list_with_divisions(right_id))
+    right_ids = dict.fromkeys(right.id for right_id in requested_ids for right in run.law.list_with_divisions(right_id))
     accounts = [
         account
         for right_id in right_ids
-        for account in run.legal_state.list_accounts(right_id)
+        for account in run.law.state.list_accounts(right_id)
         if question.by in account.debtors
     ]
     missing_by_account = {account: find_missing_for_royalty(run, account) for account in accounts}
@@ -1254,10 +1267,10 @@ def _format_question(run: RunFacts, question: Question, office: str = "") -> Sen
 
 def _reply_without_right(run: RunFacts, question: Question, question_text: Sentence) -> QuestionReply:
     """Reply that the right does not exist, citing any refused filing, or that the run cannot tell."""
-    if not run.legal_state.is_known:
+    if not run.law.state.is_known:
         return QuestionReply(question_text, "unknown", question_clause("unknown"), (answer_clause("law-not-known"),))
 
-    filings = [step for step in run.list_steps_on(question.right) if step.verb == "register"]
+    filings = [step for step in run.requests.list_steps_on(question.right) if step.verb == "register"]
     grounds = tuple(clause for step in filings for clause in _explain_failed_filing(run, step))
     return QuestionReply(
         question_text, None, question_clause("no-such-right"), grounds, tuple(step.id for step in filings)
@@ -1266,11 +1279,11 @@ def _reply_without_right(run: RunFacts, question: Question, question_text: Sente
 
 def _explain_failed_filing(run: RunFacts, filing: Step) -> Iterator[Sentence]:
     """Say why a filing has created no right: it was not submitted yet, still waits, or was refused."""
-    result = run.step_results[filing.id]
+    result = run.requests.step_results[filing.id]
     facts = {"right": run.names.right(filing.right), "day": format_date(run.end_date)}
     if result.due_us is None:
         yield ground_clause("not-filed", **facts)
-    elif not run.get_step_or_entry_outcome(filing.id):
+    elif not run.requests.get_step_or_entry_outcome(filing.id):
         yield ground_clause("filing-waits", office=run.names.office(filing.office), **facts)
     else:
         yield from _explain_refusal(run, filing)
@@ -1278,7 +1291,7 @@ def _explain_failed_filing(run: RunFacts, filing: Step) -> Iterator[Sentence]:
 
 def _explain_refusal(run: RunFacts, step: Step, at_office: str = "") -> Iterator[Sentence]:
     """Yield who refused a step, and under which rule. Yield nothing if `at_office` is given and did not refuse it."""
-    if run.get_step_outcome(step.id) in {"refused", "partly"} and at_office in {
+    if run.requests.get_step_outcome(step.id) in {"refused", "partly"} and at_office in {
         "",
         *rights.find_refusing_offices(run, step),
     }:
@@ -1288,9 +1301,9 @@ def _explain_refusal(run: RunFacts, step: Step, at_office: str = "") -> Iterator
 
 def _explain_refused_requests(run: RunFacts, step: Step, at_office: str) -> Iterator[Sentence]:
     """Yield which offices with their own titles refused a contract, and why. Only WIPO's refusal can matter abroad."""
-    for request in run.list_contract_requests(step.id):
+    for request in run.law.list_contract_requests(step.id):
         is_relevant = not at_office or request.office in {at_office, INTERNATIONAL_BUREAU}
-        if is_relevant and run.get_step_outcome(request.id) in {"refused", "partly"}:
+        if is_relevant and run.requests.get_step_outcome(request.id) in {"refused", "partly"}:
             yield rights.describe_refusal(run, request)
             yield from rights.describe_refusal_grounds(run, request, only_law=request.verb == "assign")
 
@@ -1314,7 +1327,7 @@ def group_parts_by_office(
 ) -> dict[OfficeId, list[tuple[Right, RegisterPart]]]:
     """Group the parts of a right and its divisions by office. Keep the International Bureau only if it is alone."""
     parts_by_office: dict[OfficeId, list[tuple[Right, RegisterPart]]] = {}
-    for right in run.list_with_divisions(right_id):
+    for right in run.law.list_with_divisions(right_id):
         for part in _list_territorial_parts(right, run.end_date, at_office):
             parts_by_office.setdefault(part.office, []).append((right, part))
 
@@ -1371,7 +1384,7 @@ def _find_steps_that_changed(
 ) -> tuple[str, ...]:
     """Find the ids of the steps whose entries created the right, or changed what `get_aspect` returns for it."""
     step_ids = []
-    for change in run.legal_state.changes.get(right_id, ()):
+    for change in run.law.state.changes.get(right_id, ()):
         if change.entry.reference not in run.steps:
             continue
         if change.before is None or get_aspect(change.before, change.day) != get_aspect(change.after, change.day):

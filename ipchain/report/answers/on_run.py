@@ -95,7 +95,7 @@ def answer_outcome(run: RunFacts, question: Question) -> QuestionReply:
         return _answer_deal_outcome(run, question.deal)
 
     step = run.steps[question.step]
-    result = run.step_results[question.step]
+    result = run.requests.step_results[question.step]
     question_text = _format_step_question(run, step)
     response, tone = queries.describe_query_response(run, step) or (None, None)
     grounds = tuple(filter(None, _explain_outcome(run, step)))
@@ -118,14 +118,14 @@ def answer_outcome(run: RunFacts, question: Question) -> QuestionReply:
 
 def _describe_decided_step(run: RunFacts, step: Step, *, is_stale: bool) -> tuple[str, Sentence]:
     """Describe whether a decided step went through, as a value and as text."""
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     if result.outcome in _FAILED_OUTCOMES:
         key = "no-answer" if step.verb == "query" else "no-because"
         return "no", question_clause(key, why=_describe_failure_reason(run, step))
     if result.outcome == "partly":
         accepting_offices = [office for office, response in result.by_office if response == "accepted"]
         return "in-part", question_clause("in-part", offices=run.names.offices(accepting_offices))
-    if step.id in run.dropped_by_refounding:
+    if step.id in run.history.dropped_by_refounding:
         return "lost", question_clause("yes-but-lost")
     if rewrites.find_rollback_time(run, step) is not None:
         return "lost", question_clause("yes-but-taken-back")
@@ -181,7 +181,7 @@ def _list_addressed_offices(run: RunFacts, step: Step) -> Sequence[str]:
 
 
 def _describe_failure_reason(run: RunFacts, step: Step) -> Sentence:
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     code_by_office = rights.find_refusing_offices(run, step)
     if not any(code_by_office.values()):
         return describe_reason_code(result.reason or result.outcome, step.verb)
@@ -194,14 +194,14 @@ def _describe_failure_reason(run: RunFacts, step: Step) -> Sentence:
 
 def _explain_outcome(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
     """Yield the grounds for a step's outcome, with None for each that does not apply."""
-    if step.id in run.crossed_steps:
-        yield window.describe_crossing(run, run.crossed_steps[step.id])
+    if step.id in run.law.crossed_steps:
+        yield window.describe_crossing(run, run.law.crossed_steps[step.id])
     yield from (
-        rights.describe_priority_dates(run, claim) for claim in run.priority_claims if claim.reference == step.id
+        rights.describe_priority_dates(run, claim) for claim in run.law.priority_claims if claim.reference == step.id
     )
     yield states.describe_missing_consent(run, step)
-    if run.get_step_outcome(step.id) == "repeated":
-        yield describe_reason_code(run.step_results[step.id].reason, step.verb)
+    if run.requests.get_step_outcome(step.id) == "repeated":
+        yield describe_reason_code(run.requests.step_results[step.id].reason, step.verb)
 
     statement = _find_statement_on_step(run, step)
     yield from _list_clauses(statement)
@@ -214,8 +214,8 @@ def _explain_outcome(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
         yield from deadlines.describe_earlier_receipts(run, step.right)
 
     description, tone = describe_step(run, step)
-    request = run.requests.get(step.id)
-    if statement is not None or request is None or run.get_step_outcome(step.id) in {"", "refused", "partly"}:
+    request = run.requests.by_id.get(step.id)
+    if statement is not None or request is None or run.requests.get_step_outcome(step.id) in {"", "refused", "partly"}:
         return
     if tone == "doubt":
         yield _describe_doubtful_outcome(run.names.act(step), description)
@@ -258,8 +258,8 @@ def _list_clauses(statement: TopicStatement | None) -> tuple[Sentence, ...]:
 
 def _answer_deal_outcome(run: RunFacts, deal: str) -> QuestionReply:
     steps = [step for step in run.steps.values() if step.deal == deal]
-    entered_steps = [step for step in steps if run.get_step_outcome(step.id) in {"final", "repeated"}]
-    refused_steps = [step for step in steps if run.get_step_outcome(step.id) == "refused"]
+    entered_steps = [step for step in steps if run.requests.get_step_outcome(step.id) in {"final", "repeated"}]
+    refused_steps = [step for step in steps if run.requests.get_step_outcome(step.id) == "refused"]
     if entered_steps == steps:
         key = "deal-whole"
     elif not refused_steps:
@@ -288,13 +288,13 @@ def _answer_deal_outcome(run: RunFacts, deal: str) -> QuestionReply:
 def answer_confidential(run: RunFacts, question: Question) -> QuestionReply:
     """Answer who can read a confidential text. The value lists the running offices that can at the end of the run."""
     step = run.steps[question.of]
-    attempts = run.read_attempts.get(question.of)
+    attempts = run.requests.read_attempts.get(question.of)
     if step.is_deposit:
         question_text = question_clause("readers-of-deposit", contents=step.id)
     else:
         question_text = question_clause("readers", act=run.names.act(step))
 
-    if run.get_step_outcome(step.id) == "refused":
+    if run.requests.get_step_outcome(step.id) == "refused":
         return QuestionReply(
             question_text, None, question_clause("not-entered"), (rights.describe_refusal(run, step),), (step.id,)
         )
@@ -334,7 +334,9 @@ def answer_decision(run: RunFacts, question: Question) -> QuestionReply:
 
     value = vote.outcome
     grounds = _list_clauses(members.describe_motion(ledger, step))
-    vote_ids = (related.id for related in run.list_steps_referring_to(step.id) if isinstance(related.act, Vote))
+    vote_ids = (
+        related.id for related in run.requests.list_steps_referring_to(step.id) if isinstance(related.act, Vote)
+    )
     answer = question_clause(f"motion-{value}")
     if vote.decided_on:
         answer = question_clause(f"motion-{value}-on", day=format_date(vote.decided_on))
@@ -384,7 +386,7 @@ def _name_motion(run: RunFacts, step: Step) -> Sentence:
 
 
 def _reply_without_motion(run: RunFacts, step: Step, question_text: Sentence) -> QuestionReply:
-    grounds = (rights.describe_refusal(run, step),) if run.get_step_outcome(step.id) == "refused" else ()
+    grounds = (rights.describe_refusal(run, step),) if run.requests.get_step_outcome(step.id) == "refused" else ()
     return QuestionReply(question_text, None, question_clause("no-motion"), grounds, (step.id,))
 
 
@@ -400,11 +402,13 @@ def answer_always(run: RunFacts, question: Question) -> QuestionReply:
         question_text = question_clause("always", guarantee=as_clause(GUARANTEE_DESCRIPTIONS[guarantee]))
 
     violation = next((verdict for name, verdict in failures.find_violated_guarantees(run) if name == guarantee), None)
-    if guarantee == "same-ledger" and not run.ledgers and run.fork is not None:
+    if guarantee == "same-ledger" and not run.ledgers and run.history.fork is not None:
         legal_consequences = (
-            [failures.describe_legal_effect_of_split(run, run.fork)] if len(run.fork.branches) > 1 else []
+            [failures.describe_legal_effect_of_split(run, run.history.fork)]
+            if len(run.history.fork.branches) > 1
+            else []
         )
-        split_clauses = _list_clauses(failures.describe_split(run, run.fork))
+        split_clauses = _list_clauses(failures.describe_split(run, run.history.fork))
         return QuestionReply(question_text, "no", question_clause("no"), (*split_clauses, *legal_consequences))
     if violation is not None:
         statement = TopicStatement("break", as_clause(violation.observed), None, "")
@@ -421,7 +425,7 @@ def answer_always(run: RunFacts, question: Question) -> QuestionReply:
     if verdict.finding is finding_if_violated:
         return QuestionReply(question_text, "no", question_clause("no"), (as_clause(verdict.observed),))
 
-    if run.ledgers or run.fork:
+    if run.ledgers or run.history.fork:
         return QuestionReply(question_text, "yes", question_clause("yes"))
     ground = faults.describe_durability(run) if guarantee == "nothing-lost" else faults.describe_agreed_ledger(run)
     return QuestionReply(question_text, "yes", question_clause("yes"), (ground,))
@@ -510,9 +514,9 @@ def _describe_effective_targets(run: RunFacts, check: Limit) -> tuple[Sentence, 
 
 def _find_days_of_longest_wait(run: RunFacts, check: Limit) -> tuple[date, date] | None:
     """Find the legal days of the longest wait of a request, if it was long and omits the days of a jump."""
-    requests = (request for request in run.requests.values() if check.at_office in {None, request.office})
-    slowest = max(requests, key=run.measure_wait, default=None)
-    if slowest is None or not LONG_WAIT_US <= run.measure_wait(slowest) <= run.end_us:
+    requests = (request for request in run.requests.by_id.values() if check.at_office in {None, request.office})
+    slowest = max(requests, key=run.requests.measure_wait, default=None)
+    if slowest is None or not LONG_WAIT_US <= run.requests.measure_wait(slowest) <= run.end_us:
         return None
     return find_jumped_days(run, slowest.due_us, slowest.decided_us or run.end_us)
 
@@ -556,7 +560,7 @@ def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limi
 
 def _has_refused_requests(run: RunFacts, expectation: Expectation, check: Limit) -> bool:
     """Return whether a request was refused at the office and in the period that the check covers."""
-    if not run.request_counts.refused:
+    if not run.requests.counts.refused:
         return False
     refusals = replace(expectation, check=replace(check, metric="refused_share", stat="mean"))
     return bool(read_metric(run, refusals).value)
@@ -564,7 +568,7 @@ def _has_refused_requests(run: RunFacts, expectation: Expectation, check: Limit)
 
 def _describe_measured_period(run: RunFacts, expectation: Expectation) -> Sentence | None:
     """Describe the part of the run over which the metric is measured. Return None for the whole run."""
-    for span in run.faults:
+    for span in run.faults.spans:
         if span.fault.id == expectation.during:
             return describe_fault_span(run, span)
     event_ids = {*run.steps, *(fault.id for fault in run.scenario.faults)}
@@ -583,7 +587,9 @@ def _describe_measured_period(run: RunFacts, expectation: Expectation) -> Senten
 
 def _describe_left_out_offices(run: RunFacts, fault_id: str) -> Sentence | None:
     """Name the offices that the fault hit. Return None if it never began, or hit none."""
-    spans = [span for ledger in run.ledgers.values() or (run,) for span in ledger.faults if span.fault.id == fault_id]
+    spans = [
+        span for ledger in run.ledgers.values() or (run,) for span in ledger.faults.spans if span.fault.id == fault_id
+    ]
     offices = tuple(run.names.office(office) for span in spans for office in span.targets)
     return question_clause("requests-left-out", offices=offices) if offices else None
 
@@ -608,8 +614,8 @@ def _describe_metric_basis(run: RunFacts, check: Limit) -> Iterator[Sentence | N
     if run.ledgers:
         return
 
-    if check.metric == "downtime" and not check.at_office and not run.ledger_downtime.periods:
-        offices = [office for office in run.profiles if run.service.find_downtime(office).periods]
+    if check.metric == "downtime" and not check.at_office and not run.faults.ledger_downtime.periods:
+        offices = [office for office in run.profiles if run.faults.service.find_downtime(office).periods]
         yield question_clause("only-offices-down", offices=run.names.offices(offices)) if offices else None
         return
     if definition.prerequisite == "holdings":

@@ -30,7 +30,9 @@ def describe_missing_law(run: RunFacts) -> Iterator[Sentence]:
     if offices_of_unknown_law:
         yield ground_clause("offices-of-unknown-law", laws=name_all(run, name_law, offices_of_unknown_law))
 
-    refused_acts = (step.act for step in run.steps.values() if run.step_results[step.id].reason == "kind-not-kept")
+    refused_acts = (
+        step.act for step in run.steps.values() if run.requests.step_results[step.id].reason == "kind-not-kept"
+    )
     for kind in dict.fromkeys(act.kind for act in refused_acts if isinstance(act, Register)):
         codes = tuple(code for code in list_offices_with_file() if kind in load_profile(code).legal.protection)
         yield answer_clause("kind-elsewhere", kind=kind.value, codes=codes, count=len(codes))
@@ -48,8 +50,8 @@ def _group_acts_by_missing_fact(run: RunFacts) -> dict[tuple[OfficeId, str], lis
     """Map each office and name of a missing fact to the acts that the fact might have decided."""
     acts_by_fact: dict[tuple[OfficeId, str], list[Sentence]] = {}
     for step in run.steps.values():
-        right = run.legal_state.rights.get(step.right)
-        if right is None or not run.get_step_outcome(step.id):
+        right = run.law.state.rights.get(step.right)
+        if right is None or not run.requests.get_step_outcome(step.id):
             continue
         for office, path in dict.fromkeys(_list_deciding_facts(run, step, right)):
             if _is_fact_missing(run, office, path, right):
@@ -66,7 +68,7 @@ def _is_fact_missing(run: RunFacts, office: OfficeId, path: str, right: Right) -
 
 def _list_deciding_facts(run: RunFacts, step: Step, right: Right) -> Iterator[tuple[OfficeId, str]]:
     """Yield each fact on time limits that may have decided the step, as an office and a path in its profile."""
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     office = OfficeId(getattr(step.act, "at_office", ""))
     if office not in run.profiles:
         return
@@ -86,7 +88,7 @@ def _list_deciding_facts(run: RunFacts, step: Step, right: Right) -> Iterator[tu
 def _list_deciding_facts_of_extension(
     run: RunFacts, step: Step, extension: Extend, right: Right
 ) -> Iterator[tuple[OfficeId, str]]:
-    if run.step_results[step.id].reason == "route-closed":
+    if run.requests.step_results[step.id].reason == "route-closed":
         closed_offices = list(extension.to)
     else:
         closed_offices = [office for office, code in find_refusing_offices(run, step).items() if code == "route-closed"]
@@ -101,5 +103,5 @@ def _list_deciding_facts_of_extension(
 
 
 def _was_in_grace(run: RunFacts, step: Step) -> bool:
-    request = run.requests.get(step.id)
+    request = run.requests.by_id.get(step.id)
     return request is not None and request.entry is not None and request.entry.status_before == "in-grace"

@@ -26,9 +26,9 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def find_owners_in_law(run: RunFacts, right: Right, offices: Sequence[OfficeId]) -> dict[OfficeId, Owners | str]:
     """Find who owns the right under the law of each office: the owners, "contested" or "unknown"."""
-    if right_items := run.registered_items.get(right.id):
+    if right_items := run.law.registered_items.get(right.id):
         known_owners = dict(right_items.owners_in_law)
-    elif any(run.get_step_or_entry_outcome(step.id) for step in list_assignments(run, right)):
+    elif any(run.requests.get_step_or_entry_outcome(step.id) for step in list_assignments(run, right)):
         # Editions of the law before 2027-01 do not track the owner in law through an assignment.
         known_owners = {}
     else:
@@ -41,7 +41,7 @@ def find_owners_in_law(run: RunFacts, right: Right, offices: Sequence[OfficeId])
     owners_in_law: dict[OfficeId, Owners | str] = {}
     for office in offices:
         owners = known_owners.get(office, ())
-        if run.find_scope_limit(right.id, office):
+        if run.law.find_scope_limit(right.id, office):
             owners_in_law[office] = "unknown"
         elif _is_title_contested(run, right, office, owners):
             owners_in_law[office] = "contested"
@@ -54,9 +54,9 @@ def add_missing_recordals(run: RunFacts, clause: Sentence, right: Right, offices
     """Add to a clause on the owners in law that these offices have not recorded an assignment, if that is why."""
     unrecorded_ids = []
     for step in list_assignments(run, right):
-        if run.get_contract_outcome(step.id) != "final":
+        if run.law.get_contract_outcome(step.id) != "final":
             continue
-        rows = (row for row in run.legal_effects.get(step.id, ()) if row.right == right.id)
+        rows = (row for row in run.law.effects.get(step.id, ()) if row.right == right.id)
         if set(offices) <= {row.office for row in rows if row.reason == "not-made-without-entry"}:
             unrecorded_ids.append(step.id)
     if not unrecorded_ids:
@@ -68,10 +68,10 @@ def add_missing_recordals(run: RunFacts, clause: Sentence, right: Right, offices
 def explain_foreign_decisions(run: RunFacts, right: Right, at_office: str) -> Iterator[Sentence]:
     """State the reach of a decision on the title, if the legal owners abroad are not those of the deciding register."""
     deciding_offices = {claim.office for claim in right.items.challenges if claim.ground == "title" and claim.is_upheld}
-    if not deciding_offices or right.id not in run.registered_items:
+    if not deciding_offices or right.id not in run.law.registered_items:
         return
     awarded_owners = {right.get_title_at(office).list_owners() for office in deciding_offices}
-    for office, owners in run.registered_items[right.id].owners_in_law:
+    for office, owners in run.law.registered_items[right.id].owners_in_law:
         if at_office not in {"", office} or deciding_offices == {office} or owners in awarded_owners:
             continue
         if run.all_profiles[office].legal.has(clauses.TERRITORIAL_DECISION):
@@ -89,32 +89,32 @@ def _is_title_contested(run: RunFacts, right: Right, office: OfficeId, owners_in
         distinct_owners = {frozenset(owners) for owners in window.find_owners_by_ledger(run, right.id).values()}
         if len(distinct_owners) > 1:
             return True
-    if not run.step_flaws:
+    if not run.law.step_flaws:
         return False
 
     parties = {party for party, _, _ in (*owners_in_law, *right.get_title_at(office).list_owners())}
     for step in list_assignments(run, right):
         is_undone = effects.is_assignment_undone(run, step, office)
-        still_stands = run.get_contract_outcome(step.id) == "final" and not is_undone
+        still_stands = run.law.get_contract_outcome(step.id) == "final" and not is_undone
         is_to_an_owner = isinstance(step.act, Assign) and step.act.assignee in parties
-        if still_stands and is_to_an_owner and step.id in run.step_flaws:
+        if still_stands and is_to_an_owner and step.id in run.law.step_flaws:
             return True
-    corrections = run.legal_state.list_owner_corrections(right.id)
-    return any(correction.reference in run.step_flaws and correction.owner in parties for correction in corrections)
+    corrections = run.law.state.list_owner_corrections(right.id)
+    return any(correction.reference in run.law.step_flaws and correction.owner in parties for correction in corrections)
 
 
 def list_assignments(run: RunFacts, right: Right) -> list[Step]:
     """List the steps that assign this right, or the right from which it was divided."""
     parent_id = right.id.partition("/")[0]
     right_ids = dict.fromkeys((parent_id, right.id))
-    steps = (step for right_id in right_ids for step in run.list_steps_on(right_id))
-    return [step for step in steps if step.verb == "assign" and not run.is_further_request(step.id)]
+    steps = (step for right_id in right_ids for step in run.requests.list_steps_on(right_id))
+    return [step for step in steps if step.verb == "assign" and not run.law.is_further_request(step.id)]
 
 
 def list_assignment_effects(run: RunFacts, right: Right, office: str) -> list[EffectShown]:
     """List this office's ruling on each written assignment of the right, or of the right from which it was divided."""
     steps = list_assignments(run, right)
-    return [row for step in steps for row in run.legal_effects.get(step.id, ()) if row.office == office]
+    return [row for step in steps for row in run.law.effects.get(step.id, ()) if row.office == office]
 
 
 def find_applicant_since(run: RunFacts, row: EffectShown) -> date | None:
@@ -122,7 +122,7 @@ def find_applicant_since(run: RunFacts, row: EffectShown) -> date | None:
 
     None if its member states do not decide, it has not recorded the assignment, or the owner is not known.
     """
-    right = run.legal_state.rights.get(row.right)
+    right = run.law.state.rights.get(row.right)
     if row.reason != "national-law-decides" or row.route != "own" or not row.entered_on or right is None:
         return None
     is_owner_known = not isinstance(find_owners_in_law(run, right, [row.office])[row.office], str)
@@ -131,6 +131,6 @@ def find_applicant_since(run: RunFacts, row: EffectShown) -> date | None:
 
 def cite_rule_on_applicants(run: RunFacts, row: EffectShown) -> Sentence:
     """Cite the rule by which an assignment counts towards the office itself, such as EPC Rule 22(3)."""
-    kind = run.legal_state.rights[row.right].kind
+    kind = run.law.state.rights[row.right].kind
     rule = find_rule(run.all_profiles[row.office].legal, kind, RECORDAL_FROM)
     return cite_sources(Grounds(clauses.RANK, rule.office, kind, ((rule.path, rule.fact),)))

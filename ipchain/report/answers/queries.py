@@ -34,7 +34,7 @@ def describe_query_response(run: RunFacts, step: Step) -> tuple[Sentence, Tone] 
     """
     ledger = run.find_ledger(step)
     act = step.act
-    if isinstance(act, Verify) and run.get_step_outcome(step.id) in {"valid", "outdated"}:
+    if isinstance(act, Verify) and run.requests.get_step_outcome(step.id) in {"valid", "outdated"}:
         return _describe_verification(ledger, step, act)
     if not isinstance(act, Query | Certify):
         return None
@@ -74,7 +74,7 @@ def build_query_statement(run: RunFacts, step: Step) -> TopicStatement | None:
     Return None for any other step, and for one that got no response.
     """
     description = describe_query_response(run, step)
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     office = getattr(step.act, "at_office", None)
     if description is None or office is None:
         return None
@@ -99,7 +99,7 @@ def build_query_statement(run: RunFacts, step: Step) -> TopicStatement | None:
 
 def describe_response_source(run: RunFacts, step: Step) -> Sentence | None:
     """Describe from which copy of the ledger a query was answered. None if it was not."""
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     if not isinstance(step.act, Query) or result.outcome != "answered":
         return None
 
@@ -127,7 +127,7 @@ def _describe_retroactive_end(run: RunFacts, certify_step: Step) -> Sentence | N
     for part in list_territorial_parts(run, certify_step.right):
         if part.office != certify_step.office:
             continue
-        status = find_status(run.legal_state.rights[certify_step.right], part)
+        status = find_status(run.law.state.rights[certify_step.right], part)
         if status.ended_on is not None and status.ended_on < status.since:
             facts = {"right": run.names.right(certify_step.right), "office": run.names.office(part.office)}
             return legal_clause("asked-retroactive", day=format_date(status.ended_on), **facts)
@@ -135,21 +135,23 @@ def _describe_retroactive_end(run: RunFacts, certify_step: Step) -> Sentence | N
 
 
 def _get_response_day(run: RunFacts, step: Step) -> date:
-    return run.step_results[step.id].decided_on or run.end_date
+    return run.requests.step_results[step.id].decided_on or run.end_date
 
 
 def _get_ledger_at_response(run: RunFacts, step: Step) -> LegalState:
     """Get the rights on the ledger that existed when the step was decided, before any later rewrite."""
-    return run.replay_legal_state_at(run.step_results[step.id].decided_us or 0)
+    return run.law.replay_state_at(run.requests.step_results[step.id].decided_us or 0)
 
 
 def _find_reported_change(run: RunFacts, step: Step) -> RightChange | None:
     """Find the latest change of the right that the office knew when it answered the query or issued the certificate."""
-    if run.get_step_outcome(step.id) == "answered":
-        history = _get_ledger_at_response(run, step).list_changes(step.right, run.step_heights[step.id].office_height)
+    if run.requests.get_step_outcome(step.id) == "answered":
+        history = _get_ledger_at_response(run, step).list_changes(
+            step.right, run.requests.step_heights[step.id].office_height
+        )
         return history[-1] if history else None
 
-    certificate = next((event for _, event in run.list_events(CertificateIssued) if event.step == step.id), None)
+    certificate = next((event for _, event in run.events.select(CertificateIssued) if event.step == step.id), None)
     if certificate is None:
         return None
     history = _get_ledger_at_response(run, step).list_changes(step.right, certificate.height)
@@ -158,7 +160,7 @@ def _find_reported_change(run: RunFacts, step: Step) -> RightChange | None:
 
 def _describe_staleness(run: RunFacts, step: Step, reported_change: RightChange) -> Sentence | None:
     """Describe the entries on the right that were final at the request, but that the office lacked. None if none."""
-    heights = run.step_heights[step.id]
+    heights = run.requests.step_heights[step.id]
     history = _get_ledger_at_response(run, step).list_changes(step.right, heights.max_height_at_request)
     missing_changes = [change for change in history if change.entry.height > heights.office_height]
     if not missing_changes:
@@ -194,7 +196,7 @@ def _describe_verification(run: RunFacts, step: Step, act: Verify) -> tuple[Sent
     if certified_change is None or not isinstance(certify_step.act, Certify):
         return legal_clause("asked-genuine"), "done"
 
-    heights = run.step_heights[step.id]
+    heights = run.requests.step_heights[step.id]
     height = max(heights.max_height_at_request, heights.office_height)
     day = _get_response_day(run, step)
     outdated = _get_ledger_at_response(run, step).explain_outdated_certificate(
@@ -207,6 +209,6 @@ def _describe_verification(run: RunFacts, step: Step, act: Verify) -> tuple[Sent
 
     code, outdated_since = outdated
     clause = legal_clause("asked-outdated", day=format_date(outdated_since), why=answer_clause(f"outdated-{code}"))
-    if run.get_step_outcome(step.id) == "valid":
+    if run.requests.get_step_outcome(step.id) == "valid":
         clause = join_clauses((clause, answer_clause("line-unaware", office=run.names.office(act.at_office))))
     return clause, "doubt"

@@ -33,20 +33,20 @@ _MAX_PENDING_GROUNDS: Final = 3
 
 def is_unsent(run: RunFacts, step: Step) -> bool:
     """Return whether this is an added step that never went to the ledger, because the first office made no entry."""
-    if not follows_first_entry(step) or run.step_results[step.id].due_us is not None:
+    if not follows_first_entry(step) or run.requests.step_results[step.id].due_us is not None:
         return False
-    return run.get_step_outcome(step.repeats) != "final"
+    return run.requests.get_step_outcome(step.repeats) != "final"
 
 
 def find_request_time(run: RunFacts, step: Step) -> Micros | None:
     """Find when the office received a delayed or added step that it then submitted. None for any other step."""
-    return run.step_results[step.id].received_us if run.clock.is_dated else None
+    return run.requests.step_results[step.id].received_us if run.clock.is_dated else None
 
 
 def find_earlier_request_day(run: RunFacts, step: Step) -> date | None:
     """Find the day of the request, if the step reached the ledger only on a later day."""
     request_us = find_request_time(run, step)
-    due_us = run.step_results[step.id].due_us
+    due_us = run.requests.step_results[step.id].due_us
     if request_us is None or due_us is None:
         return None
     request_day = run.calendar.date_at(request_us)
@@ -62,7 +62,7 @@ def describe_unsent(scenario: Scenario, first_office: Sentence, first_outcome: s
 
 def summarise_added_steps(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | None:
     """Say what became of a written step at the other offices. None if `recordal` adds nothing to it."""
-    added_steps = [other for other in run.list_steps_referring_to(step.id) if other.repeats == step.id]
+    added_steps = [other for other in run.requests.list_steps_referring_to(step.id) if other.repeats == step.id]
     if not added_steps:
         return None
     if all(is_unsent(run, added) for added in added_steps):
@@ -71,8 +71,8 @@ def summarise_added_steps(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | 
         return _say(key, offices=offices), "done"
 
     offices_by_result: dict[tuple[str, date | None], list[OfficeId]] = {}
-    for added in sorted(added_steps, key=lambda added: run.step_results[added.id].decided_on or date.max):
-        result = run.step_results[added.id]
+    for added in sorted(added_steps, key=lambda added: run.requests.step_results[added.id].decided_on or date.max):
+        result = run.requests.step_results[added.id]
         offices_by_result.setdefault((result.outcome, result.decided_on), []).append(added.office)
 
     results = []
@@ -107,7 +107,7 @@ def add_processing_time(run: RunFacts, step: Step, clause: Sentence) -> Sentence
         return clause
     whole_run = run.uncut_run
     request_us = find_request_time(whole_run, step)
-    entry_day = whole_run.step_results[step.id].decided_on
+    entry_day = whole_run.requests.step_results[step.id].decided_on
     is_later = False
     if request_us is not None and entry_day is not None:
         is_later = entry_day > add_term(whole_run.calendar.date_at(request_us), step.wait)
@@ -128,22 +128,22 @@ def explain_recordal_requests(run: RunFacts, question: Question, reply: Question
     pending = filter(None, (_describe_if_pending(run, step) for step in requests))
     grounds = (*reply.grounds[:1], *islice(pending, _MAX_PENDING_GROUNDS), *reply.grounds[1:])
 
-    step_ids = dict.fromkeys(map(run.get_written_step_id, reply.step_ids))
+    step_ids = dict.fromkeys(map(run.requests.get_written_step_id, reply.step_ids))
     return replace(reply, grounds=grounds, step_ids=tuple(step_ids))
 
 
 def _list_requests_in_question(run: RunFacts, question: Question) -> Iterator[Step]:
     """Yield the written and added steps whose entry the answer may await."""
     if question.kind == "owner":
-        steps = run.list_steps_on(question.right)
+        steps = run.requests.list_steps_on(question.right)
         written_ids = {step.id for step in steps if step.verb in {"assign", "record"}}
     elif question.kind == "licensees":
-        steps = run.list_steps_on(question.right)
+        steps = run.requests.list_steps_on(question.right)
         written_ids = {step.id for step in steps if step.verb == "license"}
     elif question.kind == "legal_effect":
-        steps = run.list_steps_on(run.steps[question.of].right)
-        contract_step_id = run.get_contract_step_id(question.of)
-        written_ids = {step.id for step in steps if run.get_contract_step_id(step.id) == contract_step_id}
+        steps = run.requests.list_steps_on(run.steps[question.of].right)
+        contract_step_id = run.law.get_contract_step_id(question.of)
+        written_ids = {step.id for step in steps if run.law.get_contract_step_id(step.id) == contract_step_id}
         if run.steps[question.of].verb == "assign":
             written_ids |= {step.id for step in steps if step.verb == "record" and not step.repeats}
     else:

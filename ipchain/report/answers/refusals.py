@@ -81,8 +81,8 @@ def _describe_ledger_reason(run: RunFacts, step: Step, code: str, office: Office
 
 def _add_delay(run: RunFacts, step: Step, reason: Sentence, grounds: Grounds) -> Sentence:
     """Add both dates of a request that was submitted within its time limit, but reached the ledger after it."""
-    request = run.requests.get(step.id)
-    entered_on = run.find_day_of_entry(step.id)
+    request = run.requests.by_id.get(step.id)
+    entered_on = run.requests.find_day_of_entry(step.id)
     if request is None or entered_on is None:
         return reason
     submitted_on = run.calendar.date_at(request.due_us)
@@ -99,11 +99,11 @@ def _list_placeholders(key: str) -> set[str]:
 def _find_refused_entry(run: RunFacts, step: Step, code: str) -> _RefusedEntry | None:
     """Find the step's own entry, if that was refused for this reason. None if the replay does not reproduce the run."""
     ledger = run.find_ledger(step)
-    if not ledger.legal_state.is_known:
+    if not ledger.law.state.is_known:
         return None
-    for entry, receipt in ledger.get_step_receipts(step.right, step.id):
+    for entry, receipt in ledger.law.get_step_receipts(step.right, step.id):
         if entry.reason == code:
-            return _RefusedEntry(receipt, ledger.ledger_legal_state.list_changes_before(step.right, entry))
+            return _RefusedEntry(receipt, ledger.law.ledger_state.list_changes_before(step.right, entry))
     return None
 
 
@@ -124,7 +124,7 @@ def _collect_names(run: RunFacts, step: Step, office: OfficeId) -> dict[str, obj
         facts["right"] = name_right_or_division(run, subject.right)
     if party := _find_acting_party(subject):
         facts["party"] = run.names.party(party)
-    effects = (effect for effect in run.legal_effects.get(subject.id, ()) if effect.office == office)
+    effects = (effect for effect in run.law.effects.get(subject.id, ()) if effect.office == office)
     if rivals := [rival for effect in effects for rival in effect.conflicts if rival in run.steps]:
         facts["rivals"] = name_acts(run, rivals)
     return facts
@@ -143,7 +143,7 @@ def _collect_document_facts(run: RunFacts, step: Step) -> dict[str, object]:
     if deposit is None:
         return {}
     facts: dict[str, object] = {"keeper": run.names.office(deposit.office)}
-    decided_on = run.step_results[step.id].decided_on or run.end_date
+    decided_on = run.requests.step_results[step.id].decided_on or run.end_date
     was_public = deposit.published_on is not None and deposit.published_on <= decided_on
     if deposit.release_on is not None and decided_on < deposit.release_on and not was_public:
         facts["release"] = format_date(deposit.release_on)
@@ -184,7 +184,7 @@ def _collect_assignees(run: RunFacts, entry: _RefusedEntry, classes: set[int]) -
     assignments = []
     for change in entry.earlier_changes:
         step = run.steps.get(change.entry.reference)
-        if step is None or change.before is None or step.id in run.step_flaws:
+        if step is None or change.before is None or step.id in run.law.step_flaws:
             continue
         act = apply_corrected_assignee(run, step).act
         lost_classes = classes.intersection(change.before.nice_classes).difference(change.after.nice_classes)
@@ -204,7 +204,7 @@ def _classify_lack_of_title(run: RunFacts, step: Step, entry: _RefusedEntry) -> 
     """
     party = _find_acting_party(step)
     changes = entry.earlier_changes
-    legal_state = run.find_ledger(step).ledger_legal_state
+    legal_state = run.find_ledger(step).law.ledger_state
     last_as_owner = legal_state.find_last_ownership(step.right, party, step.office, len(changes))
     if last_as_owner is None:
         return
@@ -218,10 +218,10 @@ def _classify_lack_of_title(run: RunFacts, step: Step, entry: _RefusedEntry) -> 
         return
 
     loss = changes[last_as_owner + 1].entry
-    items = run.registered_items.get(step.right)
-    request_ids = {request.id for request in run.list_contract_requests(step.id)}
+    items = run.law.registered_items.get(step.right)
+    request_ids = {request.id for request in run.law.list_contract_requests(step.id)}
     is_competing_claim = items is not None and any(deal[1] in request_ids for deal in items.rival_deals)
-    if loss.verb == "assign" and loss.reference not in run.step_flaws and not is_competing_claim:
+    if loss.verb == "assign" and loss.reference not in run.law.step_flaws and not is_competing_claim:
         yield "former"
 
 

@@ -32,7 +32,7 @@ def describe_refusals_by_design(run: RunFacts, steps: Sequence[Step]) -> Iterato
     """Call it an assumption of the design that some of these steps were refused, if separate registers accept them."""
     offices_by_act: dict[Sentence, list[str]] = {}
     for step in steps:
-        if step.id in run.steps_refused_by_design:
+        if step.id in run.law.steps_refused_by_design:
             offices_by_act.setdefault(run.names.written_act(step), []).append(step.office)
     if not offices_by_act:
         return
@@ -48,7 +48,7 @@ def add_refusals_by_design(run: RunFacts, question: Question, reply: QuestionRep
     """Add a ground for each act behind the answer that was refused only by the design."""
     requests_by_act: dict[str, list[Step]] = {}
     for step in run.steps.values():
-        if step.id in run.steps_refused_by_design and _bears_on(run, step, question):
+        if step.id in run.law.steps_refused_by_design and _bears_on(run, step, question):
             requests_by_act.setdefault(step.repeats or step.id, []).append(step)
     grounds = (ground for steps in requests_by_act.values() for ground in describe_refusals_by_design(run, steps))
     return replace(reply, grounds=(*reply.grounds, *grounds))
@@ -58,7 +58,7 @@ def _bears_on(run: RunFacts, step: Step, question: Question) -> bool:
     if question.kind == "outcome":
         return step.id == question.step
     if question.kind == "legal_effect":
-        return question.of in {step.id, run.get_contract_step_id(step.id)}
+        return question.of in {step.id, run.law.get_contract_step_id(step.id)}
     is_on_right = step.right.partition("/")[0] == question.right.partition("/")[0]
     return is_on_right and step.verb in _VERBS_BY_QUESTION.get(question.kind, ())
 
@@ -76,5 +76,5 @@ def describe_limits_of_baseline(run: RunFacts) -> Iterator[Sentence]:
     if paths := sorted({fact.path for fact in scenario.assumed_facts if is_without_effect(fact, scenario)}):
         names = join_with_and(make_literal_clause(f"'{path}'") for path in paths)
         yield registers_clause("assumption-without-effect", facts=names, count=len(paths))
-    if run.faults:
+    if run.faults.spans:
         yield registers_clause("baseline-uses-consensus")

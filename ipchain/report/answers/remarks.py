@@ -52,8 +52,8 @@ def collect_remarks(run: RunFacts) -> Iterator[Sentence]:
     yield from describe_contract_reach(run)
     yield from describe_recordals_in_place_of_wipo(run)
     yield from rights.describe_identical_marks(run)
-    if run.fork is not None and len(run.fork.branches) > 1:
-        yield failures.describe_legal_effect_of_split(run, run.fork)
+    if run.history.fork is not None and len(run.history.fork.branches) > 1:
+        yield failures.describe_legal_effect_of_split(run, run.history.fork)
 
     if run.ledgers:
         yield from _remark_on_linked_ledgers(run)

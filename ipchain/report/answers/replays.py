@@ -313,10 +313,10 @@ class ButForTester(Generic[AnswerT]):
         return ()
 
     def _summarise(self, facts: RunFacts, answer: AnswerT, as_of: date | None = None) -> _RunSummary[AnswerT]:
-        results = facts.step_results
+        results = facts.requests.step_results
         moments = {step_id: result.due_us for step_id, result in results.items() if result.due_us is not None}
         for ledger in (facts, *facts.ledgers.values()):
-            moments |= {span.fault.id: span.from_us for span in ledger.faults}
+            moments |= {span.fault.id: span.from_us for span in ledger.faults.spans}
 
         relevant_ids = _find_relevant_steps(facts, self._question)
         submission_days = {
@@ -389,7 +389,7 @@ def _has_race(facts: RunFacts, question: Question, relevant_ids: set[str]) -> bo
     for step in find_related_steps(facts, question):
         if step.id not in relevant_ids:
             continue
-        result = facts.step_results[step.id]
+        result = facts.requests.step_results[step.id]
         if result.due_us is not None:
             end_us = facts.end_us if result.decided_us is None else result.decided_us
             spans.append((result.due_us, end_us))
@@ -418,8 +418,8 @@ def find_submission_days(facts: RunFacts) -> dict[str, date]:
 
 def _find_end_of_activity(facts: RunFacts) -> Micros | None:
     """Find when the last step was decided and the last fault was over. Return None if any is still open."""
-    end_times = [result.decided_us for result in facts.step_results.values()]
-    end_times += [span.ended_us for span in facts.faults]
+    end_times = [result.decided_us for result in facts.requests.step_results.values()]
+    end_times += [span.ended_us for span in facts.faults.spans]
     known_end_times = [end_us for end_us in end_times if end_us is not None]
     if len(known_end_times) != len(facts.steps) + len(facts.scenario.faults):
         return None

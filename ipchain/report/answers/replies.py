@@ -70,11 +70,11 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
 
 def _refer_to_contract(run: RunFacts, question: Question) -> Question:
     """Ask for the effect of the contract in place of a further request, which may lie after the day in question."""
-    if question.kind != "legal_effect" or run.steps[question.of].repeats or question.of in run.step_flaws:
+    if question.kind != "legal_effect" or run.steps[question.of].repeats or question.of in run.law.step_flaws:
         return question
-    if run.get_step_or_entry_outcome(question.of) == "refused":
+    if run.requests.get_step_or_entry_outcome(question.of) == "refused":
         return question
-    return replace(question, of=run.get_contract_step_id(question.of))
+    return replace(question, of=run.law.get_contract_step_id(question.of))
 
 
 def _add_dating_rules(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
@@ -83,7 +83,9 @@ def _add_dating_rules(run: RunFacts, question: Question, reply: QuestionReply) -
     if question.kind == "status":
         # A refused step has changed nothing, but may be why the right has ended.
         refused_steps = (
-            step for step in run.list_steps_on(question.right) if run.get_step_outcome(step.id) == "refused"
+            step
+            for step in run.requests.list_steps_on(question.right)
+            if run.requests.get_step_outcome(step.id) == "refused"
         )
         steps += (step for step in refused_steps if question.at_office in {"", step.office})
     dating_grounds = (ground for step in steps for ground in explain_dating_rule(run, step, reply.grounds))

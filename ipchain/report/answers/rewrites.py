@@ -32,22 +32,24 @@ def describe_rewrite(run: RunFacts) -> TopicStatement | None:
 
     Return None if they did not, or if the ledger was refounded: a refounding reports its own losses.
     """
-    if not run.rolled_back_entries or run.refounding_history.refoundings:
+    if not run.history.rolled_back_entries or run.history.refounding_history.refoundings:
         return None
 
-    rewrite_us = min(run.rolled_back_entries.values())
+    rewrite_us = min(run.history.rolled_back_entries.values())
     lost_steps = [step for step in run.steps.values() if step.right and find_rollback_time(run, step) is not None]
-    summary = answer_clause("rewritten", at=round_moment(rewrite_us, run.clock), count=len(run.rolled_back_entries))
+    summary = answer_clause(
+        "rewritten", at=round_moment(rewrite_us, run.clock), count=len(run.history.rolled_back_entries)
+    )
     detail = answer_clause("rewritten-acts", acts=join_with_and(map(run.names.act, lost_steps))) if lost_steps else None
     return TopicStatement("break", summary, detail, "BlockCommitted and OfficeStarted of all offices", at_us=rewrite_us)
 
 
 def find_rollback_time(run: RunFacts, step: Step) -> int | None:
     """Find the time since which no office has the step's entry. Return None if one has it, or there never was one."""
-    request = run.requests.get(step.id)
+    request = run.requests.by_id.get(step.id)
     if request is None or request.entry is None:
         return None
-    return run.find_ledger(step).rolled_back_entries.get(request.entry.entry)
+    return run.find_ledger(step).history.rolled_back_entries.get(request.entry.entry)
 
 
 def find_missing_certified_block(run: RunFacts, step: Step) -> str | None:
@@ -57,7 +59,7 @@ def find_missing_certified_block(run: RunFacts, step: Step) -> str | None:
     Return None for other steps, and if the certificate is no such evidence.
     """
     ledger = run.find_ledger(step)
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     has_other_block = result.reason == OTHER_LEDGER
     if not isinstance(step.act, Verify):
         return None
@@ -65,7 +67,7 @@ def find_missing_certified_block(run: RunFacts, step: Step) -> str | None:
         return None
 
     certificates = (
-        event for _, event in ledger.list_events(CertificateIssued) if event.step == step.act.certificate_of
+        event for _, event in ledger.events.select(CertificateIssued) if event.step == step.act.certificate_of
     )
     certificate = next(certificates, None)
     if certificate is None:
@@ -74,14 +76,15 @@ def find_missing_certified_block(run: RunFacts, step: Step) -> str | None:
     if has_other_block:
         # A Byzantine issuer may have certified an entry that had no effect.
         is_false = (
-            certificate.office in ledger.byzantine_offices and ledger.entries[certificate.entry][1].outcome == "refused"
+            certificate.office in ledger.byzantine_offices
+            and ledger.requests.entries[certificate.entry][1].outcome == "refused"
         )
-        return None if is_false else ledger.ledger_history.block_by_entry.get(certificate.entry, "")
+        return None if is_false else ledger.history.ledger_history.block_by_entry.get(certificate.entry, "")
 
-    if certificate.entry not in ledger.rolled_back_entries:
+    if certificate.entry not in ledger.history.rolled_back_entries:
         return None
-    block = ledger.ledger_history.block_by_entry.get(certificate.entry, "")
-    rollback_us = ledger.ledger_history.rolled_back_at.get(block)
+    block = ledger.history.ledger_history.block_by_entry.get(certificate.entry, "")
+    rollback_us = ledger.history.ledger_history.rolled_back_at.get(block)
     was_rolled_back = rollback_us is not None and rollback_us <= (result.decided_us or 0)
     return block if was_rolled_back else None
 
@@ -93,20 +96,24 @@ def answer_noticed(run: RunFacts, question: Question) -> QuestionReply:
     still has the entry.
     """
     step = run.steps[question.of]
-    request = run.requests.get(question.of)
+    request = run.requests.by_id.get(question.of)
     ledger = run.find_ledger(step)
     question_text = question_clause("noticed", act=run.names.act(step))
-    if request is None or request.entry is None or request.entry.entry not in ledger.ledger_history.block_by_entry:
-        if step.verb != "vote" and run.get_step_outcome(step.id) in {"", "refused"}:
+    if (
+        request is None
+        or request.entry is None
+        or request.entry.entry not in ledger.history.ledger_history.block_by_entry
+    ):
+        if step.verb != "vote" and run.requests.get_step_outcome(step.id) in {"", "refused"}:
             return QuestionReply(question_text, None, question_clause("not-entered"), (), (step.id,))
         ground = question_clause("no-single-entry")
         return QuestionReply(question_text, "unknown", question_clause("unknown"), (ground,), (step.id,))
 
     rollback_us = find_rollback_time(run, step)
-    own_block = ledger.ledger_history.block_by_entry[request.entry.entry]
+    own_block = ledger.history.ledger_history.block_by_entry[request.entry.entry]
     blocks = {
         own_block,
-        *(block for block, time_us in ledger.ledger_history.rolled_back_at.items() if time_us == rollback_us),
+        *(block for block, time_us in ledger.history.ledger_history.rolled_back_at.items() if time_us == rollback_us),
     }
     detections = _list_detections(run, step, blocks)
 
@@ -114,7 +121,11 @@ def answer_noticed(run: RunFacts, question: Question) -> QuestionReply:
     grounds = (*descriptions, _describe_witness_coverage(ledger, own_block, rollback_us))
     step_ids = tuple(dict.fromkeys((step.id, *(detection.step_id for detection in detections))))
     if not detections and rollback_us is None:
-        key = "noticed-stands-in-part" if ledger.ledger_history.is_removed_anywhere(own_block) else "noticed-stands"
+        key = (
+            "noticed-stands-in-part"
+            if ledger.history.ledger_history.is_removed_anywhere(own_block)
+            else "noticed-stands"
+        )
         return QuestionReply(question_text, "stands", question_clause(key), grounds, step_ids)
     if not detections:
         return QuestionReply(question_text, "no", question_clause("noticed-no"), grounds, step_ids)
@@ -135,13 +146,15 @@ def _list_detections(run: RunFacts, step: Step, blocks: set[str]) -> list[_Detec
     ledger = run.find_ledger(step)
     detections = []
 
-    first_miss = next((miss for block, miss in ledger.ledger_history.alarm_by_block.items() if block in blocks), None)
+    first_miss = next(
+        (miss for block, miss in ledger.history.ledger_history.alarm_by_block.items() if block in blocks), None
+    )
     if first_miss is not None:
         detections.append(_Detection(first_miss.at, "witness", _describe_alarm(run, first_miss), step.id))
 
     for candidate in ledger.steps.values():
         if candidate.verb == "verify" and find_missing_certified_block(run, candidate) in blocks:
-            time_us = run.step_results[candidate.id].decided_us or 0
+            time_us = run.requests.step_results[candidate.id].decided_us or 0
             office_name = run.names.office(candidate.office)
             description = question_clause("certificate-missed", at=round_moment(time_us, run.clock), office=office_name)
             detections.append(_Detection(time_us, "certificate", description, candidate.id))
@@ -156,7 +169,7 @@ def list_witness_remarks(run: RunFacts) -> Iterator[Sentence]:
         return
     yield answer_clause("witness", offices=run.names.offices(witness.reads), every=witness.every_us)
 
-    first_miss = next(iter(run.ledger_history.alarm_by_block.values()), None)
+    first_miss = next(iter(run.history.ledger_history.alarm_by_block.values()), None)
     if first_miss is not None:
         yield _describe_alarm(run, first_miss)
 
@@ -167,7 +180,7 @@ def _describe_alarm(run: RunFacts, miss: WitnessAlarm) -> Sentence:
 
 def _describe_witness_coverage(ledger: RunFacts, block: str, rollback_us: int | None) -> Sentence:
     """Describe whether a fingerprint of the witness ever covered the block."""
-    history = ledger.ledger_history
+    history = ledger.history.ledger_history
     witness = ledger.scenario.witness
     if witness is None:
         return question_clause("witness-none")

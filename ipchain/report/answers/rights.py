@@ -71,7 +71,7 @@ def _find_designation_answers(run: RunFacts, step: Step) -> Iterator[EntryExecut
     if not isinstance(step.act, Extend):
         return
     awaited_offices: set[str] = set()
-    for entry in run.entries_by_right.get(step.right, ()):
+    for entry in run.requests.entries_by_right.get(step.right, ()):
         if entry.reference == step.id:
             awaited_offices = set(step.act.to)
         elif entry.verb == "answer" and entry.register in awaited_offices:
@@ -92,15 +92,15 @@ def _read_refusal_code(answer: EntryExecuted) -> str:
 
 def find_refusing_offices(run: RunFacts, step: Step) -> dict[OfficeId, str]:
     """Map each office that refused a step, or its own designation in an extension, to the code of its reason."""
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     codes_from_other_ledgers = {
         journey.sent.to_office: journey.reason
-        for journey in run.packet_journeys
+        for journey in run.requests.packet_journeys
         if journey.reason and journey.step_id == step.id
     }
 
     if step.verb == "extend" and result.by_office:
-        codes = {effect.office: dict(effect.facts).get("refusal") for effect in run.legal_effects.get(step.id, ())}
+        codes = {effect.office: dict(effect.facts).get("refusal") for effect in run.law.effects.get(step.id, ())}
         codes |= codes_from_other_ledgers
         # The effects show only an office's latest designation, so the code for an earlier one comes from its answer.
         answer_codes = {entry.register: _read_refusal_code(entry) for entry in _find_designation_answers(run, step)}
@@ -121,7 +121,7 @@ def describe_refusal(run: RunFacts, step: Step) -> Sentence:
     code_by_office = find_refusing_offices(run, step)
     if not code_by_office:
         return answer_clause(
-            "step-refused", act=act, reason=describe_reason_code(run.step_results[step.id].reason, step.verb)
+            "step-refused", act=act, reason=describe_reason_code(run.requests.step_results[step.id].reason, step.verb)
         )
 
     office_names = []
@@ -140,7 +140,7 @@ def describe_refusal_grounds(run: RunFacts, step: Step, *, only_law: bool = Fals
 
     A rule without a source or a date would only repeat the reason, and is left out.
     """
-    if run.get_step_outcome(step.id) not in {"refused", "partly"}:
+    if run.requests.get_step_outcome(step.id) not in {"refused", "partly"}:
         return
     for office, code in find_refusing_offices(run, step).items():
         grounds = (find_refusal_grounds if only_law else find_cited_refusal_grounds)(run, step, office, code)
@@ -153,12 +153,12 @@ def describe_refusal_grounds(run: RunFacts, step: Step, *, only_law: bool = Fals
 
 def list_refused_extensions(run: RunFacts, right_id: str, office: OfficeId) -> list[Step]:
     """List the extensions to this office that the office of origin refused, unless a later one is pending."""
-    if run.legal_state.rights[right_id].find_designation(office):
+    if run.law.state.rights[right_id].find_designation(office):
         return []
     extensions = (
-        step for step in run.list_steps_on(right_id) if isinstance(step.act, Extend) and office in step.act.to
+        step for step in run.requests.list_steps_on(right_id) if isinstance(step.act, Extend) and office in step.act.to
     )
-    return [step for step in extensions if run.get_step_outcome(step.id) == "refused"]
+    return [step for step in extensions if run.requests.get_step_outcome(step.id) == "refused"]
 
 
 def explain_refused_extension(run: RunFacts, step: Step, office: OfficeId) -> Iterator[Sentence]:
@@ -169,7 +169,7 @@ def explain_refused_extension(run: RunFacts, step: Step, office: OfficeId) -> It
     if grounds is not None and grounds.clause == NATIONAL_PHASE:
         designation = Designation(office, run.end_date, route="pct")
         law = build_office_law(run.all_profiles[office].legal)
-        own_period = find_entry_period(run.legal_state.rights[step.right], designation, law)
+        own_period = find_entry_period(run.law.state.rights[step.right], designation, law)
 
     if own_period is None:
         yield from describe_refusal_grounds(run, step)
@@ -205,7 +205,7 @@ def _find_priority_grounds(run: RunFacts, claim: PriorityClaim) -> Grounds:
 def explain_lost_priority(run: RunFacts, right: Right) -> Sentence | None:
     """Explain why a filing's priority claim failed. Return None if it did not, or if its dates already explain it."""
     failure_code = right.basis.failure_reason if right.basis else ""
-    is_late = any(claim.right == right.id and not claim.is_accepted for claim in run.priority_claims)
+    is_late = any(claim.right == right.id and not claim.is_accepted for claim in run.law.priority_claims)
     if not failure_code or is_late:
         return None
     return legal_clause("priority-failed", right=run.names.right(right.id), reason=describe_reason_code(failure_code))
@@ -213,7 +213,7 @@ def explain_lost_priority(run: RunFacts, right: Right) -> Sentence | None:
 
 def list_life_cycles_by_register(run: RunFacts, right: str) -> list[LifeShown]:
     """List the right's life cycle in each register. Include the International Bureau's only if there is no other."""
-    all_lives = run.legal_state.list_life_cycles(right)
+    all_lives = run.law.state.list_life_cycles(right)
     return [life for life in all_lives if life.office != INTERNATIONAL_BUREAU] or all_lives
 
 
@@ -242,7 +242,7 @@ def describe_confidentiality(run: RunFacts, step: Step) -> TopicStatement | None
     """
     if step.is_deposit:
         return describe_deposit(run, step)
-    attempts = run.read_attempts.get(step.id)
+    attempts = run.requests.read_attempts.get(step.id)
     if not attempts:
         return None
 
@@ -260,7 +260,7 @@ def describe_confidentiality(run: RunFacts, step: Step) -> TopicStatement | None
     disclosures = list(_describe_disclosures(run, step))
     detail = join_clauses(disclosures[:2]) if disclosures else None
     return TopicStatement(
-        "secret", summary, detail, f"ContentsTried {step.id}", step.id, run.step_results[step.id].decided_us
+        "secret", summary, detail, f"ContentsTried {step.id}", step.id, run.requests.step_results[step.id].decided_us
     )
 
 
@@ -270,7 +270,7 @@ def _describe_disclosures(run: RunFacts, confidential_step: Step) -> Iterator[Se
         if (
             isinstance(act, Disclose)
             and act.contents_of == confidential_step.id
-            and run.get_step_outcome(step.id) == "valid"
+            and run.requests.get_step_outcome(step.id) == "valid"
         ):
             office_name = run.names.office(act.at_office)
             yield answer_clause("secret-shown", office=office_name, offices=run.names.offices(act.to))
@@ -279,7 +279,7 @@ def _describe_disclosures(run: RunFacts, confidential_step: Step) -> Iterator[Se
 def describe_identical_marks(run: RunFacts) -> Iterator[Sentence]:
     """Yield a clause for each office where two owners hold marks with the same words and a class in common."""
     for office in run.profiles:
-        pairs = [pair for pair in run.identical_marks if pair.office == office]
+        pairs = [pair for pair in run.law.identical_marks if pair.office == office]
         if not pairs:
             continue
 

@@ -80,8 +80,8 @@ def _find_days_of_recordal(run: RunFacts, row: EffectShown) -> tuple[date | None
 
 def _find_day_of_entry(run: RunFacts, row: EffectShown) -> date | None:
     """Find the day of the entry. Before the edition 2027-04, the ledger's own day could lag behind the step's."""
-    request = run.uncut_run.find_request_at(row.act, row.recorded_at)
-    day_of_step = run.uncut_run.find_day_of_entry(request.id) if request else None
+    request = run.uncut_run.law.find_request_at(row.act, row.recorded_at)
+    day_of_step = run.uncut_run.requests.find_day_of_entry(request.id) if request else None
     day_of_ledger = date.fromisoformat(row.ordered_on) if row.ordered_on else None
     return max(filter(None, (day_of_step, day_of_ledger)), default=None)
 

@@ -152,9 +152,11 @@ def list_rows_of_run(run: RunFacts, scenario: Scenario | None = None, *, with_pa
 
 def _find_start_times(run: RunFacts, scenario: Scenario) -> dict[str, Micros]:
     """Find when each step, fault and load began. Steps and faults that never did are missing."""
-    start_times = {step_id: result.due_us for step_id, result in run.step_results.items() if result.due_us is not None}
+    start_times = {
+        step_id: result.due_us for step_id, result in run.requests.step_results.items() if result.due_us is not None
+    }
     for ledger in (run, *run.ledgers.values()):
-        start_times |= {span.fault.id: span.from_us for span in ledger.faults}
+        start_times |= {span.fault.id: span.from_us for span in ledger.faults.spans}
     start_times |= {load.id: load.from_us for load in scenario.load}
     return start_times
 
@@ -178,7 +180,7 @@ def _format_outcome(
     run: RunFacts, step: Step, description: Sentence, submitted_on: date | None, *, is_done: bool
 ) -> LocalizedText | None:
     """Format a step's outcome, with the day of the decision if that came later. Return None for plain success."""
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     clauses = list(_flatten_without_rules(description))
 
     if result.decided_on and submitted_on and result.decided_on > submitted_on and step.verb != "jump":

@@ -31,15 +31,15 @@ _UNKNOWN_ANSWERS: Final = frozenset({"unknown", "effect-unknown"})
 def find_limits(run: RunFacts, question: Question) -> dict[OfficeId, ScopeLimit]:
     """Find the offices at which the question is outside the scope: its own, or else those that hold the right."""
     right_id = run.steps[question.of].right if question.kind == "legal_effect" else question.right
-    if right_id not in run.legal_state.rights:
+    if right_id not in run.law.state.rights:
         return {}
-    family = run.list_with_divisions(right_id)
+    family = run.law.list_with_divisions(right_id)
 
     limits = {}
     for office in dict.fromkeys(office for right in family for office in _list_offices(run, right, question.at_office)):
         holders = [right for right in family if _is_held_at(run, right, office)] or family[:1]
         for right in holders:
-            limit = run.find_scope_limit(right.id, office)
+            limit = run.law.find_scope_limit(right.id, office)
             if limit and not _is_settled_anyway(run, question, right, office, limit):
                 limits[office] = limit
     return limits
@@ -47,7 +47,7 @@ def find_limits(run: RunFacts, question: Question) -> dict[OfficeId, ScopeLimit]
 
 def list_unknown_offices(run: RunFacts, right: Right, at_office: str) -> list[OfficeId]:
     """List the offices, of those that a question about this right covers, at which it is outside the scope."""
-    return [office for office in _list_offices(run, right, at_office) if run.find_scope_limit(right.id, office)]
+    return [office for office in _list_offices(run, right, at_office) if run.law.find_scope_limit(right.id, office)]
 
 
 def _list_offices(run: RunFacts, right: Right, at_office: str) -> list[OfficeId]:
@@ -69,7 +69,7 @@ def _is_settled_anyway(run: RunFacts, question: Question, right: Right, office: 
     """
     is_held = _is_held_at(run, right, office)
     if limit.absence and question.kind == "settles":
-        lives = (life for life in run.legal_state.list_life_cycles(right.id) if life.office == office)
+        lives = (life for life in run.law.state.list_life_cycles(right.id) if life.office == office)
         return any(life.settled_on and date.fromisoformat(life.settled_on) <= limit.absence.since for life in lives)
     if limit.absence:
         return question.kind == "ranks_from" and is_held
@@ -114,8 +114,8 @@ def _list_limits_of_sales(run: RunFacts, reply: QuestionReply) -> Iterator[Scope
     """Yield the limits of the assignments that leave the owners in an answer unknown."""
     titles = reply.value if isinstance(reply.value, Mapping) else {}
     for right_id, title in titles.items():
-        for step in run.list_steps_on(right_id.partition("/")[0]):
-            effects = run.legal_effects.get(step.id, ()) if step.verb == "assign" else ()
+        for step in run.requests.list_steps_on(right_id.partition("/")[0]):
+            effects = run.law.effects.get(step.id, ()) if step.verb == "assign" else ()
             for effect in effects:
                 if title["in_law"].get(effect.office) == "unknown" and (limit := find_limit_of_effect(run, effect)):
                     yield limit
@@ -124,7 +124,7 @@ def _list_limits_of_sales(run: RunFacts, reply: QuestionReply) -> Iterator[Scope
 def find_limit_of_effect(run: RunFacts, effect: EffectShown) -> ScopeLimit | None:
     """Find the limit of the scope that leaves this effect unknown, if there is one."""
     if effect.reason == scope.REGISTER_NOT_SHOWN:
-        return run.find_register_limit(effect.right, effect.office)
+        return run.law.find_register_limit(effect.right, effect.office)
     if effect.reason == "national-law-decides" and effect.office == EPO:
         return ScopeLimit(scope.EUROPEAN_PATENT)
     return ScopeLimit(effect.reason) if effect.reason in scope.SCOPE_REASONS else None
@@ -134,13 +134,13 @@ def _explain_effect(run: RunFacts, question: Question, reply: QuestionReply) -> 
     """Explain the unknown effects of an act, and that of an act which the ledger cannot place at the office."""
     step = run.steps[question.of]
     if isinstance(reply.value, Mapping):
-        effects = (effect for effect in run.legal_effects.get(step.id, ()) if effect.office in reply.value)
+        effects = (effect for effect in run.law.effects.get(step.id, ()) if effect.office in reply.value)
         return _add_reasons(run, reply, list(filter(None, (find_limit_of_effect(run, effect) for effect in effects))))
 
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     was_shut_out = result.reason == "office-suspended"
     office = question.at_office or (step.office if was_shut_out else "")
-    is_concluded = run.get_step_or_entry_outcome(step.id) or step.id in run.pending_dealings
+    is_concluded = run.requests.get_step_or_entry_outcome(step.id) or step.id in run.law.pending_dealings
     if not office or not is_concluded or (step.verb == "extend" and not was_shut_out):
         return reply
     limits = find_limits(run, replace(question, at_office=OfficeId(office)))
@@ -151,14 +151,14 @@ def _explain_effect(run: RunFacts, question: Question, reply: QuestionReply) -> 
 
 def _explain_debt(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
     """Withdraw the answer on a debt if one of the party's accounts is outside the scope: payments may be missing."""
-    right_ids = [question.right] if question.right else run.legal_state.rights
-    rights = (right for right_id in right_ids for right in run.list_with_divisions(right_id))
+    right_ids = [question.right] if question.right else run.law.state.rights
+    rights = (right for right_id in right_ids for right in run.law.list_with_divisions(right_id))
     limits = []
     for right in rights:
-        for account in run.legal_state.list_accounts(right.id):
+        for account in run.law.state.list_accounts(right.id):
             if question.by not in account.debtors:
                 continue
-            if limit := run.find_scope_limit(right.id, account.office):
+            if limit := run.law.find_scope_limit(right.id, account.office):
                 limits.append(limit)
     return _add_reasons(run, _withdraw_reply(reply, "unknown"), limits) if limits else reply
 

@@ -48,9 +48,9 @@ _STANDSTILL_US: Final = 5 * SECOND
 def list_setting_statements(run: RunFacts) -> Iterator[TopicStatement]:
     """Yield the run's statements on settings, the most significant first."""
     refoundings = [
-        step for step in run.scenario.steps if isinstance(step.act, Refound) and run.get_step_outcome(step.id)
+        step for step in run.scenario.steps if isinstance(step.act, Refound) and run.requests.get_step_outcome(step.id)
     ]
-    refoundings.sort(key=lambda step: run.get_step_outcome(step.id) != "final")
+    refoundings.sort(key=lambda step: run.requests.get_step_outcome(step.id) != "final")
     yield from filter(None, (describe_setting_step(run, step) for step in refoundings))
     yield from filter(None, map(describe_late_upgrades, _list_ledgers(run)))
     yield from filter(None, (_describe_missing_endorsements(run, step) for step in run.scenario.steps))
@@ -63,12 +63,12 @@ def describe_setting_step(run: RunFacts, step: Step) -> TopicStatement | None:
     if not isinstance(step.act, Refound):
         return _describe_missing_endorsements(run, step)
 
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     if result.outcome == "refused":
         reason = as_clause(REQUEST_REASONS(result.reason))
         summary = answer_clause("refound-refused", offices=run.names.offices(step.act.members), reason=reason)
         return TopicStatement("motion", summary, None, f"StepDecided {step.id}", step.id, result.decided_us)
-    return _describe_refounding(run, step.id) if step.id in run.refounding_history.refoundings else None
+    return _describe_refounding(run, step.id) if step.id in run.history.refounding_history.refoundings else None
 
 
 def list_setting_remarks(run: RunFacts) -> Iterator[Sentence]:
@@ -77,7 +77,9 @@ def list_setting_remarks(run: RunFacts) -> Iterator[Sentence]:
     They cover each refounding and its losses, offices that upgraded late, and acts overtaken by new settings.
     """
     for ledger in _list_ledgers(run):
-        refoundings = (_describe_refounding(ledger, step_id) for step_id in ledger.refounding_history.refoundings)
+        refoundings = (
+            _describe_refounding(ledger, step_id) for step_id in ledger.history.refounding_history.refoundings
+        )
         for statement in filter(None, (*refoundings, describe_late_upgrades(ledger))):
             yield from filter(None, (statement.main_clause, statement.extra_clause))
 
@@ -96,16 +98,18 @@ def add_cause_to_failure(run: RunFacts, failure: TopicStatement) -> TopicStateme
     """Add to a failure of the register the refounding, late upgrade or missing endorsement that explains it."""
     failure_us = failure.at_us or 0
     earlier_refoundings = [
-        refounding for time_us, refounding in run.refounding_history.refoundings.values() if time_us <= failure_us
+        refounding
+        for time_us, refounding in run.history.refounding_history.refoundings.values()
+        if time_us <= failure_us
     ]
     if failure.topic == "split" and earlier_refoundings:
         cause = answer_clause("split-refounded", offices=run.names.offices(earlier_refoundings[-1].members))
         return replace(failure, main_clause=join_clauses((failure.main_clause, cause)))
 
-    if failure.topic == "break" and run.dropped_by_refounding:
+    if failure.topic == "break" and run.history.dropped_by_refounding:
         broken_guarantees = {guarantee for guarantee, _ in find_violated_guarantees(run)}
         if broken_guarantees == {"nothing-lost"}:
-            refounding_step_id = next(iter(run.dropped_by_refounding.values()))
+            refounding_step_id = next(iter(run.history.dropped_by_refounding.values()))
             return replace(_describe_refounding(run, refounding_step_id), topic="break")
 
     if failure.topic == "stall":
@@ -126,7 +130,7 @@ def _list_ledgers(run: RunFacts) -> Iterable[RunFacts]:
 
 def _describe_refounding(run: RunFacts, step_id: str) -> TopicStatement:
     """Describe who refounded the ledger, which final entries that lost, and how the ledger went on."""
-    refounded_us, refounding = run.refounding_history.refoundings[step_id]
+    refounded_us, refounding = run.history.refounding_history.refoundings[step_id]
     source = f"Refounded {step_id}"
     summary = answer_clause(
         "refounded",
@@ -136,24 +140,26 @@ def _describe_refounding(run: RunFacts, step_id: str) -> TopicStatement:
         at=round_duration(refounded_us),
     )
 
-    references = [entry.reference for entry in run.refounding_history.list_lost_entries(step_id)]
+    references = [entry.reference for entry in run.history.refounding_history.list_lost_entries(step_id)]
     if references:
         losses = answer_clause("refounded-lost", count=len(references), entries=_name_entries(run, references))
     else:
         losses = answer_clause("refounded-no-loss")
-    if run.fork is not None:
+    if run.history.fork is not None:
         return TopicStatement("motion", summary, losses if references else None, source, step_id, refounded_us)
 
     later_entry_count = sum(
         time_us >= refounded_us and entry.outcome in EFFECTIVE_OUTCOMES and entry.verb != REFOUND
-        for time_us, entry in run.entries.values()
+        for time_us, entry in run.requests.entries.values()
     )
     progress = (
         answer_clause("went-on", count=later_entry_count) if later_entry_count else answer_clause("nothing-after")
     )
     details = [losses]
-    if run.stranded_offices:
-        details.append(answer_clause("refounded-without", offices=run.names.offices(sorted(run.stranded_offices))))
+    if run.history.stranded_offices:
+        details.append(
+            answer_clause("refounded-without", offices=run.names.offices(sorted(run.history.stranded_offices)))
+        )
     return TopicStatement(
         "motion", join_clauses((summary, progress)), join_clauses(details), source, step_id, refounded_us
     )
@@ -184,10 +190,10 @@ class _SchemaStop(NamedTuple):
 def _list_schema_stops(run: RunFacts) -> list[_SchemaStop]:
     """List the first stop of each office at each block height."""
     stops: dict[tuple[OfficeId, int], _SchemaStop] = {}
-    for stopped_us, event in run.list_events(SchemaUnread):
+    for stopped_us, event in run.events.select(SchemaUnread):
         upgrade_times = (
             upgraded_us
-            for upgraded_us, upgrade in run.list_events(OfficeUpgraded)
+            for upgraded_us, upgrade in run.events.select(OfficeUpgraded)
             if upgrade.office == event.office and upgrade.version >= event.version
         )
         stops.setdefault((event.office, event.height), _SchemaStop(stopped_us, next(upgrade_times, None), event))
@@ -213,7 +219,7 @@ def _describe_missed_entries(run: RunFacts, stop: _SchemaStop) -> Sentence:
     event = stop.event
     missed_count = sum(
         time_us <= until_us and entry.height >= event.height and entry.outcome in EFFECTIVE_OUTCOMES
-        for time_us, entry in run.entries.values()
+        for time_us, entry in run.requests.entries.values()
     )
     facts = {
         "office": run.names.office(event.office),
@@ -228,7 +234,7 @@ def _describe_missed_entries(run: RunFacts, stop: _SchemaStop) -> Sentence:
 
 def _describe_standstill(run: RunFacts, stops: list[_SchemaStop]) -> Sentence | None:
     """Describe the longest gap between blocks in which offices were stopped and a request waited. None if none."""
-    first_commit_by_height = {event.height: time_us for time_us, event in reversed(run.list_events(BlockCommitted))}
+    first_commit_by_height = {event.height: time_us for time_us, event in reversed(run.events.select(BlockCommitted))}
     commit_times = sorted(first_commit_by_height.values())
     first_stop_us = stops[0].since_us
     gaps = [(max(start_us, first_stop_us), end_us) for start_us, end_us in pairwise((*commit_times, run.end_us))]
@@ -255,7 +261,7 @@ def _describe_standstill(run: RunFacts, stops: list[_SchemaStop]) -> Sentence | 
 def _has_waiting_request(run: RunFacts, stopped_offices: set[OfficeId], start_us: Micros, end_us: Micros) -> bool:
     """Return whether a request waited throughout this time at a running office, or at any office if all had stopped."""
     have_all_stopped = stopped_offices == run.profiles.keys()
-    for request in run.requests.values():
+    for request in run.requests.by_id.values():
         if request.office in stopped_offices and not have_all_stopped:
             continue
         if request.due_us <= start_us and (request.decided_us or end_us) >= end_us:
@@ -265,7 +271,7 @@ def _has_waiting_request(run: RunFacts, stopped_offices: set[OfficeId], start_us
 
 def _describe_catch_up(run: RunFacts, stops: list[_SchemaStop]) -> Sentence:
     """Describe how long after its upgrade the slowest office had every block that was final at the upgrade."""
-    commits = run.list_events(BlockCommitted)
+    commits = run.events.select(BlockCommitted)
     catch_up_durations = []
     for _, upgraded_us, event in stops:
         if upgraded_us is None:
@@ -291,10 +297,10 @@ def _describe_catch_up(run: RunFacts, stops: list[_SchemaStop]) -> Sentence:
 
 def _describe_missing_endorsements(run: RunFacts, step: Step) -> TopicStatement | None:
     """Describe why a step was refused for lack of endorsements. Return None if it was not."""
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     if result.reason != NOT_ENDORSED:
         return None
-    refused_entries = (entry for _, entry in run.entries.values() if entry.reason == NOT_ENDORSED)
+    refused_entries = (entry for _, entry in run.requests.entries.values() if entry.reason == NOT_ENDORSED)
     entry = next((refused for refused in refused_entries if refused.reference.partition("/to/")[0] == step.id), None)
     if entry is None:
         return None
@@ -328,12 +334,12 @@ def describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
     for step in run.scenario.steps:
         if step.verb not in endorsed_verbs:
             continue
-        request = run.requests.get(step.id)
+        request = run.requests.by_id.get(step.id)
         if request is None or request.decided_us is not None:
             continue
 
         ledger = run.find_ledger(step)
-        next_height = 1 + max((block.height for _, block in ledger.list_events(BlockCommitted)), default=0)
+        next_height = 1 + max((block.height for _, block in ledger.events.select(BlockCommitted)), default=0)
         settings = _rebuild_settings(ledger, request.office, next_height)
         required_count, _ = settings.get_required_signatures(step.verb, next_height)
         if required_count > 1 and request.entry is None:
@@ -343,12 +349,12 @@ def describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
 def _rebuild_settings(ledger: RunFacts, office: OfficeId, height: Height) -> SettingsByBlock:
     """Rebuild from the trace the settings that this office applied to the block at this height."""
     settings = SettingsByBlock(ledger.scenario)
-    for _, motion in ledger.list_events(MotionOpened):
+    for _, motion in ledger.events.select(MotionOpened):
         settings.observe(motion)
 
     changes: list[tuple[Micros, DecisionEnacted | Refounded]] = [
-        *ledger.list_events(DecisionEnacted),
-        *ledger.list_events(Refounded),
+        *ledger.events.select(DecisionEnacted),
+        *ledger.events.select(Refounded),
     ]
     for _, event in sorted(changes, key=lambda change: change[0]):
         if isinstance(event, Refounded) and event.office == office and event.last_block < height:

@@ -31,12 +31,12 @@ def describe_side_effects(run: RunFacts, step: Step) -> Iterator[Sentence]:
 
 def _find_changes(run: RunFacts, step: Step) -> Iterator[RightChange]:
     """Find the change that the step's own entry made and, for an extension, those by the offices' answers."""
-    if not run.legal_state.is_known:
+    if not run.law.state.is_known:
         return
 
-    changes = run.get_step_changes(step.right, step.id)
+    changes = run.law.get_step_changes(step.right, step.id)
     if changes and isinstance(step.act, Extend):
-        changes = run.legal_state.changes[step.right]
+        changes = run.law.state.changes[step.right]
 
     awaited_offices: set[str] = set()
     for change in changes:
@@ -56,7 +56,7 @@ def _describe_lost_priority(run: RunFacts, step: Step, change: RightChange) -> I
         return
     reason = right.basis.failure_reason
 
-    final_basis = run.legal_state.rights.get(right.id, right).basis
+    final_basis = run.law.state.rights.get(right.id, right).basis
     if final_basis is not None and not final_basis.failure_reason:
         yield answer_clause("line-priority-restored", code=reason)
     else:
@@ -98,8 +98,8 @@ def _describe_lost_classes(run: RunFacts, change: RightChange) -> Iterator[Sente
 def _describe_fallen_designations(run: RunFacts, change: RightChange) -> Iterator[Sentence]:
     """Name the designations that were live before this entry, and that fell with their basis, even if sold apart."""
     newly_fallen = _find_fallen_offices(change)
-    for dependant in run.legal_state.list_dependants(change.after.id):
-        for dependant_change in run.legal_state.changes.get(dependant, ()):
+    for dependant in run.law.state.list_dependants(change.after.id):
+        for dependant_change in run.law.state.changes.get(dependant, ()):
             if dependant_change.entry.entry == change.entry.entry:
                 newly_fallen |= _find_fallen_offices(dependant_change)
 

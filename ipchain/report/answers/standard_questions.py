@@ -37,8 +37,8 @@ def list_standard_questions(run: RunFacts) -> Iterator[Question]:
     renamed_rights = {step.right for step in steps if isinstance(step.act, Simple) and step.act.new_name}
     yield from (Question("holder_name", right=right) for right in rights if right in renamed_rights)
 
-    for right in run.legal_state.rights:
-        debtors = dict.fromkeys(party for account in run.legal_state.list_accounts(right) for party in account.debtors)
+    for right in run.law.state.rights:
+        debtors = dict.fromkeys(party for account in run.law.state.list_accounts(right) for party in account.debtors)
         yield from (Question("owed", by=party, right=right) for party in debtors)
 
     yield from (Question("legal_effect", of=step.id) for step in steps if get_act_kind(step.verb).has_legal_effect)
@@ -60,7 +60,7 @@ def list_further_questions(run: RunFacts) -> Iterator[Question]:
 
     for step in steps:
         makes_entry = step.verb not in {"jump", *VERBS_WITHOUT_ENTRY}
-        if makes_entry and (run.scenario.witness or run.find_ledger(step).rolled_back_entries):
+        if makes_entry and (run.scenario.witness or run.find_ledger(step).history.rolled_back_entries):
             yield Question("noticed", of=step.id)
 
     measurements = (

@@ -58,10 +58,12 @@ def describe_link_stalls(run: RunFacts) -> Iterator[Sentence]:
 def _describe_refused_releases(run: RunFacts) -> Iterator[Sentence]:
     """Describe each refusal to release a title whose packet had not expired, and could still arrive."""
     for ledger, ledger_facts in run.ledgers.items():
-        for at, entry in ledger_facts.entries.values():
+        for at, entry in ledger_facts.requests.entries.values():
             if entry.reason != "not-expired":
                 continue
-            titles = (trip for trip in run.packet_journeys if trip.sender == ledger and trip.sent.kind == "title")
+            titles = (
+                trip for trip in run.requests.packet_journeys if trip.sender == ledger and trip.sent.kind == "title"
+            )
             *_, packet = (trip.sent for trip in titles if trip.sent.right == entry.right and trip.sent_at <= at)
             yield answer_clause(
                 "still-not-released",
@@ -131,7 +133,7 @@ class _LinkDirection:
         self._sent_items: dict[Item, tuple[Micros, BorderEvent]] = {}
         self._receiver_events: list[tuple[Micros, BorderEvent]] = []
 
-        for at, on_ledger in run.list_events(OnLedger):
+        for at, on_ledger in run.events.select(OnLedger):
             event = on_ledger.seen
             if not isinstance(event, BorderEvent) or event.link != link.id:
                 continue
@@ -210,7 +212,7 @@ class _LinkDirection:
             (at, event.ledger_time, event) for at, event in self._receiver_events
         ]
         if self._link.heard_within_us:
-            commits = self._run.ledgers[self._receiver].list_events(BlockCommitted)
+            commits = self._run.ledgers[self._receiver].events.select(BlockCommitted)
             # Reversed, so that the first commit of each height wins.
             times_by_height = {commit.height: (at, commit.ledger_time) for at, commit in commits[::-1]}
             last_at, last_block_time = times_by_height[max(times_by_height)] if times_by_height else (0, 0)
@@ -283,7 +285,7 @@ class _LinkDirection:
         """
         is_skewed = any(
             span.fault.component == "clock" and span.fault.ledger in self._link.between and span.from_us <= at
-            for span in self._run.faults
+            for span in self._run.faults.spans
         )
         if not is_skewed or ahead_us <= 0:
             return None
@@ -296,7 +298,7 @@ class _LinkDirection:
         if self._are_relayers_down(at):
             return answer_clause("still-relayers")
 
-        tolerance = self._run.ledgers[self._receiver].validator_history.find_tolerance_at(at)
+        tolerance = self._run.ledgers[self._receiver].history.validator_history.find_tolerance_at(at)
         down = tolerance.powers.keys() - self._find_working_offices(self._receiver, at, 0)
         if not tolerance.assess(down).is_live:
             return answer_clause("still-no-blocks", ledger=self._receiver)
@@ -334,7 +336,7 @@ class _LinkDirection:
 
     def _are_relayers_down(self, at: Micros) -> bool:
         """Return whether one fault keeps all relayers of the link from delivering at this time."""
-        for span in self._run.faults:
+        for span in self._run.faults.spans:
             fault = span.fault.what
             if not isinstance(fault, RelayFault) or fault.link != self._link.id:
                 continue
@@ -347,7 +349,7 @@ class _LinkDirection:
         return next(ledger for ledger in self._run.scenario.ledgers if ledger.name == name)
 
     def _find_enacted_decisions(self, ledger: str, until: Micros) -> Iterator[DecisionEnacted]:
-        for at, on_ledger in self._run.list_events(OnLedger):
+        for at, on_ledger in self._run.events.select(OnLedger):
             if on_ledger.ledger != ledger or at > until:
                 continue
             if type(on_ledger.seen) is DecisionEnacted and not on_ledger.seen.obstacle:
@@ -370,7 +372,7 @@ class _LinkDirection:
         }
         expelled = {OfficeId(office) for office, kind in last_decisions.items() if kind == "expel-office"}
 
-        key_changes = self._run.ledgers[self._sender].list_events(KeyChanged)
+        key_changes = self._run.ledgers[self._sender].events.select(KeyChanged)
         event_keys = {
             change.owner: change.new
             for changed_at, change in key_changes
@@ -391,10 +393,10 @@ class _LinkDirection:
         else:
             offices = set(ledger_facts.profiles)
 
-        for office, outages in ledger_facts.downtimes.items():
+        for office, outages in ledger_facts.faults.downtimes.items():
             if any(since <= at < until for since, until in outages):
                 offices.discard(office)
-        for span in ledger_facts.faults:
+        for span in ledger_facts.faults.spans:
             if span.fault.effect == "pauses" and span.is_active_at(at):
                 offices.difference_update(span.targets)
         return offices

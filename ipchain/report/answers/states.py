@@ -25,9 +25,9 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def list_territorial_parts(run: RunFacts, right_id: str, offices: Collection[str] = ()) -> list[RegisterPart]:
     """List the right's parts at these offices or, if they hold none, at all offices but the International Bureau."""
-    if right_id not in run.legal_state.rights:
+    if right_id not in run.law.state.rights:
         return []
-    parts = run.legal_state.rights[right_id].list_parts_on(run.end_date)
+    parts = run.law.state.rights[right_id].list_parts_on(run.end_date)
     territorial_parts = [part for part in parts if part.office != INTERNATIONAL_BUREAU]
     requested_parts = [part for part in territorial_parts if part.office in offices]
     return requested_parts or territorial_parts
@@ -38,7 +38,7 @@ def list_parts_ended_with_basis(run: RunFacts, right_id: str) -> list[RegisterPa
     return [
         part
         for part in list_territorial_parts(run, right_id)
-        if has_ended_with_basis(run.legal_state.rights[right_id], part)
+        if has_ended_with_basis(run.law.state.rights[right_id], part)
     ]
 
 
@@ -74,7 +74,7 @@ def describe_right_state(run: RunFacts, right_id: str, parts: Collection[Registe
     """
     offices_by_status: dict[_StatusWording, list[Sentence]] = {}
     for part in parts:
-        right = run.legal_state.rights[right_id]
+        right = run.law.state.rights[right_id]
         status = _choose_wording(right, part, run.end_date)
         office_name = run.names.office_with_caveat(part.office, unverified=state_is_unverified(run, right, part))
         offices_by_status.setdefault(status, []).append(office_name)
@@ -115,8 +115,8 @@ def qualify_uncertain_end(clause: Sentence, *, is_known: bool) -> Sentence:
 
 def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
     """Say who holds a licence that is in force, in the right or in a division of it, and where it lacks effect."""
-    family = run.list_with_divisions(right_id)
-    parties = dict.fromkeys(party for right in family for party in run.legal_state.list_licensees(right.id))
+    family = run.law.list_with_divisions(right_id)
+    parties = dict.fromkeys(party for right in family for party in run.law.state.list_licensees(right.id))
     exclusive_parties = {
         licence.licensee
         for right in family
@@ -133,15 +133,15 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
 
 def list_licence_caveats(run: RunFacts, right_id: str, parties: Collection[str]) -> list[Sentence]:
     """Say where the licences of these parties lack effect, and which sub-licences may have outlived their head."""
-    steps = [step for right in run.list_with_divisions(right_id) for step in run.list_steps_on(right.id)]
+    steps = [step for right in run.law.list_with_divisions(right_id) for step in run.requests.list_steps_on(right.id)]
     caveats = (*_describe_ineffective_licences(run, steps, parties), *_describe_unknown_survival(run, right_id))
     return list(dict.fromkeys(caveats))
 
 
 def _describe_unknown_survival(run: RunFacts, right_id: str) -> Iterator[Sentence]:
     """Name the sub-licences for which an office's file does not say whether they outlive their head licence."""
-    for step in run.list_steps_on(right_id):
-        reasons = {effect.reason for effect in run.legal_effects.get(step.id, ())}
+    for step in run.requests.list_steps_on(right_id):
+        reasons = {effect.reason for effect in run.law.effects.get(step.id, ())}
         if "survival-not-stated" in reasons:
             yield answer_clause("survival-unknown", act=run.names.act(step))
 
@@ -157,10 +157,10 @@ def _describe_ineffective_licences(
     effective_offices: dict[tuple[str, bool], set[OfficeId]] = {}
     for step, licence in licences:
         offices = effective_offices.setdefault((licence.licensee, licence.exclusive), set())
-        offices.update(row.office for row in run.legal_effects.get(step.id, ()) if row.has_effect == "yes")
+        offices.update(row.office for row in run.law.effects.get(step.id, ()) if row.has_effect == "yes")
 
     for step, licence in licences:
-        if run.get_step_or_entry_outcome(step.id) == "final":
+        if run.requests.get_step_or_entry_outcome(step.id) == "final":
             yield from describe_ineffective_licence(run, step, effective_offices[licence.licensee, licence.exclusive])
 
 
@@ -170,7 +170,7 @@ def _name_licensees(run: RunFacts, right_id: str, parties: Collection[str], excl
     if not parties:
         return legal_clause("licensees-none", right=right_name)
 
-    names = {party: name_holder(run, party, run.legal_state.rights.get(right_id)) for party in parties}
+    names = {party: name_holder(run, party, run.law.state.rights.get(right_id)) for party in parties}
     facts = {"parties": join_with_and(names.values()), "number": len(parties), "right": right_name}
     if not exclusive:
         return legal_clause("licensees", **facts)
@@ -183,11 +183,11 @@ def _name_licensees(run: RunFacts, right_id: str, parties: Collection[str], excl
 
 def describe_missing_consent(run: RunFacts, step: Step) -> Sentence | None:
     """Say who had to consent to a refused step and did not. Return None if no consent is known to be missing."""
-    if not run.legal_state.is_known:
+    if not run.law.state.is_known:
         return None
 
     parties: list[str] = []
-    for entry, receipt in run.get_step_receipts(step.right, step.id):
+    for entry, receipt in run.law.get_step_receipts(step.right, step.id):
         if entry.reason == "consent-missing":
             parties.extend(receipt.lacking_consent)
     if not parties:

@@ -43,15 +43,17 @@ def describe_step(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     """Describe a step's outcome and its legal consequences. After a fork, say which ledgers have its entry instead."""
     if is_unsent(run, step):
         first_office = run.names.office(run.steps[step.repeats].office)
-        return describe_unsent(run.scenario, first_office, run.get_step_outcome(step.repeats)), "open"
+        return describe_unsent(run.scenario, first_office, run.requests.get_step_outcome(step.repeats)), "open"
 
-    fork = run.find_ledger(step).fork
-    if step.id in run.dropped_by_refounding and fork is None:
+    fork = run.find_ledger(step).history.fork
+    if step.id in run.history.dropped_by_refounding and fork is None:
         outcome, _ = _describe_outcome(run, step)
-        return join_clauses((outcome, answer_clause("line-lost", step=run.dropped_by_refounding[step.id]))), "doubt"
+        return join_clauses(
+            (outcome, answer_clause("line-lost", step=run.history.dropped_by_refounding[step.id]))
+        ), "doubt"
 
     rolled_back_us = rewrites.find_rollback_time(run, step)
-    if rolled_back_us is not None and step.id not in run.dropped_by_refounding:
+    if rolled_back_us is not None and step.id not in run.history.dropped_by_refounding:
         outcome, _ = _describe_outcome(run, step)
         return join_clauses(
             (outcome, answer_clause("line-taken-back", at=round_moment(rolled_back_us, run.clock)))
@@ -74,12 +76,12 @@ def describe_step(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
 def _describe_after_fork(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     """Describe the outcome of a step on a forked ledger, and say which offices lack its entry."""
     outcome, tone = _describe_outcome(run, step)
-    request = run.requests.get(step.id)
+    request = run.requests.by_id.get(step.id)
     if request is None or request.entry is None:
         return outcome, tone
     entry_digest = request.entry.entry
     ledger = run.find_ledger(step)
-    fork = ledger.fork
+    fork = ledger.history.fork
     assert fork is not None
 
     disagreement = _describe_conflicting_rulings(ledger, entry_digest)
@@ -105,7 +107,7 @@ def _cast_doubt(tone: Tone) -> Tone:
 
 def _describe_conflicting_rulings(run: RunFacts, entry_digest: str) -> Sentence | None:
     """Say who accepted an entry and who refused it. Return None unless honest offices did both."""
-    executions = {execution.office: execution for execution in run.executions_by_entry.get(entry_digest, ())}
+    executions = {execution.office: execution for execution in run.requests.executions_by_entry.get(entry_digest, ())}
     accepting_offices = [office for office, execution in executions.items() if execution.outcome in EFFECTIVE_OUTCOMES]
     refusals = {office: execution.reason for office, execution in executions.items() if execution.outcome == "refused"}
     if not accepting_offices or not refusals:
@@ -123,15 +125,15 @@ def _describe_conflicting_rulings(run: RunFacts, entry_digest: str) -> Sentence 
 def _describe_with_legal_effects(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     """Describe the outcome, followed by the legal consequences that the outcome alone does not show."""
     outcome, tone = _describe_outcome(run, step)
-    if not step.repeats and run.is_further_request(step.id) and step.id not in run.step_flaws:
+    if not step.repeats and run.law.is_further_request(step.id) and step.id not in run.law.step_flaws:
         return outcome, tone  # the contract's first step has its legal effects
 
     caveats = []
-    if step.id in run.crossed_steps:
-        caveats.append(describe_single_ledger_outcome(run, run.crossed_steps[step.id]))
+    if step.id in run.law.crossed_steps:
+        caveats.append(describe_single_ledger_outcome(run, run.law.crossed_steps[step.id]))
     caveats.extend(effects.describe_unexpected_effects(run, step))
     if _is_contested(run, step):
-        caveats.append(legal_clause("line-contested", why=legal_clause(run.step_flaws[step.id])))
+        caveats.append(legal_clause("line-contested", why=legal_clause(run.law.step_flaws[step.id])))
     caveats.extend(describe_side_effects(run, step))
 
     if caveats:
@@ -145,10 +147,10 @@ def _describe_recognitions(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Say since when a licence is effective at each office of another ledger that has recognised it."""
     recognising_offices = {
         later_step.office
-        for later_step in run.list_steps_referring_to(step.id)
-        if later_step.verb == "recognise" and run.get_step_or_entry_outcome(later_step.id) == "final"
+        for later_step in run.requests.list_steps_referring_to(step.id)
+        if later_step.verb == "recognise" and run.requests.get_step_or_entry_outcome(later_step.id) == "final"
     }
-    for effect in run.legal_effects.get(step.id, ()) if recognising_offices else ():
+    for effect in run.law.effects.get(step.id, ()) if recognising_offices else ():
         if effect.office in recognising_offices and effect.since:
             office = run.names.office_with_caveat(effect.office, unverified=effect_is_unverified(effect))
             yield legal_clause("line-recognised", office=office, day=format_date(date.fromisoformat(effect.since)))
@@ -156,14 +158,14 @@ def _describe_recognitions(run: RunFacts, step: Step) -> Iterator[Sentence]:
 
 def _is_contested(run: RunFacts, step: Step) -> bool:
     """Return whether the step took effect despite a flaw that no other clause of its line reports."""
-    if step.id in run.legal_effects or step.id in run.crossed_steps:
+    if step.id in run.law.effects or step.id in run.law.crossed_steps:
         return False
-    return step.id in run.step_flaws and run.get_step_outcome(step.id) in EFFECTIVE_OUTCOMES
+    return step.id in run.law.step_flaws and run.requests.get_step_outcome(step.id) in EFFECTIVE_OUTCOMES
 
 
 def format_decision_time(run: RunFacts, step_id: str) -> LocalizedText:
     """Format when a step was decided: its legal date if the calendar jumps, else the run time. Empty if undecided."""
-    result = run.step_results[step_id]
+    result = run.requests.step_results[step_id]
     if result.decided_us is None:
         text = ""
     elif len(run.calendar.anchors) > 1 and not run.clock.is_dated:
@@ -177,11 +179,11 @@ def _describe_outcome(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     """Describe the step's result. For a vote, add the ballots that were not counted."""
     line, tone = _describe_result(run, step)
     ballot_outcomes = ballots.find_ballot_outcomes(run, step)
-    return ballots.add_uncounted_ballots(line, run.get_step_outcome(step.id), ballot_outcomes, run.names), tone
+    return ballots.add_uncounted_ballots(line, run.requests.get_step_outcome(step.id), ballot_outcomes, run.names), tone
 
 
 def _describe_result(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     if not result.outcome:
         return answer_clause("line-never-due" if result.due_us is None else "line-open"), "open"
     if step.verb == "extend" and result.by_office:
@@ -195,7 +197,7 @@ def _describe_result(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     if result.outcome == "pending" and step.verb in ("merge", "split"):
         return answer_clause("line-second-office"), "done"
 
-    request = run.requests.get(step.id)
+    request = run.requests.by_id.get(step.id)
     entry = request.entry if request else None
     act_kind = get_act_kind(step.verb)
     if entry and act_kind.changes_status and entry.status_after != entry.status_before:
@@ -206,14 +208,14 @@ def _describe_result(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
 
 def _describe_refusal(run: RunFacts, step: Step) -> Sentence:
     """Give the reason for a refusal and the rules behind it, and say if the deal is kept as a rival claim."""
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     refusal = answer_clause("line-refused", outcome=result.outcome, code=result.reason or result.outcome)
     refusals = rights.find_refusing_offices(run, step)
     if any(refusal_is_unverified(run, step, office, code) for office, code in refusals.items()):
         refusal = answer_clause("unverified", what=refusal)
 
     details = []
-    right_items = run.registered_items.get(step.right)
+    right_items = run.law.registered_items.get(step.right)
     if right_items is not None and any(deal[1] == step.id for deal in right_items.rival_deals):
         details.append(legal_clause("line-claim"))
     details.extend(list_refusal_rules(run, step))
@@ -227,7 +229,7 @@ def _describe_extension(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
         office_name = run.names.office_with_caveat(office, unverified=refusal_is_unverified(run, step, office, code))
         refusals.append(answer_clause("line-refused-by", office=office_name, code=code))
 
-    responses = run.step_results[step.id].by_office
+    responses = run.requests.step_results[step.id].by_office
     accepting_offices = [office for office, response in responses if response == "accepted"]
     counts = {"count": len(accepting_offices), "total": len(responses)}
     if not accepting_offices:
@@ -241,7 +243,7 @@ def _describe_extension(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
 
 def list_refusal_rules(run: RunFacts, step: Step) -> list[Sentence]:
     """List the rule under which each office refused the step. Rules with the same wording appear once."""
-    if run.step_results[step.id].outcome not in {"refused", "partly"}:
+    if run.requests.step_results[step.id].outcome not in {"refused", "partly"}:
         return []
 
     rules_by_text = {}
@@ -257,12 +259,14 @@ def describe_refused_load(run: RunFacts) -> Iterator[Sentence]:
     """Describe the refused requests of the background load: one clause per reason, the most frequent first."""
     load_ids = {load.id for load in run.scenario.load}
     verbs_by_request = {
-        event.request: event.verb for _, event in run.list_events(Requested) if parse_load_id(event.request) in load_ids
+        event.request: event.verb
+        for _, event in run.events.select(Requested)
+        if parse_load_id(event.request) in load_ids
     }
     has_only_filings = set(verbs_by_request.values()) == {"register"}
     key = "load-refused" if has_only_filings else "load-acts-refused"
 
-    requests = [request for request in run.requests.values() if request.id in verbs_by_request]
+    requests = [request for request in run.requests.by_id.values() if request.id in verbs_by_request]
     refused_entries = [request.entry for request in requests if request.entry and request.entry.outcome == "refused"]
     for code, count in Counter(entry.reason for entry in refused_entries).most_common():
         entries = [entry for entry in refused_entries if entry.reason == code]

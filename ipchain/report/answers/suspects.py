@@ -34,7 +34,7 @@ def list_candidate_changes(facts: RunFacts, question: Question, scenario: Scenar
     related_ids = {step.id for step in related_steps}
     cutoff_us = find_cutoff_us(facts, question)
     for step in scenario.written_steps:
-        due_us = facts.step_results[step.id].due_us
+        due_us = facts.requests.step_results[step.id].due_us
         if due_us is None or due_us > cutoff_us:
             continue
         if step.id not in related_ids and step.verb not in _LEDGER_WIDE_VERBS:
@@ -102,12 +102,12 @@ def find_cutoff_us(facts: RunFacts, question: Question) -> Micros:
     """Find the time after which nothing can change the answer."""
     cutoff_us = None
     if question.step:
-        cutoff_us = facts.step_results[question.step].decided_us
+        cutoff_us = facts.requests.step_results[question.step].decided_us
     elif question.proposal and question.kind == "power":
-        cutoff_us = facts.step_results[question.proposal].due_us
+        cutoff_us = facts.requests.step_results[question.proposal].due_us
     elif question.proposal:
         ledger = facts.find_ledger(facts.steps[question.proposal])
-        if motion := ledger.motions.get(question.proposal):
+        if motion := ledger.motions.by_id.get(question.proposal):
             cutoff_us = motion.decided_us
     return facts.end_us if cutoff_us is None else cutoff_us
 

@@ -75,7 +75,7 @@ def _list_rivals(
     if table.subject not in {"owner", "effect"}:
         return
     for office in dict.fromkeys(row.office for row in table.rows):
-        rights = (run.legal_state.rights.get(row.right) for row in table.rows if row.office == office)
+        rights = (run.law.state.rights.get(row.right) for row in table.rows if row.office == office)
         effects = {
             effect.act: effect for right in rights if right for effect in list_assignment_effects(run, right, office)
         }
@@ -132,8 +132,8 @@ def _mark_assumptions(
 
 def _mark_fork(run: RunFacts, row: JurisdictionAnswer) -> JurisdictionAnswer:
     """Mark a value that follows one copy of a forked ledger, unless it says itself that it is contested."""
-    steps = run.list_steps_on(row.right.partition("/")[0])
-    is_forked = any(run.step_flaws.get(step.id) == "ledgers-differ" for step in steps)
+    steps = run.requests.list_steps_on(row.right.partition("/")[0])
+    is_forked = any(run.law.step_flaws.get(step.id) == "ledgers-differ" for step in steps)
     is_contested = row.value == case_clause("contested").localize()
     return replace(row, caveats=(*row.caveats, "forked")) if is_forked and not is_contested else row
 

@@ -110,13 +110,13 @@ def _describe_classes(run: RunFacts, right: Right, office: str) -> Sentence | No
 def list_effect_rows(run: RunFacts, question: Question, reply: QuestionReply) -> Iterator[JurisdictionAnswer]:
     """Yield for each office whether the act binds third parties there, or gives protection."""
     step = run.steps[question.of]
-    effect_by_office = {effect.office: effect for effect in run.legal_effects.get(step.id, ())}
+    effect_by_office = {effect.office: effect for effect in run.law.effects.get(step.id, ())}
     for office, standing in reply.value.items():
         effect = effect_by_office.get(office)
         if effect is not None and effects.classify_effect(effect) == standing:
             yield _build_effect_row(run, effect)
             continue
-        limit = run.find_scope_limit(step.right, office)
+        limit = run.law.find_scope_limit(step.right, office)
         ground = explain_limit(run, limit) if limit else ShortGround()
         yield _build_row(run, step.right, office, case_clause("unknown"), ground)
 
@@ -170,13 +170,17 @@ def _describe_recordal(run: RunFacts, effect: EffectShown) -> Sentence:
         return case_clause("refused")
     if effect.route in _ROUTES_WITHOUT_RECORDAL:
         return case_clause("no")
-    request = run.find_request_at(effect.act, effect.recorded_at)
-    if request is not None and request.id in run.pending_dealings:
+    request = run.law.find_request_at(effect.act, effect.recorded_at)
+    if request is not None and request.id in run.law.pending_dealings:
         return case_clause("not-yet")
     if not effect.entered_on:
-        is_refused = run.scenario.has_one_title and run.get_step_or_entry_outcome(effect.act) == "refused"
+        is_refused = run.scenario.has_one_title and run.requests.get_step_or_entry_outcome(effect.act) == "refused"
         return case_clause("refused" if is_refused else "no")
-    if effect.route != "own" and run.get_contract_outcome(effect.act) == "refused" and not run.scenario.has_one_title:
+    if (
+        effect.route != "own"
+        and run.law.get_contract_outcome(effect.act) == "refused"
+        and not run.scenario.has_one_title
+    ):
         return case_clause("no")
     lacks_recordal = effect.reason in REASONS_FOR_LACK_OF_RECORDAL
     if effect.route == "own":
@@ -199,7 +203,7 @@ def list_owner_rows(run: RunFacts, reply: QuestionReply) -> Iterator[Jurisdictio
     """Yield the owners in law and of record for each office, of the right and of each of its divisions."""
     titles: Mapping[str, Mapping[str, Any]] = reply.value
     for right_id, title in titles.items():
-        right = run.legal_state.rights[right_id]
+        right = run.law.state.rights[right_id]
         for office, owners in find_owners_in_law(run, right, list(title["in_law"])).items():
             is_shared_office = sum(office in other["in_law"] for other in titles.values()) > 1
             details = [on_rights.describe_burdens_at(run, right, office)]
@@ -233,7 +237,7 @@ def _describe_owners_of_record(run: RunFacts, right: Right, office: OfficeId, ow
     if _do_ledgers_differ(run, right):
         return case_clause("ledgers-differ")
     assignments = list_assignment_effects(run, right, office)
-    if owners == "contested" and any(run.step_flaws.get(row.act) == "ledgers-differ" for row in assignments):
+    if owners == "contested" and any(run.law.step_flaws.get(row.act) == "ledgers-differ" for row in assignments):
         return case_clause("copies-differ")
     owners_of_record = right.get_title_at(office).list_owners()
     if not isinstance(owners, str) and set(owners) == set(owners_of_record):
@@ -243,7 +247,7 @@ def _describe_owners_of_record(run: RunFacts, right: Right, office: OfficeId, ow
 
 def _explain_open_title(run: RunFacts, right: Right, office: OfficeId, standing: str) -> ShortGround:
     """Say why the owners in law are contested or unknown."""
-    if limit := run.find_scope_limit(right.id, office):
+    if limit := run.law.find_scope_limit(right.id, office):
         return explain_limit(run, limit)
     latest_first = list_assignment_effects(run, right, office)[::-1]
     if standing == "contested":
@@ -252,7 +256,7 @@ def _explain_open_title(run: RunFacts, right: Right, office: OfficeId, standing:
     if office == INTERNATIONAL_BUREAU:
         return ShortGround(ground_clause("owner-at-wipo"))
 
-    right_items = run.registered_items.get(right.id)
+    right_items = run.law.registered_items.get(right.id)
     missing_rows = right_items.missing_for_owners if right_items else ()
     missing_facts = tuple((source, path) for register, source, path in missing_rows if register == office)
     ground = explain_unknown_law(run, office, missing_facts)
@@ -315,7 +319,7 @@ def _is_awarded_here(run: RunFacts, right: Right, office: OfficeId, owners: Owne
 
 def _is_corrected(run: RunFacts, right: Right, owners: Owners) -> bool:
     """Return whether a correction explains these owners. With own titles, it may concern only other registers."""
-    all_corrections = run.legal_state.list_owner_corrections(right.id)
+    all_corrections = run.law.state.list_owner_corrections(right.id)
     if run.scenario.has_one_title:
         return bool(all_corrections)
     return any(correction.owner == party for correction in all_corrections for party, _, _ in owners)
@@ -326,7 +330,7 @@ def _find_assignments_of_other_divisions(run: RunFacts, right: Right) -> set[str
     step_ids = set()
     for ledger in run.ledgers.values() or (run,):
         has_left_parent = False
-        for act in ledger.ledger_legal_state.list_dealings_in_family(right.id):
+        for act in ledger.law.ledger_state.list_dealings_in_family(right.id):
             is_own_origin = f"{right.id}/".startswith(f"{act.divided_right}/")
             is_on_parent = act.reference in run.steps and run.steps[act.reference].right != right.id
             if (act.divided_right and not is_own_origin) or (has_left_parent and is_on_parent):
@@ -338,8 +342,8 @@ def _find_assignments_of_other_divisions(run: RunFacts, right: Right) -> set[str
 def _find_transfers_of_other_divisions(run: RunFacts, right: Right, office: OfficeId) -> set[str]:
     """Find the same as `_find_assignments_of_other_divisions` for an office with its own title, by its own entries."""
     ledgers = (ledger for ledger in run.ledgers.values() or (run,) if office in ledger.profiles)
-    acts = [act for ledger in ledgers for act in ledger.ledger_legal_state.list_dealings_in_family(right.id)]
-    step_ids_by_entry = {act.entry: run.get_contract_step_id(act.reference) for act in acts}
+    acts = [act for ledger in ledgers for act in ledger.law.ledger_state.list_dealings_in_family(right.id)]
+    step_ids_by_entry = {act.entry: run.law.get_contract_step_id(act.reference) for act in acts}
     is_foreign: dict[str, bool] = {}
     has_left_parent = False
     for act in acts:

@@ -31,14 +31,14 @@ def explain_unknown_owners(run: RunFacts, right: Right, offices: Sequence[Office
         row.office
         for step in assignments
         if effects.has_reportable_effect(run, step.id)
-        for row in run.legal_effects[step.id]
+        for row in run.law.effects[step.id]
         if row.reason == "law-unknown"
     }
     if offices_without_law := [office for office in offices if office not in explained_offices]:
         yield ground_clause("law-unknown", laws=name_all(run, name_law, offices_without_law))
 
     for step in assignments:
-        if run.get_contract_outcome(step.id) == "refused":
+        if run.law.get_contract_outcome(step.id) == "refused":
             yield from _explain_refused_assignment(run, right, step, offices_with_law)
     for office in sorted(offices_with_law):
         for step in list_unrecorded_sales_of_classes(run, right, office):
@@ -62,14 +62,14 @@ def _explain_refused_assignment(run: RunFacts, right: Right, step: Step, offices
     """Say where a refused assignment has passed some classes, or may have passed the title."""
     sale = step.act
     assert isinstance(sale, Assign), step
-    rows = [row for row in run.legal_effects.get(step.id, ()) if row.office in offices]
+    rows = [row for row in run.law.effects.get(step.id, ()) if row.office in offices]
     act = run.names.act(step)
 
     prevailing_offices = [row.office for row in rows if row.reason == "ranks-first"]
     if prevailing_offices and sale.part_of:
         yield ground_clause("owners-differ-by-class", act=act, places=name_all(run, name_place, prevailing_offices))
 
-    refusal = run.step_results[step.id].reason
+    refusal = run.requests.step_results[step.id].reason
     is_by_stranger = refusal == "not-owner" and sale.assignor not in list_title_claimants(right)
     open_rows = [row for row in rows if row.has_effect == "unknown"]
     if open_rows and refusal in REFUSALS_OF_RECORDAL_ONLY and not is_by_stranger:

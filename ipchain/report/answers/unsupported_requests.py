@@ -33,15 +33,15 @@ def add_unsupported_request(run: RunFacts, step: Step, code: str, reason: Senten
 def describe_accepted_validations(run: RunFacts) -> Iterator[Sentence]:
     """Say that an extension which the ledger accepted is no validation of a European patent."""
     for step in run.steps.values():
-        if _is_validation(run, step) and run.get_step_outcome(step.id) not in {"", "refused"}:
+        if _is_validation(run, step) and run.requests.get_step_outcome(step.id) not in {"", "refused"}:
             yield _say("accepted-validation", act=run.names.act(step), why=_say("request-validation"))
 
 
 def _is_validation(run: RunFacts, step: Step) -> bool:
-    if not isinstance(step.act, Extend) or step.right not in run.legal_state.rights:
+    if not isinstance(step.act, Extend) or step.right not in run.law.state.rights:
         return False
-    right = run.legal_state.rights[step.right]
-    day = run.step_results[step.id].decided_on
+    right = run.law.state.rights[step.right]
+    day = run.requests.step_results[step.id].decided_on
     return day is not None and any(scope.is_validation(right, office, day) for office in step.act.to)
 
 
@@ -50,7 +50,7 @@ def _classify_request(run: RunFacts, step: Step, code: str) -> str:
     if isinstance(step.act, Register):
         is_international = step.office == INTERNATIONAL_BUREAU and Kind(step.act.kind) in _INVENTIONS
         return "request-international-application" if is_international else ""
-    right = run.legal_state.rights.get(step.right)
+    right = run.law.state.rights.get(step.right)
     if right is None:
         return ""
 
@@ -60,9 +60,9 @@ def _classify_request(run: RunFacts, step: Step, code: str) -> str:
         sends_documents = step.verb == "record" and scope.needs_documents_for_new_holder(right, step.office)
         return "request-documents" if sends_documents else "request-through-office"
     if code == "not-owner" and isinstance(step.act, Assign):
-        if step.act.assignor not in run.legal_state.list_licensees(right.id):
+        if step.act.assignor not in run.law.state.list_licensees(right.id):
             return ""
-        titles = (change.after.get_title_at(step.office) for change in run.legal_state.changes[right.id])
+        titles = (change.after.get_title_at(step.office) for change in run.law.state.changes[right.id])
         was_owner = any(title.share_of(step.act.assignor) for title in titles)
         return "" if was_owner else "request-licence-transfer"
     return ""
@@ -78,7 +78,7 @@ def _classify_request_without_part(run: RunFacts, step: Step, right: Right) -> s
     if INTERNATIONAL_BUREAU in offices:
         return "request-international-application" if step.verb == "extend" else "request-change-of-applicant"
 
-    day = run.step_results[step.id].decided_on or run.end_date
+    day = run.requests.step_results[step.id].decided_on or run.end_date
     profiles = (profile for code, profile in run.all_profiles.items() if code in offices)
     reasons = (scope.find_treaty_limit(right, profile.code, profile.legal, day) for profile in profiles)
     return next(filter(None, reasons), "")

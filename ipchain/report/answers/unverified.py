@@ -42,15 +42,15 @@ def state_is_unverified(run: RunFacts, right: Right, part: RegisterPart) -> bool
 
 def fact_is_unverified(run: RunFacts, office: OfficeId, right: str, path: str) -> bool:
     """Return whether the office's profile has the fact at `path` for the right's kind, and marks it as unverified."""
-    fact = run.all_profiles[office].legal.fact(f"registers.KIND.{path}", run.legal_state.rights[right].kind)
+    fact = run.all_profiles[office].legal.fact(f"registers.KIND.{path}", run.law.state.rights[right].kind)
     return fact is not None and fact.confidence is Confidence.UNVERIFIED
 
 
 def owner_is_unverified(run: RunFacts, office: OfficeId, right: str) -> bool:
     """Return whether a fact by which this office's law ranks competing assignments is unverified."""
     profile = run.all_profiles[office].legal
-    fact = find_effect_rule(profile, run.legal_state.rights[right].kind, "assign").fact
-    for effects in run.legal_effects.values():
+    fact = find_effect_rule(profile, run.law.state.rights[right].kind, "assign").fact
+    for effects in run.law.effects.values():
         for effect in effects:
             is_assignment_here = effect.verb == "assign" and effect.office == office and effect.right == right
             if is_assignment_here and effect_is_unverified(effect):

@@ -70,12 +70,14 @@ def _list_facts_of_grounds(run: RunFacts, grounds: Grounds) -> Iterator[UsedFact
 
 
 def _list_facts_of_effect(run: RunFacts, effect: EffectShown) -> Iterator[UsedFact]:
-    right = run.legal_state.rights.get(effect.right)
+    right = run.law.state.rights.get(effect.right)
     kind: Kind | None = right.kind if right else None
     for path, *_ in effect.grounds:
         yield UsedFact(effect.office, restrict_to_kind(path, kind))
 
-    is_entered_elsewhere = effect.recorded_at != effect.office and run.get_step_or_entry_outcome(effect.act) == "final"
+    is_entered_elsewhere = (
+        effect.recorded_at != effect.office and run.requests.get_step_or_entry_outcome(effect.act) == "final"
+    )
     lacks_recordal = effect.verb in {"assign", "license"} and effect.reason in REASONS_FOR_LACK_OF_RECORDAL
     if is_entered_elsewhere and lacks_recordal and _share_a_ledger(run, effect.office, effect.recorded_at):
         yield UsedFact(effect.office, COUNTS_AS_RECORDAL)

@@ -19,10 +19,10 @@ _FirstCommits = Mapping[Height, tuple[Micros, BlockCommitted]]
 
 def describe_wrong_clock(run: RunFacts, motion: Motion) -> Sentence | None:
     """Say which clock moved the vote's deadline, or kept an office from the vote. None if none did."""
-    if not any(span.fault.component == "clock" for span in run.faults):
+    if not any(span.fault.component == "clock" for span in run.faults.spans):
         return None
     commits: dict[Height, tuple[Micros, BlockCommitted]] = {}
-    for at_us, block in run.list_events(BlockCommitted):
+    for at_us, block in run.events.select(BlockCommitted):
         commits.setdefault(block.height, (at_us, block))
     if motion.opened.height not in commits:
         return None
@@ -54,7 +54,7 @@ def _describe_jump(run: RunFacts, commits: _FirstCommits, height: Height) -> Sen
     # After a jump, ledger time advances by a microsecond a block.
     while block.height - 1 in commits and commits[block.height - 1][1].ledger_time == block.ledger_time - 1:
         committed_us, block = commits[block.height - 1]
-    if not any(span.fault.component == "clock" and block.proposer in span.targets for span in run.faults):
+    if not any(span.fault.component == "clock" and block.proposer in span.targets for span in run.faults.spans):
         return None
     ahead_us = round_duration(block.ledger_time - committed_us)
     return answer_clause("motion-clock-ahead", office=run.names.office(block.proposer), time=ahead_us)
@@ -62,7 +62,7 @@ def _describe_jump(run: RunFacts, commits: _FirstCommits, height: Height) -> Sen
 
 def _describe_exclusion(run: RunFacts, opened_us: Micros, ended_us: Micros) -> Sentence | None:
     excluded: set[OfficeId] = set()
-    for at_us, comparison in run.list_events(ClocksCompared):
+    for at_us, comparison in run.events.select(ClocksCompared):
         if at_us <= opened_us:
             excluded = set(comparison.excluded)
         elif at_us < ended_us:
@@ -74,7 +74,7 @@ def _describe_exclusion(run: RunFacts, opened_us: Micros, ended_us: Micros) -> S
 
 def _describe_lag(run: RunFacts, proposers: set[OfficeId], opened_us: Micros, ended_us: Micros) -> Sentence | None:
     """Name a proposer whose clock was behind during the vote."""
-    for span in run.faults:
+    for span in run.faults.spans:
         skew = span.fault.what
         offices = sorted(proposers.intersection(span.targets))
         if not isinstance(skew, Skew) or not offices or span.from_us > ended_us or span.until_us < opened_us:

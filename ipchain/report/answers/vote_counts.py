@@ -27,7 +27,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def count_votes(run: RunFacts, step: Step) -> VoteCount | None:
     """Count the vote on the motion that a step proposed. None if it opened no motion. `run` is the step's ledger."""
-    motion = run.motions.get(step.id)
+    motion = run.motions.by_id.get(step.id)
     if motion is None or not isinstance(step.act, Propose):
         return None
 
@@ -69,7 +69,7 @@ def _find_day_of_decision(run: RunFacts, motion: Motion) -> date | None:
 def _find_uncounted_ballots(run: RunFacts, motion: Motion) -> dict[OfficeId, str]:
     """Map each office with a ballot that was not counted to the reason code of the refusal, or to `WAITING`."""
     reasons = {ballot.voter: ballot.reason for ballot in motion.ballots if ballot.reason}
-    for step in run.list_steps_referring_to(motion.opened.motion):
+    for step in run.requests.list_steps_referring_to(motion.opened.motion):
         for office, outcome in find_ballot_outcomes(run, step).items():
             if outcome != TAKEN:
                 reasons.setdefault(office, outcome)

@@ -31,7 +31,7 @@ _MAX_CROSSINGS_DESCRIBED = 3
 
 def describe_crossings(run: RunFacts) -> Iterator[Sentence]:
     """Describe the first few crossed entries, and count the rest."""
-    all_crossings = list(run.crossed_steps.values())
+    all_crossings = list(run.law.crossed_steps.values())
     for crossing in all_crossings[:_MAX_CROSSINGS_DESCRIBED]:
         yield describe_crossing(run, crossing)
     if omitted_count := len(all_crossings[_MAX_CROSSINGS_DESCRIBED:]):
@@ -67,7 +67,7 @@ def describe_crossing(run: RunFacts, crossing: CrossedEntry) -> Sentence:
         delay_us = round_duration(run.clock.measure(crossing.at, crossing.arrived_at))
         clause = answer_clause(key, did=ruling, took=delay_us, **placeholders)
     else:
-        change = run.propagation_window.propagation.changes.get(
+        change = run.law.propagation_window.propagation.changes.get(
             (crossing.update_ledger, crossing.right, crossing.update_reference)
         )
         categories = sorted({get_share_group(item_key[0]) for item_key in change.relevant_versions}) if change else []
@@ -125,7 +125,7 @@ def _classify_outcome(outcome: JudgedOutcome) -> str:
 
 def _explain_missing_news(run: RunFacts, right: str, ledgers: tuple[str, str], categories: list[str]) -> Sentence:
     """Say why one ledger lacks the other's data on a right. `categories` name that data, as a link's `shares` do."""
-    spread = run.propagation_window.propagation
+    spread = run.law.propagation_window.propagation
     links = run.scenario.links
     links_with_right = [link for link in links if (right, link.id) in spread.published_links]
     if not shares_records(run.scenario) and not links_with_right:
@@ -147,9 +147,9 @@ def find_owners_by_ledger(run: RunFacts, right: str) -> dict[str, Owners]:
     """Find the owners of record on each ledger that holds the right's title, or a live part of the right."""
     owners = {}
     for ledger, ledger_facts in run.ledgers.items():
-        if right not in ledger_facts.ledger_legal_state.rights:
+        if right not in ledger_facts.law.ledger_state.rights:
             continue
-        record = ledger_facts.ledger_legal_state.rights[right]
+        record = ledger_facts.law.ledger_state.rights[right]
         if record.title_place == "here" or record.list_live_parts(run.end_date):
             owners[ledger] = record.title.list_owners()
     return owners
@@ -157,7 +157,7 @@ def find_owners_by_ledger(run: RunFacts, right: str) -> dict[str, Owners]:
 
 def describe_ledger_disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
     """Yield each right on which ledgers differ at the end, with a clause on how and why: owners, then other items."""
-    for right in run.legal_state.rights:
+    for right in run.law.state.rights:
         if clause := _describe_owner_disagreement(run, right):
             yield right, clause
     yield from _describe_item_disagreements(run)
@@ -172,13 +172,13 @@ def _describe_owner_disagreement(run: RunFacts, right: str) -> Sentence | None:
 
     owner_clauses = []
     for ledger, owners in ledger_owners.items():
-        owner_names = describe_owners(run, owners, run.ledgers[ledger].ledger_legal_state.rights.get(right))
+        owner_names = describe_owners(run, owners, run.ledgers[ledger].law.ledger_state.rights.get(right))
         owner_clauses.append(legal_clause("owner-on", owners=owner_names, ledger=ledger))
     clause = legal_clause("ledgers-disagree", right=run.names.right(right), owners=join_with_and(owner_clauses))
 
     first, second, *_ = distinct_ledgers.values()
     title_count = sum(
-        run.ledgers[ledger].ledger_legal_state.rights[right].title_place == "here" for ledger in ledger_owners
+        run.ledgers[ledger].law.ledger_state.rights[right].title_place == "here" for ledger in ledger_owners
     )
     cause = None if title_count > 1 else _explain_missing_news(run, right, (first, second), ["title"])
     return join_clauses((clause, cause))
@@ -186,10 +186,10 @@ def _describe_owner_disagreement(run: RunFacts, right: str) -> Sentence | None:
 
 def _describe_item_disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
     """Yield each right whose records at the two ends of a link differ in more than the title, with a clause."""
-    records = {(event.ledger, event.right): set(event.rows) for _, event in run.list_events(RecordShown)}
-    for right, link_id in run.propagation_window.propagation.published_links:
+    records = {(event.ledger, event.right): set(event.rows) for _, event in run.events.select(RecordShown)}
+    for right, link_id in run.law.propagation_window.propagation.published_links:
         first, second = next(link.between for link in run.scenario.links if link.id == link_id)
-        if right not in run.legal_state.rights or (first, right) not in records or (second, right) not in records:
+        if right not in run.law.state.rights or (first, right) not in records or (second, right) not in records:
             continue
         differing_rows = records[first, right] ^ records[second, right]
         categories = sorted({category for category, _ in differing_rows} - {"title"})

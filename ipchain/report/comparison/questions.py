@@ -50,7 +50,7 @@ def build_short_reply(run: RunFacts, question: Question) -> Replied:
     needs_no_explanation = reply.value == "yes" or question.kind == "always"
     record = localize_reply(question, reply)
     answer = question_clause(reply.value) if needs_no_explanation else reply.answer
-    crossed_entry = run.crossed_steps.get(question.step) if question.kind == "outcome" else None
+    crossed_entry = run.law.crossed_steps.get(question.step) if question.kind == "outcome" else None
     crossing = describe_single_ledger_outcome(run, crossed_entry, in_words=True) if crossed_entry else None
     short_reply = Replied(
         kind=record.kind,

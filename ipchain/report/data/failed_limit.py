@@ -72,7 +72,7 @@ def _describe_slow_requests(run: RunFacts, limit: Limit) -> Sentence | None:
 
 def _count_by_fault(run: RunFacts, samples: Sequence[Sample]) -> Counter[Sentence]:
     """Count each wait for the fault that covered most of it, if any did."""
-    spans = sorted(run.faults, key=lambda span: span.from_us)
+    spans = sorted(run.faults.spans, key=lambda span: span.from_us)
     names = {span.fault.id: name_fault(span.fault, run.names) for span in spans}
     counts = Counter[Sentence]()
     upcoming_spans = deque(spans)

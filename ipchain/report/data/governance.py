@@ -162,7 +162,7 @@ class GovernanceData(Struct, frozen=True, kw_only=True, omit_defaults=True):
 def gather_governance(run: RunFacts) -> GovernanceData:
     """Collect the initial constitution and the motions of the run."""
     governance = run.scenario.governance
-    changes = {change.motion: change for _, change in run.list_events(ConstitutionChanged)}
+    changes = {change.motion: change for _, change in run.events.select(ConstitutionChanged)}
     return GovernanceData(
         notice_us=governance.constitution.default.notice_us,
         notices=tuple(_list_notices(run)),
@@ -173,14 +173,14 @@ def gather_governance(run: RunFacts) -> GovernanceData:
         model=governance.model,
         houses=tuple(_list_houses(_find_default_electorate(governance.constitution))),
         rules=tuple(_list_rules(governance.constitution)),
-        motions=tuple(_convert_motion(run, motion, changes.get(name)) for name, motion in run.motions.items()),
+        motions=tuple(_convert_motion(run, motion, changes.get(name)) for name, motion in run.motions.by_id.items()),
         refused=tuple(_list_refused_motions(run)),
     )
 
 
 def _list_notices(run: RunFacts) -> Iterator[NoticeData]:
-    for name, notice in run.notices.items():
-        _, enactment = run.enacted_decisions.get(name, (0, None))
+    for name, notice in run.motions.notices.items():
+        _, enactment = run.motions.enacted_decisions.get(name, (0, None))
         yield NoticeData(
             name=name,
             office=notice.concerns,
@@ -195,20 +195,20 @@ def _list_notices(run: RunFacts) -> Iterator[NoticeData]:
 def _list_voters(run: RunFacts) -> Iterator[VoterData]:
     blocs = run.scenario.voting.blocs if run.scenario.voting else {}
     bloc_by_office = {office: name for name, bloc in blocs.items() for office in bloc.offices}
-    for office, record in build_voting_records(run.generated_motions).items():
+    for office, record in build_voting_records(run.motions.generated).items():
         yield VoterData(office=office, bloc=bloc_by_office.get(office, ""), **asdict(record))
 
 
 def _list_lost_entries(run: RunFacts) -> Iterator[LostEntry]:
-    for step in run.refounding_history.refoundings:
-        for entry in run.refounding_history.list_lost_entries(step):
+    for step in run.history.refounding_history.refoundings:
+        for entry in run.history.refounding_history.list_lost_entries(step):
             yield LostEntry(
                 refounding=step, height=entry.height, office=entry.signer, reference=entry.reference, right=entry.right
             )
 
 
 def _list_refused_motions(run: RunFacts) -> Iterator[RefusedMotion]:
-    for _, entry in run.entries.values():
+    for _, entry in run.requests.entries.values():
         if entry.verb in {"propose", "withdraw"} and entry.outcome == "refused":
             yield RefusedMotion(
                 name=entry.right,
@@ -292,7 +292,7 @@ def _convert_motion(run: RunFacts, motion: Motion, change: ConstitutionChanged |
         early=decision is not None and decision.early,
         ended="" if decision is None else decision.ended,
         in_force_from=motion.in_force_from,
-        enacted=enactment is not None and not obstacle and not run.is_future_height(motion.requested_height),
+        enacted=enactment is not None and not obstacle and not run.history.is_future_height(motion.requested_height),
         obstacle=obstacle,
         obstacle_said=_describe_reason(obstacle),
         opened_on=opened_on,
@@ -309,7 +309,9 @@ def _find_days(run: RunFacts, motion: Motion) -> tuple[date | None, date | None,
     """Find the days of a motion's opening, deadline and decision, if jumps use voting time."""
     opening = motion.opened
     voting_days = find_voting_days(run.scenario)
-    opened_on = run.find_day_of_entry(opening.motion) if voting_days.jumps and opening.motion in run.steps else None
+    opened_on = (
+        run.requests.find_day_of_entry(opening.motion) if voting_days.jumps and opening.motion in run.steps else None
+    )
     if opened_on is None:
         return None, None, None
     last_moment = opening.closes_at - 1  # a period that ends at midnight ends on its last day

@@ -61,7 +61,7 @@ class LagData(Struct, frozen=True):
 
 def gather_lag(run: RunFacts) -> LagData:
     """Compute the lag of every office from the trace of the run."""
-    entries = run.apply_fold(FinalEntries())
+    entries = run.events.apply_fold(FinalEntries())
     min_slots, max_slots = SLOTS_PER_OFFICE
     slots = min(max_slots, max(min_slots, TOTAL_SLOTS // len(run.profiles)))
     return LagData(
@@ -69,7 +69,8 @@ def gather_lag(run: RunFacts) -> LagData:
         final_entries=len(entries.first_final_times),
         slots=slots,
         offices=tuple(
-            _measure_office(entries, office, run.end_us, slots, tuple(run.downtimes[office])) for office in run.profiles
+            _measure_office(entries, office, run.end_us, slots, tuple(run.faults.downtimes[office]))
+            for office in run.profiles
         ),
         bands=list_fault_bands(run),
     )

@@ -89,7 +89,7 @@ class LatencyData(Struct, frozen=True, kw_only=True):
 
 def gather_latency(run: RunFacts) -> LatencyData:
     """Collect the latency of all requests."""
-    requests = run.request_timings
+    requests = run.requests.timings
     end_us = run.end_us
     warm_up_us = run.scenario.warm_up_us
     bands = list_fault_bands(run)
@@ -97,8 +97,8 @@ def gather_latency(run: RunFacts) -> LatencyData:
     return LatencyData(
         ended_us=end_us,
         warm_up_us=warm_up_us,
-        refused=run.request_counts.refused,
-        open=run.request_counts.pending,
+        refused=run.requests.counts.refused,
+        open=run.requests.counts.pending,
         spreads=_list_distributions(requests, bands, warm_up_us, end_us),
         points=_build_scatter_plot(timings),
         bands=bands,

@@ -26,7 +26,7 @@ def find_later_outcomes(run: RunFacts) -> dict[str, LaterOutcome]:
     seconded_steps = set(_list_seconded_corrections(run))
     outcomes: dict[str, LaterOutcome] = {}
     for step in run.steps.values():
-        if run.step_results[step.id].outcome != "pending":
+        if run.requests.step_results[step.id].outcome != "pending":
             continue
         if step.id in seconded_steps:
             outcomes[step.id] = "seconded"
@@ -38,7 +38,7 @@ def find_later_outcomes(run: RunFacts) -> dict[str, LaterOutcome]:
 
 
 def _find_challenge_outcome(run: RunFacts, step: Step) -> LaterOutcome:
-    items = run.registered_items.get(step.right)
+    items = run.law.registered_items.get(step.right)
     for _, reference, _, _, _, _, result, _, _ in items.challenges if items else ():
         if reference == step.id:
             return _CHALLENGE_OUTCOMES.get(result, "")
@@ -47,14 +47,14 @@ def _find_challenge_outcome(run: RunFacts, step: Step) -> LaterOutcome:
 
 def _find_end_of_stay(run: RunFacts, surrender: Step) -> LaterOutcome:
     """Find the outcome of a surrender that waited for the decisions on challenges (EUTMR Art. 57(2))."""
-    right = run.legal_state.rights.get(surrender.right)
+    right = run.law.state.rights.get(surrender.right)
     decisions = []
     for challenge in right.items.challenges if right else ():
         if challenge.office != surrender.office or challenge.surrendered is None:
             continue
-        if challenge.decision is None or challenge.decision.hex() not in run.entries:
+        if challenge.decision is None or challenge.decision.hex() not in run.requests.entries:
             return ""
-        decisions.append(run.entries[challenge.decision.hex()])
+        decisions.append(run.requests.entries[challenge.decision.hex()])
     if not decisions:
         return ""
 
@@ -68,12 +68,12 @@ def _find_end_of_stay(run: RunFacts, surrender: Step) -> LaterOutcome:
 def _list_seconded_corrections(run: RunFacts) -> Iterator[str]:
     """Yield the ids of the merges and splits of holders that a second office confirmed."""
     corrections = [(step, step.act) for step in run.scenario.steps if isinstance(step.act, Correction)]
-    corrections.sort(key=lambda correction: run.step_results[correction[0].id].decided_us or 0)
+    corrections.sort(key=lambda correction: run.requests.step_results[correction[0].id].decided_us or 0)
 
     waiting_steps: dict[tuple[str, frozenset[str]], str] = {}
     for step, correction in corrections:
         request = (step.verb, frozenset(correction.enrolments))
-        outcome = run.step_results[step.id].outcome
+        outcome = run.requests.step_results[step.id].outcome
         if outcome == "pending":
             waiting_steps[request] = step.id
         elif outcome == "final" and request in waiting_steps:

@@ -79,8 +79,8 @@ def gather_leaders(run: RunFacts) -> LeadershipData:
     rounds = [(at_us, model.strip_epoch(number)) for at_us, number in highest_rounds]
 
     end_us = run.end_us
-    reigns = list_leader_periods(run, run.leadership.tenures)
-    vacancies = run.leadership.list_vacancies(end_us)
+    reigns = list_leader_periods(run, run.faults.leadership.tenures)
+    vacancies = run.faults.leadership.list_vacancies(end_us)
     return LeadershipData(
         ended_us=end_us,
         round_word=model.round_word,
@@ -89,7 +89,7 @@ def gather_leaders(run: RunFacts) -> LeadershipData:
         reigns_of=len(reigns),
         vacancies=vacancies[:MAX_PERIODS],
         vacancies_of=len(vacancies),
-        led_us=tuple(run.time_as_leader_us.values()),
+        led_us=tuple(run.faults.time_as_leader_us.values()),
         vacant_us=sum(stop - start for start, stop in vacancies),
         longest_vacant=max(vacancies, key=lambda vacancy: vacancy[1] - vacancy[0], default=None),
         rounds=downsample(rounds, ROUND_SLOTS, end_us),

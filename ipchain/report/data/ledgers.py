@@ -224,7 +224,7 @@ def _list_lanes(run: RunFacts) -> Iterator[LedgerLane]:
 def _build_step_row(run: RunFacts, step: Step, line: StepLine) -> StepRow:
     """Build a step's row. It explains the reason for a refusal, of which the terminal shows only the code."""
     outcome = line.became
-    if code := run.step_results[line.step].reason:
+    if code := run.requests.step_results[line.step].reason:
         outcome = answer_clause("link-line-why", became=line.became, reason=describe_reason_code(code)).localize()
     caption = caption_finished_step(run, step)
     return StepRow(say=caption, ledgers=_list_ledgers_of_step(run, step), became=outcome)
@@ -250,7 +250,7 @@ def _list_ledgers_of_step(run: RunFacts, step: Step) -> tuple[str, ...]:
 
 
 def _list_fault_spans(run: RunFacts) -> Iterator[DiagramPeriod]:
-    for span in run.faults:
+    for span in run.faults.spans:
         yield DiagramPeriod(
             from_us=span.from_us,
             until_us=span.until_us,
@@ -300,7 +300,7 @@ _SPECIFIC_RESULTS: Final = {
 def _list_arrows(run: RunFacts, step_numbers: dict[str, int]) -> Iterator[PacketArrow]:
     """Yield an arrow for each packet of a drawn step, and for each revocation of a key."""
     links = {link.id: link for link in run.scenario.links}
-    for journey in run.packet_journeys:
+    for journey in run.requests.packet_journeys:
         is_drawn = journey.step_id in step_numbers or _is_revocation(journey)
         if not is_drawn or journey.sent.kind == "holder":
             continue
@@ -347,7 +347,7 @@ def _list_step_marks(
 ) -> Iterator[LedgerEventMark]:
     """Yield a mark for each step that was decided and sent no packet."""
     for step_id, number in step_numbers.items():
-        step, result = run.steps[step_id], run.step_results[step_id]
+        step, result = run.steps[step_id], run.requests.step_results[step_id]
         if number in numbers_with_arrow or result.decided_us is None:
             continue
 
@@ -374,10 +374,10 @@ def _describe_step_briefly(run: RunFacts, step: Step) -> Sentence:
         return answer_clause("mark-sale", party=run.names.party(act.assignee))
     if isinstance(act, Propose):
         return make_literal_clause(run.names.build_localized_text(partial(describe_motion, act.content)))
-    if isinstance(act, Vote) and run.get_step_outcome(step.id) != "refused":
+    if isinstance(act, Vote) and run.requests.get_step_outcome(step.id) != "refused":
         counted_vote = keep_counted_ballots(act, find_ballot_outcomes(run, step))
         yes_votes = sum(choice == "yes" for _, choice in counted_vote.ballots)
-        return answer_clause("mark-vote", count=yes_votes, outcome=run.get_step_outcome(step.id))
+        return answer_clause("mark-vote", count=yes_votes, outcome=run.requests.get_step_outcome(step.id))
     if step.verb == "freeze":
         return answer_clause("mark-freeze", office=run.names.office(getattr(act, "at_office", "")))
     return answer_clause("mark-verb", verb=step.verb)
@@ -387,12 +387,12 @@ def _list_forged_proof_marks(run: RunFacts) -> Iterator[LedgerEventMark]:
     """Yield one mark for each end of a link that refused forged proofs, at the time of its first refusal."""
     forgeries = {
         (proof.ledger, proof.reference)
-        for _, proof in run.list_events(ProofCarried)
+        for _, proof in run.events.select(ProofCarried)
         if proof.how not in {"true", "repeated"}
     }
     links = {link.id: link for link in run.scenario.links}
     refusal_times: dict[tuple[str, str], list[Micros]] = {}
-    for at_us, record in run.list_events(OnLedger):
+    for at_us, record in run.events.select(OnLedger):
         event = record.seen
         if type(event) is ProofRefused and (record.ledger, event.reference) in forgeries:
             peer = links[event.link].get_peer(record.ledger)
@@ -409,7 +409,7 @@ def _list_incident_marks(run: RunFacts) -> Iterator[LedgerEventMark]:
     """Yield a mark where a forged proof was accepted, conflicting proofs halted a link, or a packet timed out."""
     for at_us, ledger, _ in find_accepted_forgeries(run):
         yield _build_incident_mark(at_us, ledger, answer_clause("mark-false-list"))
-    for at_us, record in run.list_events(OnLedger):
+    for at_us, record in run.events.select(OnLedger):
         event = record.seen
         if type(event) is ProofRefused and event.reason == "two-stories":
             yield _build_incident_mark(at_us, record.ledger, answer_clause("mark-stopped"))

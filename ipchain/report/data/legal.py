@@ -162,47 +162,47 @@ class LegalData(Struct, frozen=True, kw_only=True):
 def gather_legal(run: RunFacts, story: Story) -> LegalData:
     """Collect the legal results. Steps have the captions of the story."""
     acts = tuple(_list_acts(run, story))
-    lives = [life for right in run.legal_state.rights for life in run.legal_state.list_life_cycles(right)]
-    lives = [life for life in lives if not run.find_scope_limit(life.right, life.office)]
+    lives = [life for right in run.law.state.rights for life in run.law.state.list_life_cycles(right)]
+    lives = [life for life in lives if not run.law.find_scope_limit(life.right, life.office)]
     lives.sort(key=lambda life: (life.right, life.office))
 
     # Finding licence conflicts decodes every entry, so skip it unless a step grants a licence. Only steps can.
     has_licences = any(isinstance(step.act, License) for step in run.scenario.steps)
     records = run.trace.only(BlockCommitted, EntryExecuted, EffectShown) if has_licences else ()
     regions = collect_regions(office.legal for office in run.all_profiles.values())
-    conflicts = find_licence_conflicts(records, find_latest_start_date(run.scenario), regions, run.further_entries)
+    conflicts = find_licence_conflicts(records, find_latest_start_date(run.scenario), regions, run.law.further_entries)
 
-    finished_deals = [deal for deal in run.deals if deal.ending != "open"]
+    finished_deals = [deal for deal in run.law.deals if deal.ending != "open"]
     return LegalData(
         acts=acts[:MAX_ACTS],
         left_out=max(0, len(acts) - MAX_ACTS),
         lives=tuple(map(_build_life_row, lives)),
-        deals=tuple(map(_convert_deal, run.deals)),
+        deals=tuple(map(_convert_deal, run.law.deals)),
         whole_deals=(sum(deal.ending != "half-done" for deal in finished_deals), len(finished_deals)),
-        claims=tuple(map(_convert_claim, run.priority_claims)),
-        surviving_claims=count_surviving_claims(run.priority_claims),
+        claims=tuple(map(_convert_claim, run.law.priority_claims)),
+        surviving_claims=count_surviving_claims(run.law.priority_claims),
         true_conflicts=conflicts.true_conflicts,
         noticed=len(conflicts.detected_conflicts),
         refused_for_conflict=conflicts.refused_requests,
         false_rejections=conflicts.false_rejections,
-        coexisting=run.identical_marks,
+        coexisting=run.law.identical_marks,
         day=run.end_date,
     )
 
 
 def _list_acts(run: RunFacts, story: Story) -> Iterator[ActData]:
-    if not run.legal_effects:
+    if not run.law.effects:
         return
-    effect_records = ((run.end_us, effect) for step_effects in run.legal_effects.values() for effect in step_effects)
+    effect_records = ((run.end_us, effect) for step_effects in run.law.effects.values() for effect in step_effects)
     effects = collect_legal_effects((*run.trace.only(EntryExecuted, Requested), *effect_records))
     contested_steps = {reference for key in story.keys for reference in key.contested}
     captions = {step.id: step.say for step in story.steps}
     get_freezing_offices = cache(partial(_list_freezing_offices, run))
 
     for step_id in effects.list_acts():
-        if step_id not in run.steps or run.is_further_request(step_id):
+        if step_id not in run.steps or run.law.is_further_request(step_id):
             continue
-        step, result = run.steps[step_id], run.step_results[step_id]
+        step, result = run.steps[step_id], run.requests.step_results[step_id]
         office_effects = effects.list_reports(step_id)
         first_effect = office_effects[0].report
         yield ActData(
@@ -215,7 +215,7 @@ def _list_acts(run: RunFacts, story: Story) -> Iterator[ActData]:
             entered_on=None if first_effect.verb == "extend" else _parse_optional_date(first_effect.entered_on),
             exclusive=isinstance(step.act, License) and step.act.exclusive,
             refused=localize_reason(result.reason) if result.outcome == "refused" else None,
-            conflicts=tuple(dict.fromkeys(map(run.get_contract_step_id, first_effect.conflicts))),
+            conflicts=tuple(dict.fromkeys(map(run.law.get_contract_step_id, first_effect.conflicts))),
             contestable=step_id in contested_steps,
             stopped_at=get_freezing_offices(first_effect.right),
             rows=tuple(_build_effect_row(office_effect, run) for office_effect in office_effects),
@@ -235,7 +235,7 @@ def _list_recordals(effects: Iterable[EffectShown]) -> tuple[tuple[date, str], .
 
 def _list_freezing_offices(run: RunFacts, right: str) -> tuple[str, ...]:
     """List the offices and courts whose freezing order on the right stands."""
-    if final_right := run.legal_state.rights.get(right):
+    if final_right := run.law.state.rights.get(right):
         courts = run.scenario.whole.courts
         signers = {
             order.authority if order.authority in courts else part.office
@@ -245,7 +245,7 @@ def _list_freezing_offices(run: RunFacts, right: str) -> tuple[str, ...]:
         return tuple(sorted(signers))
 
     # The run could not be replayed, so each office's latest order decides.
-    final_entries = (entry for _, entry in run.executions_by_right.get(right, ()) if entry.outcome == "final")
+    final_entries = (entry for _, entry in run.requests.executions_by_right.get(right, ()) if entry.outcome == "final")
     latest_orders = {entry.signer: entry.verb for entry in final_entries if get_act_kind(entry.verb).is_court_signable}
     return tuple(sorted(office for office, verb in latest_orders.items() if verb == "freeze"))
 
@@ -253,7 +253,7 @@ def _list_freezing_offices(run: RunFacts, right: str) -> tuple[str, ...]:
 def _build_effect_row(timed_effect: ReportedEffect, run: RunFacts) -> EffectRow:
     effect = timed_effect.report
     held_us = timed_effect.executed_after_us
-    if held_us is not None and (request := run.requests.get(effect.act)):
+    if held_us is not None and (request := run.requests.by_id.get(effect.act)):
         held_us = run.clock.measure(request.due_us, request.due_us + held_us)
     return EffectRow(
         office=effect.office,
@@ -265,7 +265,8 @@ def _build_effect_row(timed_effect: ReportedEffect, run: RunFacts) -> EffectRow:
         held_us=held_us,
         reason=effect.reason,
         facts=tuple(
-            (name, run.get_written_step_id(value) if name == "rival" else value) for name, value in effect.facts
+            (name, run.requests.get_written_step_id(value) if name == "rival" else value)
+            for name, value in effect.facts
         ),
         refusal=next((localize_reason(value) for name, value in effect.facts if name == "refusal"), None),
         grounds=tuple(_build_grounds(effect, run)),

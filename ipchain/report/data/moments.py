@@ -96,7 +96,7 @@ def _list_step_moments(story: Story, tracks: TrackBuilder, question_steps: set[s
     if not story.steps:
         return
     execution_times: dict[str, list[Micros]] = {}
-    for at_us, event in tracks.run.list_events(EntryExecuted):
+    for at_us, event in tracks.run.events.select(EntryExecuted):
         is_copy = is_resubmitted_copy(event, tracks.run.steps.get(event.reference))
         if event.reference in tracks.decision_times and not is_copy:
             execution_times.setdefault(event.reference, []).append(at_us)
@@ -123,7 +123,7 @@ def _rank_step(step: StepData, question_steps: set[str]) -> int:
 
 def _list_leader_changes(tracks: TrackBuilder) -> list[SceneCandidate]:
     """List the changes of leader other than by rotation. List none if they are too frequent to be of interest."""
-    change_times = tracks.run.leadership.changed_at
+    change_times = tracks.run.faults.leadership.changed_at
     if len(change_times) > MAX_SCENES // 4:
         return []
     return [SceneCandidate(tracks.add_date(at_us), "leader") for at_us in change_times]

@@ -136,7 +136,9 @@ def gather_network(run: RunFacts, timeline: Timeline | None) -> NetworkData | No
         caption=as_sentence(join_clauses((commit_rule, time_zone))),
         timeline=replace(timeline, introduction=(), seats=(), rows=rows, omitted=omitted),
         calendar=run.calendar,
-        jumps={event.step: date.fromisoformat(event.to) for _, event in run.list_events(CalendarJumped) if event.step},
+        jumps={
+            event.step: date.fromisoformat(event.to) for _, event in run.events.select(CalendarJumped) if event.step
+        },
         chart=None if run.clock.is_dated else _gather_chart(run),
     )
 
@@ -148,7 +150,9 @@ def _gather_chart(run: RunFacts) -> NetworkChartData:
         periods[reign.office].append(LanePeriod("leader", reign.since_us, reign.until_us, reign.round))
 
     warm_up_us = run.scenario.warm_up_us
-    downtime = ((max(since, warm_up_us), until) for since, until in run.ledger_downtime.periods if until > warm_up_us)
+    downtime = (
+        (max(since, warm_up_us), until) for since, until in run.faults.ledger_downtime.periods if until > warm_up_us
+    )
     return NetworkChartData(
         lanes=_build_lanes(run, _assign_lanes(run, tenures, periods), tenures, periods),
         round_word=MODELS[run.scenario.consensus.model].round_word,
@@ -158,7 +162,7 @@ def _gather_chart(run: RunFacts) -> NetworkChartData:
         limit=_find_latency_limit(run),
         partitions={
             span.fault.id: tuple(map(len, span.fault.what.groups))
-            for span in run.faults
+            for span in run.faults.spans
             if isinstance(span.fault.what, Partition) and span.fault.what.groups
         },
     )
@@ -166,8 +170,8 @@ def _gather_chart(run: RunFacts) -> NetworkChartData:
 
 def _list_tenures(run: RunFacts) -> Sequence[LeaderTenure]:
     """List who led when. After a refounding, each branch of the ledger has its own leader."""
-    if not run.list_events(Refounded):
-        return run.leadership.tenures
+    if not run.events.select(Refounded):
+        return run.faults.leadership.tenures
     ledger = LedgerState(run.scenario)
     begun_tenures = (ledger.observe(now, event) for now, event in run.trace.only(*Leadership.watches))
     return [tenure for tenure in begun_tenures if tenure is not None]
@@ -178,7 +182,7 @@ def _list_conditions(run: RunFacts) -> dict[OfficeId, list[LanePeriod]]:
     conditions = OfficeConditions(run.scenario)
     periods: dict[OfficeId, list[LanePeriod]] = {office: [] for office in run.profiles}
     current: dict[OfficeId, tuple[LaneState | None, int | None]] = dict.fromkeys(run.profiles, (None, None))
-    partitions = {span.fault.id: span.fault.what for span in run.faults if isinstance(span.fault.what, Partition)}
+    partitions = {span.fault.id: span.fault.what for span in run.faults.spans if isinstance(span.fault.what, Partition)}
     active_partitions: dict[str, Partition] = {}
     for now, records in groupby(run.trace.only(*OfficeConditions.watches), key=itemgetter(0)):
         for _, event in records:

@@ -40,9 +40,9 @@ class PhaseGrouper:
 
     def __init__(self, run: RunFacts) -> None:
         self._run = run
-        self._partitions = [span for span in run.faults if isinstance(span.fault.what, Partition)]
-        fault_ends = (span.ended_us for span in run.faults if span.ended_us is not None)
-        self._fault_edges = sorted((*(span.from_us for span in run.faults), *fault_ends))
+        self._partitions = [span for span in run.faults.spans if isinstance(span.fault.what, Partition)]
+        fault_ends = (span.ended_us for span in run.faults.spans if span.ended_us is not None)
+        self._fault_edges = sorted((*(span.from_us for span in run.faults.spans), *fault_ends))
         self._outages: dict[OfficeId, list[tuple[Micros, Outage]]] = defaultdict(list)
         for now, event in run.trace.only(*_OUTAGE_AFTER):
             assert isinstance(event, OfficeStopped | OfficeHalted | OfficePaused | OfficeStarted | OfficeResumed)
@@ -56,7 +56,7 @@ class PhaseGrouper:
 
         leaders = [
             tenure.office
-            for tenure in self._run.leadership.tenures
+            for tenure in self._run.faults.leadership.tenures
             if tenure.since <= period.until_us and (tenure.until is None or tenure.until >= period.since_us)
         ]
         faulty = [office for span in self._list_faults_in(period) for office in span.affected_offices]
@@ -145,7 +145,9 @@ class PhaseGrouper:
 
     def _list_faults_in(self, period: Period) -> list[FaultSpan]:
         return [
-            span for span in self._run.faults if span.from_us <= period.until_us and span.until_us > period.since_us
+            span
+            for span in self._run.faults.spans
+            if span.from_us <= period.until_us and span.until_us > period.since_us
         ]
 
     def _find_outage(self, office: OfficeId, at_us: Micros) -> Outage:

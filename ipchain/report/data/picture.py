@@ -131,7 +131,7 @@ def _find_split(ledgers: Sequence[TrackBuilder], answer: Answer | None) -> Ledge
     if answer is None or answer.register != "split":
         return None
     for ledger in ledgers:
-        split = ledger.run.fork
+        split = ledger.run.history.fork
         if split is not None and len(split.branches) > 1:
             return split
     return None
@@ -171,7 +171,7 @@ def _find_link_ends(scenario: Scenario, ledger_names: Sequence[str]) -> Pair:
 def _list_relayer_faults(run: RunFacts) -> Iterator[LinkFaultData]:
     """Yield the faults of the relayers between ledgers. A link is cut only if all its relayers are silent."""
     links = {link.id: link for link in run.scenario.links}
-    for span in run.faults:
+    for span in run.faults.spans:
         fault = span.fault.what
         if isinstance(fault, RelayFault):
             is_cut = fault.how == "silent" and fault.relayers is None
@@ -192,7 +192,7 @@ class _EntryCounts:
             self._commits[event.office].append((at_us, event))
 
         block_sizes = {
-            block.height: len(run.skips.list_executed_entries(block))
+            block.height: len(run.history.skips.list_executed_entries(block))
             for commits in self._commits.values()
             for _, block in commits
         }
@@ -238,7 +238,7 @@ def _find_leader(run: RunFacts, at_us: Micros) -> str:
     """
     if run.ledgers:
         return ""
-    reigns = run.leadership.tenures
+    reigns = run.faults.leadership.tenures
     position = bisect_right(reigns, at_us, key=lambda reign: reign.since)
     if not position:
         return ""

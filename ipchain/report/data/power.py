@@ -173,7 +173,9 @@ def gather_power(run: RunFacts) -> PowerShown:
         "blocks": block_concentration,
     }
     if not run.clock.is_dated:  # most of the time between dates is omitted
-        concentrations["leading"] = measure_share_concentration(sum_time_led_us(members, run.leadership, run.end_us))
+        concentrations["leading"] = measure_share_concentration(
+            sum_time_led_us(members, run.faults.leadership, run.end_us)
+        )
     weaknesses = find_weak_points(tolerance, list_two_way_links(members, scenario.network))
 
     electorates = {electorate for kind in KINDS for electorate in list_electorates_by_turn(constitution, kind)}

@@ -100,7 +100,7 @@ class ScorecardInputs(Struct, frozen=True):
     @property
     def entries(self) -> Iterator[EntryExecuted]:
         """The entries of the ledger in order, each once."""
-        return (entry for _, entry in self.run.entries.values())
+        return (entry for _, entry in self.run.requests.entries.values())
 
     def find_guarantee(self, name: str) -> Verdict | None:
         """Find the verdict on a guarantee, whether an `always` expectation states it or it is built in."""
@@ -302,9 +302,9 @@ def _rate_office_codes(inputs: ScorecardInputs) -> _Result:
 def _rate_foreign_verification(inputs: ScorecardInputs) -> _Result:
     """Rate the share of valid certificates among those that an office other than the issuer verified."""
     run = inputs.run
-    issuers = {event.step: event.office for _, event in run.list_events(CertificateIssued)}
+    issuers = {event.step: event.office for _, event in run.events.select(CertificateIssued)}
     results = []
-    for _, verification in run.list_events(CertificateChecked):
+    for _, verification in run.events.select(CertificateChecked):
         certifying_step = getattr(run.steps[verification.step].act, "certificate_of", "")
         issuer = issuers.get(certifying_step)
         if issuer is not None and issuer != verification.office:
@@ -333,7 +333,7 @@ def _rate_flows(inputs: ScorecardInputs) -> Iterator[Indicator]:
     }
     results_by_verb: dict[str, list[bool]] = {}
     for step in inputs.run.scenario.steps:
-        outcome = inputs.run.get_step_outcome(step.id)
+        outcome = inputs.run.requests.get_step_outcome(step.id)
         is_success = outcome in SUCCESSFUL_OUTCOMES or (step.id, outcome or NOT_COMMITTED) in expected_outcomes
         results_by_verb.setdefault(step.verb, []).append(is_success)
 

@@ -24,7 +24,7 @@ class FaultBand(Struct, frozen=True):
 
 def list_fault_bands(run: RunFacts) -> tuple[FaultBand, ...]:
     """List the periods of the run's faults, in the order in which they began."""
-    return tuple(FaultBand(span.fault.id, span.fault.kind, span.from_us, span.ended_us) for span in run.faults)
+    return tuple(FaultBand(span.fault.id, span.fault.kind, span.from_us, span.ended_us) for span in run.faults.spans)
 
 
 def list_windows_during_faults(bands: Sequence[FaultBand], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:

@@ -121,7 +121,7 @@ def _list_steps(run: RunFacts) -> Iterator[StepData]:
     right_by_step = map_steps_to_rights(run.scenario)
     later_outcomes = find_later_outcomes(run)
     for step in run.steps.values():
-        result = run.step_results[step.id]
+        result = run.requests.step_results[step.id]
         ballot_outcomes = find_ballot_outcomes(run, step)
         yield StepData(
             id=step.id,
@@ -145,7 +145,7 @@ def _list_steps(run: RunFacts) -> Iterator[StepData]:
 def _find_outcome(run: RunFacts, step: Step) -> str:
     if is_unsent(run, step):
         return name_unsent_outcome(run.scenario)
-    return "evidence" if find_missing_certified_block(run, step) else run.get_step_outcome(step.id)
+    return "evidence" if find_missing_certified_block(run, step) else run.requests.get_step_outcome(step.id)
 
 
 def map_steps_to_rights(scenario: Scenario) -> dict[str, str]:
@@ -160,8 +160,8 @@ def map_steps_to_rights(scenario: Scenario) -> dict[str, str]:
 
 
 def _list_faults(run: RunFacts, summary: Summary) -> Iterator[FaultData]:
-    hit_counts = {event.fault: event.times for _, event in run.list_events(FaultHit)}
-    periods = {span.fault.id: describe_fault_period(run, span) for span in run.faults}
+    hit_counts = {event.fault: event.times for _, event in run.events.select(FaultHit)}
+    periods = {span.fault.id: describe_fault_period(run, span) for span in run.faults.spans}
     for fault, occurrence in zip(run.scenario.faults, summary.faults, strict=True):
         period = periods.get(fault.id)
         yield FaultData(
@@ -177,17 +177,17 @@ def _list_faults(run: RunFacts, summary: Summary) -> Iterator[FaultData]:
 
 
 def _list_key_ends(run: RunFacts) -> Iterator[EndedKey]:
-    for at_us, key in run.key_retirements:
+    for at_us, key in run.faults.key_retirements:
         caption = Section("caption")("key-ended", office=run.names.office(key.owner), which=key.role, height=key.height)
         # A skipped entry can be in several blocks, and may never be executed.
-        entries = (entry for entry in dict.fromkeys(key.contested) if entry in run.entries)
-        contested = tuple(run.entries[entry][1].reference for entry in entries)
+        entries = (entry for entry in dict.fromkeys(key.contested) if entry in run.requests.entries)
+        contested = tuple(run.requests.entries[entry][1].reference for entry in entries)
         yield EndedKey(at_us=at_us, office=key.owner, height=key.height, say=caption.localize(), contested=contested)
 
 
 def _list_background_loads(run: RunFacts) -> Iterator[BackgroundLoadData]:
     verb_counts_by_load = {load.id: Counter[str]() for load in run.scenario.load}
-    for _, event in run.list_events(Requested):
+    for _, event in run.events.select(Requested):
         if event.step:
             continue
         load_id = parse_load_id(event.request)

@@ -135,11 +135,11 @@ class SubjectChooser:
     def _name_renamed_owners(self, subject: TrackSubject) -> dict[str, LocalizedText]:
         """Name the last owners in each office's copy, with the changes of name that this copy has."""
         run = self._run_as_of
-        right = run.legal_state.rights.get(self._rights[0])
+        right = run.law.state.rights.get(self._rights[0])
         if right is None or not right.name_changes:
             return {}
 
-        executed = {(event.office, event.reference) for _, event in run.list_events(EntryExecuted)}
+        executed = {(event.office, event.reference) for _, event in run.events.select(EntryExecuted)}
         names = {}
         for office, track in subject.tracks.items():
             changes = tuple(change for change in right.name_changes if (office, change.reference) in executed)
@@ -151,7 +151,7 @@ class SubjectChooser:
     def _choose_subject(self, step: Step | None) -> tuple[TrackSubject, QuestionOverlay]:
         """Choose the subject. A split overrides any question; one about no right shows leaders and waiting requests."""
         if self._split is not None:
-            split_ledger = next(ledger for ledger in self._ledgers if ledger.run.fork is self._split)
+            split_ledger = next(ledger for ledger in self._ledgers if ledger.run.history.fork is self._split)
             return split_ledger.trace_split(self._split), QuestionOverlay()
         if step is not None and step.verb in {"propose", "vote"}:
             return self._describe_motion(step)
@@ -161,7 +161,7 @@ class SubjectChooser:
                 subject, asking = self._describe_motion(source)
                 return subject, replace(self._answer_outcome(), strips=asking.strips)
         if step is not None and self._question.kind == "legal_effect":
-            effects = self._run.legal_effects.get(step.id)
+            effects = self._run.law.effects.get(step.id)
             if effects:
                 return self._tracks.trace_effect(step.id, effects), self._answer_legal_effect(step)
 
@@ -199,7 +199,7 @@ class SubjectChooser:
             "ranks_from": self._answer_ranks_from,
             "settles": self._answer_settles,
         }
-        if kind in handlers and self._rights[0] in self._run_as_of.legal_state.rights:
+        if kind in handlers and self._rights[0] in self._run_as_of.law.state.rights:
             return handlers[kind]()
         return QuestionOverlay()
 
@@ -230,7 +230,7 @@ class SubjectChooser:
                     owner_names = clauses.question_clause(owners)
                 else:
                     owner_names = clauses.join_with_and(
-                        name_holder(run, party, run.legal_state.rights[right], office) for party in owners
+                        name_holder(run, party, run.law.state.rights[right], office) for party in owners
                     )
                 text = say("in-law", owners=owner_names).localize()
                 answers[office] = OfficeAnswer(text, owner_is_unverified(run, office, right))
@@ -249,7 +249,7 @@ class SubjectChooser:
                 else:
                     text = say(f"is-{code}")
 
-                right = run.legal_state.rights[right_id]
+                right = run.law.state.rights[right_id]
                 part = right.find_part(OfficeId(office), run.end_date)
                 is_unverified = part is not None and state_is_unverified(run, right, part)
                 answers[office] = OfficeAnswer(text.localize(), is_unverified)
@@ -260,21 +260,21 @@ class SubjectChooser:
         run = self._run_as_of
         answers = {}
         for right in reversed(self._rights):
-            for life in run.legal_state.list_life_cycles(right):
+            for life in run.law.state.list_life_cycles(right):
                 if day := self._ask(right=right, at_office=life.office).get("day"):
                     iso_date = str(day)
                     priority_date = date.fromisoformat(iso_date) if iso_date < life.filed_on else None
                     text = self._format_day(iso_date).localize()
                     answers[str(life.office)] = OfficeAnswer(text, ranks_from=priority_date)
 
-        office = self._question.at_office or run.legal_state.rights[self._rights[0]].origin
-        last_day = next((claim.last_day for claim in run.priority_claims if claim.right == self._rights[0]), None)
+        office = self._question.at_office or run.law.state.rights[self._rights[0]].origin
+        last_day = next((claim.last_day for claim in run.law.priority_claims if claim.right == self._rights[0]), None)
         limit = None if last_day is None else (last_day, say("last-day-of-priority").localize())
         return QuestionOverlay(column=say("ask-rank").localize(), answers=answers, office=office, limit=limit)
 
     def _answer_settles(self) -> QuestionOverlay:
         """Give the date on which the status of the right is settled at each office."""
-        lives = self._run_as_of.legal_state.list_life_cycles(self._rights[0])
+        lives = self._run_as_of.law.state.list_life_cycles(self._rights[0])
         unverified_offices = {life.office for life in lives if life.confidence == "unverified"}
         texts_without_date = {"open": say("is-not-yet"), "ended": say("never"), "unknown": say("is-unknown")}
         answers = {}
@@ -286,7 +286,7 @@ class SubjectChooser:
     def _answer_legal_effect(self, step: Step) -> QuestionOverlay:
         """Say whether the step has legal effect at each office: since when, or why not."""
         answers = {}
-        for effect in self._run_as_of.legal_effects.get(step.id, ()):
+        for effect in self._run_as_of.law.effects.get(step.id, ()):
             verdict = name_headline_verdict(self._run_as_of, effect)
             if verdict == "in-effect" and effect.since and self._tracks.is_calendar:
                 text = say("since", day=self._format_day(effect.since))
@@ -318,15 +318,17 @@ class SubjectChooser:
         outcomes = {}
         for step in self.steps:
             if step.office:
-                outcomes[step.office] = Section("story")(self._run.get_step_or_entry_outcome(step.id) or "undecided")
-            for office, response in self._run.step_results[step.id].by_office:
+                outcomes[step.office] = Section("story")(
+                    self._run.requests.get_step_or_entry_outcome(step.id) or "undecided"
+                )
+            for office, response in self._run.requests.step_results[step.id].by_office:
                 outcome = response if response in {"accepted", "valid", "invalid"} else "refused"
                 outcomes[office] = Section("story")(outcome)
         return QuestionOverlay(column=say("ask-outcome").localize(), answers=_build_answers(outcomes))
 
     def _answer_confidential(self, step: Step) -> QuestionOverlay:
         """Say whether each office that tried to read the step's confidential text succeeded."""
-        attempts = self._run.read_attempts.get(step.id, ())
+        attempts = self._run.requests.read_attempts.get(step.id, ())
         readers = {attempt.office for attempt in attempts if attempt.came_of_it == "read"}
         texts = {attempt.office: say("is-yes" if attempt.office in readers else "is-no") for attempt in attempts}
         return QuestionOverlay(column=say("ask-read").localize(), answers=_build_answers(texts))
@@ -335,7 +337,7 @@ class SubjectChooser:
         """Show the ballots and voting weights on the step's motion, or the leaders if the motion was never opened."""
         motion_id = step.act.proposal if isinstance(step.act, Vote) else step.id
         ledger = next(ledger for ledger in self._ledgers if ledger.run is self._run.find_ledger(step))
-        motion = ledger.run.motions.get(motion_id)
+        motion = ledger.run.motions.by_id.get(motion_id)
         if motion is None:
             return ledger.trace_leader(), QuestionOverlay()
 
@@ -360,8 +362,8 @@ class SubjectChooser:
         """Give the longest wait of a request at each office. It is a lower bound if that request is still undecided."""
         longest_waits: dict[OfficeId, tuple[int, bool]] = {}
         for ledger in self._ledgers:
-            for request in ledger.run.requests.values():
-                wait = (ledger.run.measure_wait(request), request.decided_us is None)
+            for request in ledger.run.requests.by_id.values():
+                wait = (ledger.run.requests.measure_wait(request), request.decided_us is None)
                 longest_waits[request.office] = max(longest_waits.get(request.office, (0, False)), wait)
 
         texts = {
@@ -384,14 +386,14 @@ def _merge_subjects(subjects: Sequence[TrackSubject]) -> TrackSubject:
 def _build_key_strips(ledger: TrackBuilder) -> Iterator[ExtraBar]:
     """Yield a bar for each key that a fault affected, from the fault until the key was replaced."""
     run = ledger.run
-    for span in run.faults:
+    for span in run.faults.spans:
         fault = span.fault.what
         if not isinstance(fault, KeyFault):
             continue
         changes: dict[str, _StripChange] = {
             fault.event: (ledger.add_date(span.from_us), "stop", say(f"key-{fault.event}").localize())
         }
-        for at_us, key_change in run.list_events(KeyChanged):
+        for at_us, key_change in run.events.select(KeyChanged):
             is_same_key = (key_change.owner, key_change.role) == (fault.office, fault.role.value)
             if is_same_key and at_us >= span.from_us and "new" not in changes:
                 event = "new" if key_change.new else "revoked"

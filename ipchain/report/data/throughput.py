@@ -66,9 +66,9 @@ class ThroughputData(Struct, frozen=True, kw_only=True):
 
 def gather_throughput(run: RunFacts) -> ThroughputData:
     """Count the requests of the run, in total and per slot."""
-    requests = run.request_timings
+    requests = run.requests.timings
     end_us = run.end_us
-    submitted_times = [now for now, event in run.list_events(Requested) if event.verb not in VERBS_WITHOUT_ENTRY]
+    submitted_times = [now for now, event in run.events.select(Requested) if event.verb not in VERBS_WITHOUT_ENTRY]
     due_times = sorted(request.due_at for request in requests if request.due_at <= end_us)
     decisions = [(request.decided_at, request.outcome) for request in requests if request.decided_at is not None]
     final_times = sorted(at_us for at_us, outcome in decisions if outcome in SUCCESSFUL_OUTCOMES)
@@ -80,7 +80,7 @@ def gather_throughput(run: RunFacts) -> ThroughputData:
     slots = [(start, start + slot_us) for start in slot_starts[:-1]]
     slots.append((slot_starts[-1], end_us + 1))  # includes the run's last moment
 
-    counts = run.request_counts
+    counts = run.requests.counts
     rates = {measurement.name: measurement.value for measurement in run.result.measurements}
     bands = list_fault_bands(run)
     warm_up_us = run.scenario.warm_up_us

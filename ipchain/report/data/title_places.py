@@ -68,7 +68,7 @@ def list_title_locations(run: RunFacts) -> Iterator[tuple[str, list[TitleLocatio
     """Yield each right with the history of its title. A filing, an assignment and each stage of a move add a period."""
     titles: dict[str, _Title] = {}
     histories: dict[str, list[TitleLocation]] = {}
-    for at_us, record in run.list_events(OnLedger):
+    for at_us, record in run.events.select(OnLedger):
         event = record.seen
         if (
             type(event) is EntryExecuted
@@ -92,6 +92,6 @@ def list_title_locations(run: RunFacts) -> Iterator[tuple[str, list[TitleLocatio
 
     for right_id, history in histories.items():
         # The last period shows the present owners, so it has the names that are now on record.
-        name_party = partial(name_holder, run, right=run.legal_state.rights.get(right_id))
+        name_party = partial(name_holder, run, right=run.law.state.rights.get(right_id))
         *earlier_locations, (since_us, *_) = history
         yield right_id, [*earlier_locations, titles[right_id].describe_location(since_us, name_party)]

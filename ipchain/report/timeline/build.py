@@ -91,7 +91,7 @@ def _record(run: RunFacts) -> TimelineRecorder:
 
     copies = _describe_copies_at_end(ledgers, recorder)
     never_due = sum(
-        run.step_results[step.id].due_us is None and not is_unsent(run, step) for step in run.steps.values()
+        run.requests.step_results[step.id].due_us is None and not is_unsent(run, step) for step in run.steps.values()
     )
     if never_due:
         copies.append(say("never-due", count=never_due))
@@ -107,7 +107,7 @@ def _record(run: RunFacts) -> TimelineRecorder:
 def _describe_copies_at_end(ledgers: Mapping[str, RunFacts], recorder: TimelineRecorder) -> list[Sentence]:
     by_ledger = {}
     for name, facts in ledgers.items():
-        is_forked = facts.fork is not None and len(facts.fork.branches) > 1
+        is_forked = facts.history.fork is not None and len(facts.history.fork.branches) > 1
         by_ledger[name] = describe_final_copies(recorder.ledgers[name], recorder.names, is_forked=is_forked)
     if len(by_ledger) > 1 and all(clause.key == "agree" for clause in by_ledger.values()):
         return [say("each-ledger-agrees")]
@@ -126,7 +126,7 @@ def _merge_traces(run: RunFacts) -> Iterator[tuple[Micros, Event, str]]:
 
 def _list_forks(ledgers: Mapping[str, RunFacts], recorder: TimelineRecorder) -> Iterator[TimelineEvent]:
     for name, facts in ledgers.items():
-        if (split := facts.fork) is not None:
+        if (split := facts.history.fork) is not None:
             key = "fork" if len(set(split.offices)) > 1 else "fork-of-one"
             clause = say(key, offices=facts.names.offices(split.offices), height=Count(split.height))
             yield TimelineEvent(split.at_us, "fork", recorder.prefix_ledger_name(name, clause), "refused")
@@ -139,7 +139,7 @@ def _add_waiting_steps(run: RunFacts, recorder: TimelineRecorder) -> list[Timeli
     }
     waiting = []
     for step_id, submission in recorder.submissions.items():
-        decided_us = run.step_results[step_id].decided_us
+        decided_us = run.requests.step_results[step_id].decided_us
         if decided_us is None:
             waiting.append(replace(submission, kind="step"))
         elif decided_us - submission.at_us > NOTABLE_LATENCY_US and previous_row_at.get(step_id, 0) > submission.at_us:
@@ -153,7 +153,7 @@ def _drop_repeated_decisions(run: RunFacts, happenings: list[TimelineEvent]) -> 
     """Drop the row of a motion where a step of ballots reports the same outcome."""
     reported = set()
     for step in run.steps.values():
-        if isinstance(step.act, Vote) and run.get_step_outcome(step.id) in ("adopted", "rejected", "lapsed"):
+        if isinstance(step.act, Vote) and run.requests.get_step_outcome(step.id) in ("adopted", "rejected", "lapsed"):
             reported.add(step.act.proposal)
     return [happening for happening in happenings if happening.kind != "motion" or happening.subject not in reported]
 
@@ -167,7 +167,7 @@ def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEven
     adopted_motions = {
         step.id: step.act.proposal
         for step in run.steps.values()
-        if isinstance(step.act, Vote) and run.get_step_outcome(step.id) == "adopted"
+        if isinstance(step.act, Vote) and run.requests.get_step_outcome(step.id) == "adopted"
     }
     adopted_motions |= {name: name for name in run.steps if isinstance(run.steps[name].act, Withdraw)}
     ordered: list[TimelineEvent] = []
@@ -250,7 +250,7 @@ def _make_row(
         return happening.to_row()
 
     line, tone = step_lines[step.id]
-    result = run.step_results[step.id]
+    result = run.requests.step_results[step.id]
     latency_us = 0
     if result.decided_us is not None and result.due_us is not None:
         latency_us = run.clock.measure(result.due_us, result.decided_us)

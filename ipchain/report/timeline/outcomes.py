@@ -49,7 +49,7 @@ def find_outcome_code(run: RunFacts, step: Step, line: Sentence) -> str:
         return "final"
     if is_unsent(run, step):
         return name_unsent_outcome(run.scenario)
-    return run.step_results[step.id].outcome or "undecided"
+    return run.requests.step_results[step.id].outcome or "undecided"
 
 
 def find_outcome_detail(clause: Sentence, outcome: str) -> Sentence | None:

@@ -17,15 +17,15 @@ def list_resubmissions(run: RunFacts) -> Iterator[TimelineEvent]:
     if not any(fault.kind == "insist" for fault in run.scenario.faults):
         return
     groups: dict[tuple[object, ...], list[Executed]] = {}
-    for at_us, entry in run.entries.values():
+    for at_us, entry in run.requests.entries.values():
         if is_resubmitted_copy(entry, run.steps.get(entry.reference)):
-            key = (entry.reference, entry.reason, entry.entry in run.further_entries, run.calendar.date_at(at_us))
+            key = (entry.reference, entry.reason, entry.entry in run.law.further_entries, run.calendar.date_at(at_us))
             groups.setdefault(key, []).append((at_us, entry))
 
     for copies in groups.values():
         at_us, entry = copies[0]
         # The step's own office executes the same block a moment later, and its row comes first.
-        decided_us = run.step_results[entry.reference].decided_us or 0
+        decided_us = run.requests.step_results[entry.reference].decided_us or 0
         if 0 <= decided_us - at_us < SECOND:
             at_us = decided_us + 1
 
@@ -35,7 +35,7 @@ def list_resubmissions(run: RunFacts) -> Iterator[TimelineEvent]:
         detail = None
         if outcome == "refused":
             detail = describe_reason_code(entry.reason, entry.verb)
-        elif outcome == "final" and entry.entry in run.further_entries:
+        elif outcome == "final" and entry.entry in run.law.further_entries:
             detail = say("further-recordal")
 
         result = say("line-refused", outcome=outcome, code=detail) if detail else say("outcome", outcome=outcome)

@@ -166,7 +166,7 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         missed_faults=list_missed_faults(facts),
         opening_election_us=max(measure_wait_for_first_leader(ledger.result) for ledger in ledgers),
         pending_requests={} if was_late else count_pending_requests(facts.result, task.metrics),
-        requests=facts.request_counts,
+        requests=facts.requests.counts,
         curves=None if was_late else record_curves(facts),
         after_opening_election=readings_after_election,
         **msgspec.structs.asdict(readings),

@@ -82,7 +82,7 @@ def record_curves(facts: RunFacts) -> RunCurves:
     is_loaded = any(ledger.scenario.load for ledger in ledgers) and not facts.scenario.clock.is_dated
     slot_us = choose_slot_length(facts.scenario.duration_us) if is_loaded else 0
     due, committed = _count_per_slot(ledgers, slot_us, facts.end_us) if is_loaded else ((), ())
-    spans = (span for ledger in ledgers for span in ledger.faults)
+    spans = (span for ledger in ledgers for span in ledger.faults.spans)
     return RunCurves(
         slot_us=slot_us,
         due=due,
@@ -111,7 +111,7 @@ def _list_latencies(ledger: RunFacts) -> tuple[list[Micros], list[Micros]]:
 
 def _list_waits_at_crashed_offices(ledger: RunFacts) -> list[Micros]:
     """List the waits of the measured requests that were due while a crash kept their office down."""
-    crashes = [span for span in ledger.faults if span.fault.kind == "crash"]
+    crashes = [span for span in ledger.faults.spans if span.fault.kind == "crash"]
     if not crashes:
         return []
 

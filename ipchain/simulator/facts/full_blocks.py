@@ -87,7 +87,7 @@ def _find_pace(ledger: RunFacts, gap_us: Micros) -> Pace:
         return "interval"
 
     busy_us: Counter[str] = Counter()
-    for _, work in ledger.list_events(Worked):
+    for _, work in ledger.events.select(Worked):
         busy_us[work.office] += work.busy_us
     processor_us = gap_us * max(busy_us.values(), default=0) // ledger.end_us
 
@@ -108,12 +108,14 @@ def _has_longer_wait(ledger: RunFacts, wait_us: Micros) -> bool:
 
 def _list_blocks(ledger: RunFacts) -> Iterator[_Block]:
     block_size = ledger.scenario.consensus.settings.block_size
-    for _, block_executions in groupby(ledger.entries.values(), key=lambda execution: execution[1].height):
+    for _, block_executions in groupby(ledger.requests.entries.values(), key=lambda execution: execution[1].height):
         executions = list(block_executions)
         executed_at, last_entry = executions[-1]
         entries = [entry for _, entry in executions]
         sizes_bytes = [len(entry.body) + ENTRY_OVERHEAD_BYTES for entry in entries]
-        requests = [ledger.requests[entry.reference] for entry in entries if entry.reference in ledger.requests]
+        requests = [
+            ledger.requests.by_id[entry.reference] for entry in entries if entry.reference in ledger.requests.by_id
+        ]
         oldest_due_us = min((request.due_us for request in requests), default=executed_at)
         yield _Block(
             executed_at,

@@ -39,7 +39,9 @@ def find_refused_load(run: RunFacts) -> RefusedLoad | None:
     if not any(map(_has_refusal, ledgers)):  # spares most runs a pass over their entries
         return None
 
-    requests = [request for ledger in ledgers for request in ledger.requests.values() if parse_load_id(request.id)]
+    requests = [
+        request for ledger in ledgers for request in ledger.requests.by_id.values() if parse_load_id(request.id)
+    ]
     refusals = [request.entry for request in requests if request.entry and request.entry.outcome == "refused"]
     if not refusals:
         return None
@@ -76,7 +78,7 @@ def _measure_waiting_share(ledger: RunFacts, load: Load) -> float:
     reply_times = _collect_reply_times(ledger)
     waits_us = [
         min(reply_times.get(request.id, until_us), until_us) - request.due_us
-        for request in ledger.requests.values()
+        for request in ledger.requests.by_id.values()
         if parse_load_id(request.id) == load.id and request.due_us < until_us
     ]
     if not waits_us:
@@ -91,6 +93,6 @@ def _measure_waiting_share(ledger: RunFacts, load: Load) -> float:
 
 def _collect_reply_times(ledger: RunFacts) -> dict[str, Micros]:
     """Map each request to when its client got the reply: over its link if it has one, else at the execution."""
-    if replies := ledger.list_events(Replied):
+    if replies := ledger.events.select(Replied):
         return {reply.request: at_us for at_us, reply in replies}
-    return {reference: at_us for (_, reference), (at_us, _) in ledger.executions_at_signer.items()}
+    return {reference: at_us for (_, reference), (at_us, _) in ledger.requests.executions_at_signer.items()}

@@ -61,7 +61,7 @@ def find_overload(run: RunFacts, requests: RequestTracker) -> Overload | None:
     overloads = [overload for overload in candidates if overload is not None]
 
     # A fault is no explanation if the load exceeds even what full blocks can hold.
-    max_rate = compute_max_throughput(run.scenario) if run.faults else None
+    max_rate = compute_max_throughput(run.scenario) if run.faults.spans else None
     if max_rate:
         overall = queue.find_overload((0, run.end_us))
         if overall is not None and _exceeds_rate(overall, max_rate):
@@ -72,7 +72,7 @@ def find_overload(run: RunFacts, requests: RequestTracker) -> Overload | None:
 
 def _find_fault_free_windows(run: RunFacts) -> Iterator[Window]:
     start_us = 0
-    for fault in run.faults:
+    for fault in run.faults.spans:
         if start_us < fault.from_us:
             yield start_us, fault.from_us
         start_us = max(start_us, fault.until_us)

@@ -15,7 +15,7 @@ def has_stalled(run: RunFacts) -> bool:
     """Return whether requests are left undecided, and the ledger has been down for the last `STALL_US`."""
     if not list_undecided_requests(run):
         return False
-    periods = run.ledger_downtime.periods
+    periods = run.faults.ledger_downtime.periods
     return any(until == run.end_us and run.clock.measure(since, until) >= STALL_US for since, until in periods)
 
 
@@ -23,11 +23,11 @@ def list_undecided_requests(run: RunFacts) -> Sequence[Request]:
     """List the requests at honest offices that had waited too long when the run ended, the oldest first."""
     return [
         request
-        for request in run.requests.values()
+        for request in run.requests.by_id.values()
         if request.decided_us is None
         and request.office in run.honest_offices
-        and request.office not in run.stranded_offices
-        and run.measure_wait(request) >= STALL_US + run.profiles[request.office].review_us
+        and request.office not in run.history.stranded_offices
+        and run.requests.measure_wait(request) >= STALL_US + run.profiles[request.office].review_us
     ]
 
 
@@ -37,4 +37,4 @@ def has_stopped(run: RunFacts, waiting: Sequence[Request]) -> bool:
 
 
 def _find_last_entry_us(run: RunFacts) -> Micros:
-    return max((at_us for at_us, _ in run.entries.values()), default=-STALL_US)
+    return max((at_us for at_us, _ in run.requests.entries.values()), default=-STALL_US)

@@ -56,11 +56,11 @@ def _read_source(facts: RunFacts, source: ValueSource) -> object:
         return verdict and {"value": verdict.finding.value, "said": _collect_sentence_facts((verdict.observed,))}
 
     if " " in source.step:  # several steps
-        outcomes = {step_id: facts.get_step_outcome(step_id) for step_id in source.step.split()}
+        outcomes = {step_id: facts.requests.get_step_outcome(step_id) for step_id in source.step.split()}
         return {"value": outcomes} if all(outcomes.values()) else None
 
     if source.step:
-        step = facts.step_results.get(source.step)
+        step = facts.requests.step_results.get(source.step)
         if step is None or step.due_us is None or step.decided_us is None:
             return None
         waited_us = facts.clock.measure(step.due_us, step.decided_us)
@@ -68,7 +68,7 @@ def _read_source(facts: RunFacts, source: ValueSource) -> object:
         return {"value": step.outcome, **times}
 
     if source.fault:
-        for span in facts.faults:
+        for span in facts.faults.spans:
             if span.fault.id == source.fault:
                 return {"value": span.from_us, "ended": span.ended_us, "offices": span.targets}
         return None

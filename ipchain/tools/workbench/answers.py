@@ -320,7 +320,7 @@ def _summarise_import(holdings: Holdings) -> ImportSummary:
 def _list_right_options(run: RunFacts) -> tuple[RightOption, ...]:
     scenario = run.scenario
     parties = {party.id for party in scenario.parties}
-    final_owners = {event.right: event.owners[0][0] for _, event in run.list_events(RegisterShown) if event.owners}
+    final_owners = {event.right: event.owners[0][0] for _, event in run.events.select(RegisterShown) if event.owners}
 
     def build_option(right: str, words: str, first_owner: str, office: str) -> RightOption:
         owner = final_owners.get(right, first_owner)

@@ -115,7 +115,7 @@ def build_law_view(run: RunFacts, story: Scenario, reply: QuestionReply) -> LawV
     office_ranks: dict[str, int] = {office.code: rank for rank, office in enumerate(story.listed_offices)}
     rows.sort(key=lambda row: (office_ranks.get(row.offices, -1), row.offices, _rank_in_office(row)))
     rows, reforms = _add_reforms(rows)
-    kinds = dict.fromkeys(right.kind.value for right in run.legal_state.rights.values())
+    kinds = dict.fromkeys(right.kind.value for right in run.law.state.rights.values())
     return LawView(
         is_changeable=True,
         rows=tuple(rows),

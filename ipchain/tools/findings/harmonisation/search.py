@@ -180,14 +180,14 @@ def _run_probes(probes: Sequence[tuple[Case, Test]], amendments: Amendments) -> 
 
     for case, test in probes:
         step = name_probe(case, test)
-        if not facts.result.is_complete or facts.get_step_outcome(step) != "final":
+        if not facts.result.is_complete or facts.requests.get_step_outcome(step) != "final":
             raise InvariantViolation("harmonisation.dealing-entered", step=step, amendments=amendments)
         if not _was_granted_before_dealings(facts, RightId(step), office):
             raise InvariantViolation("harmonisation.right-granted", step=step, amendments=amendments)
-    return {step: row for step, rows in facts.legal_effects.items() for row in rows if row.office == office}
+    return {step: row for step, rows in facts.law.effects.items() for row in rows if row.office == office}
 
 
 def _was_granted_before_dealings(facts: RunFacts, right: RightId, office: OfficeId) -> bool:
-    part = facts.legal_state.rights[right].find_part(office, facts.end_date)
+    part = facts.law.state.rights[right].find_part(office, facts.end_date)
     granted_on = find_first_protected_day(part) if part else None
     return granted_on is not None and granted_on < date.fromisoformat(SECRETLY_SIGNED_ON)

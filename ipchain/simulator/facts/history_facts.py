@@ -1,0 +1,145 @@
+"""Derives what became of a ledger's blocks: forks, refoundings and rollbacks."""
+
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+
+from ipchain.analysis.checkers.governance.each_ledger import select_ledger_events
+from ipchain.analysis.checkers.governance.held_blocks import BlockTree
+from ipchain.analysis.metrics.forks import HEAD_EVENTS, LedgerFork, find_branches, find_ledger_fork
+from ipchain.analysis.metrics.replayed_registers import REPLAY_EVENT_TYPES
+from ipchain.analysis.metrics.witness import LedgerHistory
+from ipchain.foundation.names import Height, Micros, OfficeId
+from ipchain.foundation.trace import (
+    BlockCommitted,
+    EntrySkipped,
+    Event,
+    OfficeStarted,
+    Refounded,
+)
+from ipchain.foundation.trace.skips import SkippedPositions
+from ipchain.scenario.tolerance import ValidatorHistory
+from ipchain.simulator.facts.trusted_events import TrustedEvents
+
+
+class HistoryFacts:
+    """`RunFacts.history`: the history of a single ledger, and the copy of it that counts."""
+
+    def __init__(self, events: TrustedEvents) -> None:
+        self._events = events
+        self._scenario = events.scenario
+
+    @cached_property
+    def fork(self) -> LedgerFork | None:
+        """The fork between honest offices; None if they all held the same ledger, or all rewrote it together."""
+        if self._events.select(Refounded):
+            return _find_fork_after_refounding(self.refounding_history, self._events.honest_offices, self.skips)
+
+        split = find_ledger_fork(self._events.trace.only(*HEAD_EVENTS, EntrySkipped), self._events.honest_offices)
+        is_joint_rewrite = split is not None and len(split.branches) <= 1 and bool(self.rolled_back_entries)
+        return None if is_joint_rewrite else split
+
+    @cached_property
+    def refounding_history(self) -> BlockTree:
+        """The refoundings of the ledger under the emergency clause, and the blocks that they dropped."""
+        records = self._events.list_trusted(*BlockTree.watches) if self._events.select(Refounded) else ()
+        return BlockTree(records)
+
+    @cached_property
+    def dropped_by_refounding(self) -> Mapping[str, str]:
+        """The references of the final entries that a refounding dropped, each with the step of that refounding."""
+        return {
+            entry.reference: step
+            for step in self.refounding_history.refoundings
+            for entry in self.refounding_history.list_lost_entries(step)
+        }
+
+    @cached_property
+    def stranded_offices(self) -> frozenset[OfficeId]:
+        """The offices that stayed on a ledger that a refounding abandoned. No decision is owed to them there."""
+        # A ledger is identified by the step that refounded it; the original ledger by "".
+        last_ledgers = {event.office: event.step for _, event in self._events.select(Refounded)}
+        abandoned_ledgers = {event.continues for _, event in self._events.select(Refounded)}
+        return frozenset(office for office in self._events.offices if last_ledgers.get(office, "") in abandoned_ledgers)
+
+    @cached_property
+    def skips(self) -> SkippedPositions:
+        """The entries that each block of this single ledger contains, but did not execute."""
+        return self._events.apply_fold(SkippedPositions())
+
+    @cached_property
+    def ledger_history(self) -> LedgerHistory:
+        """The blocks of this single ledger that were rolled back, and what its witness observed."""
+        return self._events.apply_fold(LedgerHistory(self._scenario.witness))
+
+    @cached_property
+    def rolled_back_entries(self) -> Mapping[str, Micros]:
+        """The final entries that no office has at the end, each with the time at which it was rolled back.
+
+        Only a disk fault can roll back a final entry.
+        """
+        if not any(fault.component == "disk" for fault in self._scenario.faults):
+            return {}
+
+        rollback_times = self.ledger_history.rolled_back_at
+        blocks = self.ledger_history.blocks
+        surviving_entries: set[str] = set()
+        for block_hash, (_, block) in blocks.items():
+            if block_hash not in rollback_times:
+                surviving_entries.update(self.skips.list_executed_entries(block))
+
+        lost_entries: dict[str, Micros] = {}
+        for block_hash, at_us in rollback_times.items():
+            _, block = blocks[block_hash]
+            entries = self.skips.list_executed_entries(block)
+            lost_entries |= {entry: at_us for entry in entries if entry not in surviving_entries}
+        return lost_entries
+
+    @cached_property
+    def validator_history(self) -> ValidatorHistory:
+        """The validators of this single ledger at each time, with the faults that they tolerate."""
+        return ValidatorHistory(self._scenario, self._events.trace)
+
+    def is_future_height(self, height: Height) -> bool:
+        """Return whether the ledger has not yet reached the block before this height."""
+        return height > 1 and all(block.height + 1 < height for _, block in self._events.select(BlockCommitted))
+
+    def select_longest_copy(self, until_us: Micros | None = None) -> list[tuple[Micros, Event]]:
+        """Select the events from which the registers are replayed.
+
+        After a refounding, these are the events of the newest ledger. Otherwise, blocks that were rolled back before
+        `until_us` are left out, and after a fork only the side with the most entries counts.
+        """
+        if refoundings := self.refounding_history.refoundings:
+            last_refounding = list(refoundings)[-1]
+            all_records = self._events.list_trusted(*REPLAY_EVENT_TYPES, OfficeStarted, Refounded)
+            return [
+                record
+                for record in select_ledger_events(all_records, last_refounding)
+                if type(record[1]) in REPLAY_EVENT_TYPES
+            ]
+
+        records = self._events.list_trusted(*REPLAY_EVENT_TYPES)
+        if self.rolled_back_entries:
+            cutoff_us = self._events.end_us + 1 if until_us is None else until_us
+            records = list(self.ledger_history.iter_surviving_records(records, cutoff_us))
+        if self.fork is None:
+            return records
+
+        longest_side = max(self.fork.branches, key=lambda side: len(side.entries))
+        return [record for record in records if getattr(record[1], "office", None) == longest_side.representative]
+
+
+def _find_fork_after_refounding(
+    held_blocks: BlockTree, honest: Sequence[OfficeId], skips: SkippedPositions
+) -> LedgerFork | None:
+    """Find the fork in a run with refoundings, or None. Offices that stayed on an abandoned ledger are no fork."""
+    fork = held_blocks.fork
+    if fork is None:
+        return None
+
+    heads = {}
+    for office in honest:
+        head = held_blocks.heads.get(office, "")
+        if head in held_blocks.blocks:
+            heads[office] = head
+    return LedgerFork(fork.at_us, fork.blocks[0].height, fork.offices, find_branches(heads, held_blocks.blocks, skips))
