@@ -48,9 +48,8 @@ def describe_step(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     fork = run.find_ledger(step).history.fork
     if step.id in run.history.dropped_by_refounding and fork is None:
         outcome, _ = _describe_outcome(run, step)
-        return join_clauses(
-            (outcome, answer_clause("line-lost", step=run.history.dropped_by_refounding[step.id]))
-        ), "doubt"
+        loss = answer_clause("line-lost", step=run.history.dropped_by_refounding[step.id])
+        return join_clauses((outcome, loss)), "doubt"
 
     rolled_back_us = rewrites.find_rollback_time(run, step)
     if rolled_back_us is not None and step.id not in run.history.dropped_by_refounding:
