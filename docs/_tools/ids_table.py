@@ -6,6 +6,7 @@ from typing import Final
 
 from markdown_text import format_table
 
+from ipchain.consensus.labels import MESSAGE_LABELS
 from ipchain.foundation.vocabulary import TERMS, to_name
 
 _RESULTS_PAGE: Final = Path(__file__).resolve().parents[1] / "reference" / "results.md"
@@ -43,4 +44,6 @@ def _format_ids_table() -> str:
             places_by_word.setdefault((term.name, term.id), []).append(place)
 
     rows = [(f"`{name}`", f"`{word_id}`", ", ".join(places)) for (name, word_id), places in places_by_word.items()]
+    for protocol, labels in MESSAGE_LABELS.items():
+        rows += [(f"`{label}`", f"`{kind}`", f"message of `{protocol}`") for kind, label in labels.items()]
     return format_table(("Name", "Id", "Where"), rows)

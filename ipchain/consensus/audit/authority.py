@@ -10,7 +10,7 @@ from itertools import pairwise
 from math import ceil
 
 from ipchain.consensus.audit.auditor import Auditor, BrokenRule, GroundTruth, require
-from ipchain.consensus.authority.messages import Built, GiveUp, Header, Kept, Signed
+from ipchain.consensus.authority.messages import FinalityProof, GiveUp, Header, Signed, TurnRecord
 from ipchain.consensus.authority.rotation import LAP
 from ipchain.consensus.authority.settings import RESEND, TURN, AuthoritySettings
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
@@ -29,7 +29,7 @@ class AuthorityAuditor(Auditor):
         self._headers: dict[Digest, Header] = {}
         self._begin_epoch()
         proof = context.history.decision(self.height)[1] if self.height else None
-        self._root = proof.headers[0] if isinstance(proof, Built) else None
+        self._root = proof.headers[0] if isinstance(proof, FinalityProof) else None
 
     def _begin_epoch(self) -> None:
         roster = self.context.roster
@@ -43,7 +43,7 @@ class AuthorityAuditor(Auditor):
 
     def apply_record(self, record: Record) -> None:
         """Apply the record of a block that the office signed, or of its GiveUp."""
-        if type(record) is not Kept:
+        if type(record) is not TurnRecord:
             return
         self._headers |= {block.header.name: block.header for block in record.blocks}
 
@@ -80,7 +80,7 @@ class AuthorityAuditor(Auditor):
 
     def check_record(self, record: Record) -> None:
         """Check a block that the office signs, or its GiveUp."""
-        if not isinstance(record, Kept):
+        if not isinstance(record, TurnRecord):
             return
         if record.gave_up:
             require(record.gave_up[0].held >= self._head_turn, "authority.give-up-shows-the-head")
@@ -118,7 +118,7 @@ class AuthorityAuditor(Auditor):
     def check_commit(self, commit: Commit) -> None:
         """Check that a majority built on the block within one lap."""
         proof = commit.proof
-        assert isinstance(proof, Built), proof
+        assert isinstance(proof, FinalityProof), proof
         decided = proof.headers[0]
         last_lap = (proof.headers[-1].turn - 1) // LAP
         members = self.context.roster.at(commit.height - 1)

@@ -31,7 +31,7 @@ from ipchain.consensus.hotstuff.messages import (
     TimeoutCertificate,
     Vote,
 )
-from ipchain.consensus.hotstuff.records import Accepted, GaveUp
+from ipchain.consensus.hotstuff.records import TimeoutRecord, VoteRecord
 from ipchain.consensus.hotstuff.settings import RESEND, VIEW, HotStuffSettings
 from ipchain.foundation.encoding import digest_of
 from ipchain.foundation.names import Digest, Height, OfficeId
@@ -104,7 +104,7 @@ class HotStuffAuditor(Auditor):
 
     def apply_record(self, record: Record) -> None:
         """Apply a vote or a timeout."""
-        if type(record) is Accepted:
+        if type(record) is VoteRecord:
             node, justify = record.proposal.node, record.proposal.justify
             self._voted_view = node.view
             self._durable_votes_and_timeouts.add(node.name)
@@ -116,7 +116,7 @@ class HotStuffAuditor(Auditor):
                 self._lock = max(self._lock, parent_justify_view)
                 self._stored_lock = record.locked_view
                 self._count_signer(self._votes[node.view, node.name], self.me, node.view)
-        elif type(record) is GaveUp:
+        elif type(record) is TimeoutRecord:
             timeout = record.timeout
             self._timed_out_view = timeout.view
             self._durable_votes_and_timeouts.add(timeout)
@@ -181,9 +181,9 @@ class HotStuffAuditor(Auditor):
 
     def check_record(self, record: Record) -> None:
         """Check a vote or a timeout."""
-        if type(record) is Accepted:
+        if type(record) is VoteRecord:
             self._check_vote(record)
-        elif type(record) is GaveUp:
+        elif type(record) is TimeoutRecord:
             self._check_timeout(record.timeout)
 
     def _check_timeout(self, timeout: Timeout) -> None:
@@ -198,7 +198,7 @@ class HotStuffAuditor(Auditor):
         has_highest_qc = timeout.high.view >= self._high and self._is_valid(timeout.high)
         require(has_highest_qc and timeout.view > self._timed_out_view, "hotstuff.timeout-shows-the-highest")
 
-    def _check_vote(self, record: Accepted) -> None:
+    def _check_vote(self, record: VoteRecord) -> None:
         proposal = record.proposal
         node, justify, batch = proposal.node, proposal.justify, proposal.batch
         leader = self._find_leader(node.view)

@@ -31,7 +31,14 @@ from ipchain.consensus.pbft.messages import (
     ReadRequest,
     ViewChange,
 )
-from ipchain.consensus.pbft.records import Accepted, BodyKept, Prepared, StableKept, ViewEntered, ViewLeft
+from ipchain.consensus.pbft.records import (
+    BatchRecord,
+    CheckpointRecord,
+    NewViewRecord,
+    PreparedRecord,
+    PrePrepareRecord,
+    ViewChangeRecord,
+)
 from ipchain.consensus.pbft.settings import VIEW_CHANGE, PbftSettings
 from ipchain.consensus.pbft.view_changer import MOST_PER_MEMBER
 from ipchain.foundation.names import Digest, Height, Micros, OfficeId
@@ -103,17 +110,17 @@ class PbftAuditor(Auditor):
     def apply_record(self, record: Record) -> None:
         """Apply a record, unless it is of an earlier epoch."""
         match record:
-            case Accepted(proposal) if proposal.view == self._view:
+            case PrePrepareRecord(proposal) if proposal.view == self._view:
                 self._accepted[proposal.sequence] = proposal.digest
-            case Prepared(certificate) if certificate.sequence > self._low_watermark:
+            case PreparedRecord(certificate) if certificate.sequence > self._low_watermark:
                 self._prepared[certificate.sequence] = certificate
-            case ViewLeft(change) if self._is_of_epoch(change.view):
+            case ViewChangeRecord(change) if self._is_of_epoch(change.view):
                 self._move_to_view(change.view, is_active=False)
                 self._view_change_senders[change.view].add(self.me)
-            case ViewEntered(new_view) if self._is_of_epoch(new_view.view):
+            case NewViewRecord(new_view) if self._is_of_epoch(new_view.view):
                 self._move_to_view(new_view.view, is_active=True)
                 self._accepted = {slot.sequence: slot.digest for slot in new_view.carried}
-            case StableKept(certificate) if certificate.sequence > self._low_watermark:
+            case CheckpointRecord(certificate) if certificate.sequence > self._low_watermark:
                 self._low_watermark = certificate.sequence
                 self._verified_certificates.clear()
                 self._prepared = {
@@ -158,23 +165,23 @@ class PbftAuditor(Auditor):
     def check_record(self, record: Record) -> None:
         """Check that the record is justified by a proof, and is consistent with the earlier records."""
         match record:
-            case Accepted(proposal):
+            case PrePrepareRecord(proposal):
                 self._check_proposal(proposal)
-            case BodyKept(sequence, batch):
+            case BatchRecord(sequence, batch):
                 is_sound = self.is_valid_batch(batch, self._accepted.get(sequence, b""), self._settings.block_size)
                 require(is_sound, "pbft.body-fits-its-digest")
-            case Prepared(proof):
+            case PreparedRecord(proof):
                 is_accepted = (proof.view, proof.digest) == (self._view, self._accepted.get(proof.sequence))
                 require(is_accepted and self._is_prepared(proof), "pbft.prepared-needs-a-quorum")
-            case StableKept(proof):
+            case CheckpointRecord(proof):
                 require(proof.sequence > self._low_watermark and self._is_stable(proof), "pbft.stable-needs-a-quorum")
-            case ViewLeft(change):
+            case ViewChangeRecord(change):
                 require(self._may_leave_for(change.view), "pbft.view-change-needs-a-reason")
                 reported = (change.stable.sequence, {proof.sequence: proof for proof in change.prepared})
                 is_complete = reported == (self._low_watermark, self._prepared)
                 require(is_complete and self._is_valid_view_change(change, self.me), "pbft.view-change-shows-all")
                 self._view_change_count += 1
-            case ViewEntered(new_view):
+            case NewViewRecord(new_view):
                 require((new_view.view, True) > (self._view, self._is_active), "pbft.views-only-grow")
                 self._check_new_view(new_view)
             case _:

@@ -23,7 +23,7 @@ from ipchain.consensus.tendermint.messages import (
     Status,
 )
 from ipchain.consensus.tendermint.proposer_rotation import ProposerRotation
-from ipchain.consensus.tendermint.records import Abstained, Locked, Prevoted, Proposed
+from ipchain.consensus.tendermint.records import LockRecord, NilPrecommitRecord, PrevoteRecord, ProposalRecord
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.consensus.tendermint.timeouts import BODY, NEXT, PRECOMMIT, PREVOTE, PROPOSE
 from ipchain.consensus.tendermint.votes import ROUNDS_KEPT
@@ -91,9 +91,9 @@ class TendermintAuditor(Auditor):
 
     def apply_record(self, record: Record) -> None:
         """Apply a persisted proposal or vote of this office."""
-        if not isinstance(record, Proposed | Prevoted | Abstained | Locked):
+        if not isinstance(record, ProposalRecord | PrevoteRecord | NilPrecommitRecord | LockRecord):
             return
-        message = record.proposal if isinstance(record, Proposed) else record.vote
+        message = record.proposal if isinstance(record, ProposalRecord) else record.vote
         self._durable_signatures.add(message.signature)
         if message.height != self.height + 1:
             return
@@ -104,7 +104,7 @@ class TendermintAuditor(Auditor):
 
         self._record_message(self._received[message.height], self.me, message)
         self._step = max(self._step, (Proposal, Prevote, Precommit).index(type(message)))
-        if isinstance(record, Locked):
+        if isinstance(record, LockRecord):
             self._lock = record.polka
             self._valid_round = message.round
 
@@ -165,9 +165,9 @@ class TendermintAuditor(Auditor):
 
     def check_record(self, record: Record) -> None:
         """Check that a rule of the algorithm allowed the proposal or vote that the core persists."""
-        if not isinstance(record, Proposed | Prevoted | Abstained | Locked):
+        if not isinstance(record, ProposalRecord | PrevoteRecord | NilPrecommitRecord | LockRecord):
             return
-        message = record.proposal if isinstance(record, Proposed) else record.vote
+        message = record.proposal if isinstance(record, ProposalRecord) else record.vote
         self._enter_round(message.round)
 
         expected_step = int(type(message) is Precommit)
@@ -175,17 +175,17 @@ class TendermintAuditor(Auditor):
         require(is_next_step and self.me in self._power, "tendermint.steps-in-order")
 
         match record:
-            case Proposed(proposal):
+            case ProposalRecord(proposal):
                 is_proposer = self._rotation.proposer(message.round) == self.me
                 is_valid = is_proposer and self._is_valid_proposal(proposal, self.me)
                 require(is_valid and proposal.valid_round >= self._valid_round, "tendermint.proposes-the-valid-value")
-            case Prevoted(vote):
+            case PrevoteRecord(vote):
                 self._check_prevote(vote)
-            case Locked(vote, polka, batch):
+            case LockRecord(vote, polka, batch):
                 has_polka = (polka.round, polka.digest) == (vote.round, vote.digest) and self._is_valid_proof(polka)
                 is_sound = self.is_valid_batch(batch, vote.digest, self._settings.block_size)
                 require(has_polka and is_sound, "tendermint.lock-needs-a-polka")  # line 36
-            case Abstained():
+            case NilPrecommitRecord():
                 has_timed_out = self._has_vote_timer_expired(PREVOTE, Prevote)  # lines 34, 61
                 nil_voters = self._received[message.height].votes[Prevote, message.round, NIL]
                 has_nil_polka = self._is_quorum(nil_voters)  # line 44

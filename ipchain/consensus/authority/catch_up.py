@@ -17,7 +17,7 @@ from ipchain.consensus.authority import settings as timing
 from ipchain.consensus.authority.deciding import Finalizer
 from ipchain.consensus.authority.finality import built_holds, is_number
 from ipchain.consensus.authority.lap_change import LapChange
-from ipchain.consensus.authority.messages import Built, CatchUp, Decided, Status
+from ipchain.consensus.authority.messages import CatchUp, Decided, FinalityProof, Status
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.safety import SafetyRecord
 from ipchain.consensus.core import Broadcast, Effect, Send, SetTimer
@@ -157,7 +157,7 @@ class CatchUpSession:
             return
         history = replica.seat.history
         for height, batch, proof in page(history, message.first):
-            assert isinstance(proof, Built), proof
+            assert isinstance(proof, FinalityProof), proof
             out.append(Send(sender, Decided(height, batch, proof)))
         if message.first + PAGE > history.height:
             out.extend(Send(sender, block) for block in replica.chain.blocks)

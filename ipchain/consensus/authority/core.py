@@ -180,7 +180,7 @@ class AuthorityCore:
         if replica.halted:
             drop_effects_after_halt(out, TIMERS)
             return out
-        if replica.chain.strays:
+        if replica.chain.orphan_count:
             self._finalizer.follow(now, replica.me, out)
         if self._finalizer.commit_ready(now, out):
             self._laps.review(now, out)

@@ -12,7 +12,7 @@ from typing import Final
 from ipchain.consensus.authority import refusals
 from ipchain.consensus.authority import settings as timing
 from ipchain.consensus.authority.finality import builders_of, made_final_by, may_follow
-from ipchain.consensus.authority.messages import LARGEST, Built, Header, Signed
+from ipchain.consensus.authority.messages import LARGEST, FinalityProof, Header, Signed
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, lap_of, last_of
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, statement_of
@@ -150,10 +150,10 @@ class Finalizer:
             final_index = made_final_by(headers, quorum)
             if final_index is None:
                 break
-            self.commit(now, blocks[0].batch, Built(headers[: final_index + 1]), out)
+            self.commit(now, blocks[0].batch, FinalityProof(headers[: final_index + 1]), out)
         return not self.unexecuted
 
-    def commit(self, now: Micros, batch: Batch, proof: Built, out: list[Effect]) -> None:
+    def commit(self, now: Micros, batch: Batch, proof: FinalityProof, out: list[Effect]) -> None:
         """Commit this batch at the next height."""
         replica, header = self._replica, proof.headers[0]
         if batch.entries and not replica.chain.holds(header.name):

@@ -19,7 +19,7 @@ from itertools import pairwise
 from operator import attrgetter
 from typing import Final
 
-from ipchain.consensus.authority.messages import LARGEST, Built, Header
+from ipchain.consensus.authority.messages import LARGEST, FinalityProof, Header
 from ipchain.consensus.authority.rotation import committee_name, first_of, lap_of, turns_of
 from ipchain.consensus.authority.statements import PURPOSE, statement_of
 from ipchain.consensus.quorum import majority
@@ -48,7 +48,7 @@ def made_final_by(headers: Sequence[Header], quorum: int) -> int | None:
     return None
 
 
-def builders_of(proof: Built) -> tuple[OfficeId, ...]:
+def builders_of(proof: FinalityProof) -> tuple[OfficeId, ...]:
     """Return the offices whose signatures make a decision final: those of the last lap, sorted by code."""
     headers = proof.headers
     lap = lap_of(headers[-1].turn)
@@ -57,7 +57,9 @@ def builders_of(proof: Built) -> tuple[OfficeId, ...]:
     return tuple(sorted(set(map(_signer, headers))))
 
 
-def built_holds(proof: Built, height: Height, batch: Digest, membership: Membership, verifier: Verifier) -> bool:
+def built_holds(
+    proof: FinalityProof, height: Height, batch: Digest, membership: Membership, verifier: Verifier
+) -> bool:
     """Return whether the proof shows that these members finalised this batch at this height. Never raises."""
     headers = proof.headers
     if not headers or not all(header.is_well_formed for header in headers):

@@ -3,7 +3,7 @@
 The office follows the branch whose last block has the latest turn. Two blocks of one lap are never on different
 branches, so a later lap wins over an earlier one, however long that was.
 Source: our design; Clique and Aura follow the heavier or longer branch, which can leave a final block behind.
-Bounded: `MOST_STRAY` stray blocks, which are not on the followed branch; those of the lowest turns are dropped first.
+Bounded: `MAX_ORPHANS` orphan blocks, which are not on the followed branch; those of the lowest turns are dropped first.
 
 Not here: the validation of blocks (`deciding`).
 """
@@ -14,17 +14,28 @@ from typing import Final
 from ipchain.consensus.authority.messages import Signed
 from ipchain.foundation.names import Digest, Height
 
-MOST_STRAY: Final = 256
+MAX_ORPHANS: Final = 256
 
 
 class ForkChoice:
-    """The branch that this office follows (`blocks`), and the stray blocks that are not on it.
+    """The branch that this office follows (`blocks`), and the orphan blocks that are not on it.
 
     The root is the last decided block. `loaded` counts the blocks with entries on the branch. `head` and `turn` are the
-    digest and the turn of its last block, or of the root. `strays` counts the blocks that are not on it.
+    digest and the turn of its last block, or of the root. `orphan_count` counts the blocks that are not on it.
     """
 
-    __slots__ = ("_by_name", "_by_turn", "blocks", "head", "height", "loaded", "root", "root_turn", "strays", "turn")
+    __slots__ = (
+        "_by_name",
+        "_by_turn",
+        "blocks",
+        "head",
+        "height",
+        "loaded",
+        "orphan_count",
+        "root",
+        "root_turn",
+        "turn",
+    )
 
     def __init__(self, root: Digest, height: Height, turn: int) -> None:
         self.begin(root, height, turn)
@@ -35,9 +46,14 @@ class ForkChoice:
         self.head, self.turn = root, turn
         self.blocks: list[Signed] = []
         self.loaded = 0
-        self.strays = 0
+        self.orphan_count = 0
         self._by_name: dict[Digest, Signed] = {}
         self._by_turn: dict[int, Signed] = {}
+
+    @property
+    def strays(self) -> int:
+        """The earlier name of `orphan_count`, which copies of `core.py` read."""
+        return self.orphan_count
 
     # ---- where the branch ends -------------------------------------------------------------------
 
@@ -47,7 +63,7 @@ class ForkChoice:
         return self.height + len(self.blocks)
 
     def holds(self, name: Digest) -> bool:
-        """Return whether this is the digest of the root or of a stored block, on the branch or stray."""
+        """Return whether this is the digest of the root or of a stored block, on the branch or an orphan."""
         return name in self._by_name or name == self.root
 
     def in_turn(self, turn: int) -> Signed | None:
@@ -57,32 +73,32 @@ class ForkChoice:
     # ---- growing ---------------------------------------------------------------------------------
 
     def add(self, block: Signed) -> None:
-        """Store a block. It is a stray until `follow` puts it on the branch."""
+        """Store a block. It is an orphan until `follow` puts it on the branch."""
         self._by_name[block.header.name] = block
         self._by_turn[block.header.turn] = block
-        self.strays = len(self._by_name) - len(self.blocks)
-        if self.strays > MOST_STRAY:
+        self.orphan_count = len(self._by_name) - len(self.blocks)
+        if self.orphan_count > MAX_ORPHANS:
             followed = {member.header.name for member in self.blocks}
-            strays = (stray for name, stray in self._by_name.items() if name not in followed)
-            self.drop(min(strays, key=lambda stray: stray.header.turn))
+            orphans = (orphan for name, orphan in self._by_name.items() if name not in followed)
+            self.drop(min(orphans, key=lambda orphan: orphan.header.turn))
 
     def find_highest_height(self) -> Height:
         """Find the greatest height of a stored block, on the chain or not; 0 if there is none."""
         return max((block.header.height for block in self._by_name.values()), default=0)
 
     def drop(self, block: Signed) -> None:
-        """Forget a stray block."""
+        """Forget an orphan block."""
         del self._by_name[block.header.name]
         self._by_turn.pop(block.header.turn, None)
-        self.strays = len(self._by_name) - len(self.blocks)
+        self.orphan_count = len(self._by_name) - len(self.blocks)
 
     def better(self) -> Sequence[Signed] | None:
         """Return the branch from the root with the latest turn; None unless it is later than the followed one."""
-        if not self.strays:
+        if not self.orphan_count:
             return None
         turn, head = self.turn, self.head
         newest = next(reversed(self._by_name.values()))
-        if self.strays == 1 and newest.header.parent == head and newest.header.turn > turn:
+        if self.orphan_count == 1 and newest.header.parent == head and newest.header.turn > turn:
             return (*self.blocks, newest)  # the usual new block needs no search
         later_blocks = [block for block in self._by_name.values() if block.header.turn > turn]
         unrooted: set[Digest] = set()
@@ -105,7 +121,7 @@ class ForkChoice:
         self._find_head()
 
     def _find_head(self) -> None:
-        self.strays = len(self._by_name) - len(self.blocks)
+        self.orphan_count = len(self._by_name) - len(self.blocks)
         if self.blocks:
             last = self.blocks[-1].header
             self.head, self.turn = last.name, last.turn
@@ -147,7 +163,7 @@ class ForkChoice:
             self.drop(decided)
         self.root, self.height, self.root_turn = name, self.height + 1, turn
         self._find_head()
-        if self.strays:
+        if self.orphan_count:
             for block in [stored for stored in self._by_name.values() if stored.header.height <= self.height]:
                 self.drop(block)
         return abandoned

@@ -88,7 +88,7 @@ class CatchUp(Struct, frozen=True, array_like=True, gc=False, tag=116):
     first: Count
 
 
-class Built(Struct, frozen=True, array_like=True, tag=118):
+class FinalityProof(Struct, frozen=True, array_like=True, tag=118):
     """The proof of a decision: the block's header and those of its descendants.
 
     The last of them are of one lap, and signed by a majority of the members.
@@ -102,10 +102,10 @@ class Decided(Struct, frozen=True, array_like=True, tag=117):
 
     height: Count
     batch: Batch
-    proof: Built
+    proof: FinalityProof
 
 
-class Kept(Struct, frozen=True, array_like=True, tag=119):
+class TurnRecord(Struct, frozen=True, array_like=True, tag=119):
     """A record of the blocks that this office's next message depends on.
 
     Without `gave_up`, the last block is its own, and the only one it signs in that turn. With it, the office signs
@@ -119,3 +119,7 @@ class Kept(Struct, frozen=True, array_like=True, tag=119):
 
 AuthorityMessage = Signed | GiveUp | Status | CatchUp | Decided
 """All messages of this protocol; hosts decode with it."""
+
+# Earlier names, which copies of the protocol and pickles use.
+Kept = TurnRecord
+Built = FinalityProof

@@ -8,7 +8,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.consensus.authority.finality import builders_of, built_holds
-from ipchain.consensus.authority.messages import Built, CatchUp, Decided, GiveUp, Kept, Signed
+from ipchain.consensus.authority.messages import CatchUp, Decided, FinalityProof, GiveUp, Signed, TurnRecord
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, LAP, committee_name
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, statement_of
@@ -87,12 +87,12 @@ AUTHORITY: Final = Model(
     round_word="turn",
     settings=AuthoritySettings,
     seat=_core,
-    certificate=Certificate(Built, built_holds, builders_of),
+    certificate=Certificate(FinalityProof, built_holds, builders_of),
     heartbeat_us=lambda settings: settings.status_interval_us,
     restart_quorum=lambda members: majority(members) - 1,
     learner=AuthorityLearner,
     learner_messages=(CatchUp, Decided),
-    safety_records=(Kept,),  # the only block it signs in its turn, or no signature up to a turn any more
+    safety_records=(TurnRecord,),  # the only block it signs in its turn, or no signature up to a turn any more
     next_epoch=_next_epoch,
     renewal_begins_epoch=True,
     message_table=MESSAGE_TABLE,

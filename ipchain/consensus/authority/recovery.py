@@ -9,7 +9,7 @@ Not here: the peers' messages, which are requested again.
 from collections.abc import Sequence
 
 from ipchain.consensus.authority.deciding import Finalizer
-from ipchain.consensus.authority.messages import Built, Kept
+from ipchain.consensus.authority.messages import FinalityProof, TurnRecord
 from ipchain.consensus.authority.replica import BEFORE_ALL, Replica
 from ipchain.consensus.authority.rotation import lap_of
 from ipchain.consensus.authority.safety import SafetyRecord
@@ -24,7 +24,7 @@ def recover(replica: Replica, safety: SafetyRecord, finalizer: Finalizer, record
     chain = replica.chain
     is_renewed = replica.seat.roster.is_renewed_after(replica.executed)
     for record in records:
-        if not isinstance(record, Kept):
+        if not isinstance(record, TurnRecord):
             raise InvariantViolation("authority.record-is-known", record=record)
         safety.replay(record)
         for block in record.blocks:
@@ -49,7 +49,7 @@ def _load_ledger(replica: Replica, finalizer: Finalizer) -> None:
             finalizer.begin_epoch(BEFORE_ALL, 0, 0)
         return
     _batch, proof = replica.seat.history.decision(replica.executed)
-    if not isinstance(proof, Built):
+    if not isinstance(proof, FinalityProof):
         raise InvariantViolation("authority.ledger-is-proven", height=replica.executed, proof=proof)
     header = proof.headers[0]
     check_last_block(replica.seat, header.epoch)

@@ -4,13 +4,13 @@ The safety kernel signs and persists. Each record includes the ancestors that ar
 supply its whole chain.
 Source: our design, justified in `finality`. The original protocols keep no such record, and can lose final blocks.
 
-Not here: the record type (`messages.Kept`).
+Not here: the record type (`messages.TurnRecord`).
 """
 
 from collections.abc import Sequence
 
 from ipchain.consensus.authority.fork_choice import ForkChoice
-from ipchain.consensus.authority.messages import GiveUp, Header, Kept, Signed
+from ipchain.consensus.authority.messages import GiveUp, Header, Signed, TurnRecord
 from ipchain.consensus.authority.rotation import Committee
 from ipchain.consensus.authority.statements import (
     GIVE_UP,
@@ -40,7 +40,7 @@ def leaving_term(turn: int) -> int:
 
 def promise_of(record: Record) -> Promise[int]:
     """Return what the record commits its office to, for the safety kernel."""
-    assert isinstance(record, Kept), record
+    assert isinstance(record, TurnRecord), record
     if record.gave_up:
         (give_up,) = record.gave_up
         return Promise(
@@ -102,7 +102,7 @@ class SafetyRecord:
         out.append(Observe(VoteCast(self._signer.office, GIVE_UP, turn, 0, chain.head.hex())))
         return give_up
 
-    def replay(self, record: Kept) -> None:
+    def replay(self, record: TurnRecord) -> None:
         """Apply a recovered record. Call this in write order."""
         self._kernel.replay(record)
         self._remember(record.blocks)
@@ -120,7 +120,7 @@ class SafetyRecord:
         out: list[Effect],
     ) -> None:
         new_blocks = [block for block in chain.blocks if block.header.name not in self._durable]
-        self._kernel.persist(Kept(committee.name, (*new_blocks, *own_blocks), give_ups), out)
+        self._kernel.persist(TurnRecord(committee.name, (*new_blocks, *own_blocks), give_ups), out)
         self._durable = {name: height for name, height in self._durable.items() if height > chain.height}
         self._remember((*new_blocks, *own_blocks))
 

@@ -21,7 +21,7 @@ from ipchain.consensus.hotstuff.messages import (
     TimeoutCertificate,
     Vote,
 )
-from ipchain.consensus.hotstuff.records import Accepted, GaveUp
+from ipchain.consensus.hotstuff.records import TimeoutRecord, VoteRecord
 from ipchain.consensus.hotstuff.rules import RULES
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.hotstuff.statements import PURPOSE, TIMEOUT, VOTE, timeout_statement, vote_statement
@@ -134,8 +134,8 @@ HOTSTUFF: Final = Model(
     learner=HotStuffLearner,
     learner_messages=(CatchUp, Decided),
     safety_records=(
-        Accepted,  # the only node it votes for in its view
-        GaveUp,  # no vote up to its view any more
+        VoteRecord,  # the only node it votes for in its view
+        TimeoutRecord,  # no vote up to its view any more
     ),
     next_epoch=_next_epoch,
     renewal_begins_epoch=True,

@@ -1,8 +1,8 @@
 """HotStuff's durable records. Each is persisted before the message that depends on it is sent.
 
 | record | durable before | also contains |
-| Accepted | the proposal or the vote for it | the lock |
-| GaveUp | TIMEOUT; from then on no vote up to its view | the certificate that started the view |
+| VoteRecord | the proposal or the vote for it | the lock |
+| TimeoutRecord | TIMEOUT; from then on no vote up to its view | the certificate that started the view |
 
 A node's body is durable before the vote, so f + 1 honest members can supply a certified node even after all crashed.
 Source: HotStuff paper, section 4.2, which assumes that memory survives.
@@ -22,7 +22,7 @@ from ipchain.consensus.safety_kernel import WHOLE_TERM, Promise, Statement
 from ipchain.foundation.names import Digest
 
 
-class Accepted(Struct, frozen=True, array_like=True, gc=False, tag=184):
+class VoteRecord(Struct, frozen=True, array_like=True, gc=False, tag=184):
     """The record of this office's only vote in the proposal's view. `locked` is the node it was then locked on."""
 
     committee: Digest
@@ -31,7 +31,7 @@ class Accepted(Struct, frozen=True, array_like=True, gc=False, tag=184):
     locked: Digest
 
 
-class GaveUp(Struct, frozen=True, array_like=True, gc=False, tag=185):
+class TimeoutRecord(Struct, frozen=True, array_like=True, gc=False, tag=185):
     """This office's TIMEOUT. `timeouts` holds the TC that started the view, if any.
 
     Peers in earlier views may need that TC to reach this one.
@@ -42,7 +42,7 @@ class GaveUp(Struct, frozen=True, array_like=True, gc=False, tag=185):
     timeouts: Annotated[tuple[TimeoutCertificate, ...], Meta(max_length=1)] = ()
 
 
-HotStuffRecord = Accepted | GaveUp
+HotStuffRecord = VoteRecord | TimeoutRecord
 """Everything a replica persists; hosts decode with it."""
 
 
@@ -58,10 +58,10 @@ def leaving_term(view: int) -> int:
 
 def promise_of(record: Record) -> Promise[int] | None:
     """Return what the record commits its office to, for the safety kernel; None for any other type of record."""
-    if type(record) is Accepted:
+    if type(record) is VoteRecord:
         node = record.proposal.node
         return _promise_of_vote(record.committee, node.view, node.name)
-    if type(record) is GaveUp:
+    if type(record) is TimeoutRecord:
         timeout = record.timeout
         statement = timeout_statement(record.committee, timeout.view, timeout.high.view)
         return Promise(leaving_term(timeout.view), (Statement(TIMEOUT, WHOLE_TERM, statement),))
@@ -71,3 +71,8 @@ def promise_of(record: Record) -> Promise[int] | None:
 @lru_cache(maxsize=16)  # the same for all voters
 def _promise_of_vote(committee: Digest, view: int, node: Digest) -> Promise[int]:
     return Promise(voting_term(view), (Statement(VOTE, WHOLE_TERM, vote_statement(committee, view, node)),))
+
+
+# Earlier names, which copies of the protocol and pickles use.
+Accepted = VoteRecord
+GaveUp = TimeoutRecord

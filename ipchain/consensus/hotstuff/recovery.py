@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from ipchain.consensus.core import Record
 from ipchain.consensus.hotstuff.chaining import Chaining
 from ipchain.consensus.hotstuff.messages import CommitProof, Proposal
-from ipchain.consensus.hotstuff.records import Accepted, GaveUp
+from ipchain.consensus.hotstuff.records import TimeoutRecord, VoteRecord
 from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.tree import Branch
 from ipchain.consensus.renewal import check_last_block
@@ -23,10 +23,10 @@ def recover(replica: Replica, chaining: Chaining, records: Sequence[Record]) -> 
     _load_ledger(replica, chaining)
     is_renewed = replica.seat.roster.is_renewed_after(replica.executed)
     for record in records:
-        if not isinstance(record, Accepted | GaveUp):
+        if not isinstance(record, VoteRecord | TimeoutRecord):
             raise InvariantViolation("hotstuff.record-is-known", record=record)
         replica.safety.replay(record)
-        if isinstance(record, GaveUp):
+        if isinstance(record, TimeoutRecord):
             _restore_view(replica, record)
         elif record.proposal.node.epoch == replica.committee.epoch:
             _restore_proposal(replica, chaining, record.proposal)
@@ -56,7 +56,7 @@ def _load_ledger(replica: Replica, chaining: Chaining) -> None:
     replica.restore_view(replica.high.view + 1, None)
 
 
-def _restore_view(replica: Replica, record: GaveUp) -> None:
+def _restore_view(replica: Replica, record: TimeoutRecord) -> None:
     """Restore the view and its timeout certificate, which peers may still need."""
     timeout = record.timeout
     if timeout.epoch != replica.committee.epoch:

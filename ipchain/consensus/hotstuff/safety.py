@@ -9,7 +9,7 @@ Not here: which node may get a vote (`rules`).
 from ipchain.consensus.core import Effect, Observe
 from ipchain.consensus.hotstuff.committee import Committee
 from ipchain.consensus.hotstuff.messages import Proposal, QuorumCertificate, Timeout, TimeoutCertificate, Vote
-from ipchain.consensus.hotstuff.records import Accepted, GaveUp, leaving_term, promise_of, voting_term
+from ipchain.consensus.hotstuff.records import TimeoutRecord, VoteRecord, leaving_term, promise_of, voting_term
 from ipchain.consensus.hotstuff.statements import PURPOSE, TIMEOUT, VOTE, timeout_statement, vote_statement
 from ipchain.consensus.hotstuff.tree import Lock
 from ipchain.consensus.safety_kernel import WHOLE_TERM, SafetyKernel
@@ -54,7 +54,7 @@ class SafetyRecord:
     def bind(self, committee: Committee, proposal: Proposal, out: list[Effect]) -> None:
         """Persist the vote for this node, the only one in its view, before any later effect in `out`."""
         node = proposal.node
-        self._kernel.persist(Accepted(committee.name, proposal, self.lock.view, self.lock.node), out)
+        self._kernel.persist(VoteRecord(committee.name, proposal, self.lock.view, self.lock.node), out)
         self._kernel.require_durable(voting_term(node.view), VOTE, WHOLE_TERM)
         self.voted_view, self.voted_for = node.view, node.name
         self._trace_vote(proposal, out)
@@ -71,16 +71,18 @@ class SafetyRecord:
         term = leaving_term(view)
         statement = timeout_statement(committee.name, view, high.view)
         timeout = Timeout(committee.epoch, view, high, self._kernel.sign(term, TIMEOUT, WHOLE_TERM, statement))
-        self._kernel.persist(GaveUp(committee.name, timeout, (entry_certificate,) if entry_certificate else ()), out)
+        self._kernel.persist(
+            TimeoutRecord(committee.name, timeout, (entry_certificate,) if entry_certificate else ()), out
+        )
         self._kernel.require_durable(term, TIMEOUT, WHOLE_TERM)
         self.gave_up, self.timeout = view, timeout
         self._trace_timeout(timeout, out)
         return timeout
 
-    def replay(self, record: Accepted | GaveUp) -> None:
+    def replay(self, record: VoteRecord | TimeoutRecord) -> None:
         """Apply a recovered record. Call this in write order."""
         self._kernel.replay(record)
-        if isinstance(record, Accepted):
+        if isinstance(record, VoteRecord):
             node = record.proposal.node
             self.voted_view, self.voted_for = node.view, node.name
             self.raise_lock(record.locked_view, record.locked)

@@ -51,7 +51,7 @@ class Missed(Struct, frozen=True, array_like=True, gc=False, tag=194):
     first: HeightField
 
 
-class GivenAway(Struct, frozen=True, array_like=True, gc=False, tag=195):
+class SequenceRecord(Struct, frozen=True, array_like=True, gc=False, tag=195):
     """The hub's record that it has assigned this height to this batch."""
 
     height: HeightField
@@ -60,3 +60,6 @@ class GivenAway(Struct, frozen=True, array_like=True, gc=False, tag=195):
 
 HubMessage = Ordered | Held | Standing | Missed
 """All messages of this protocol; hosts decode with it."""
+
+# Earlier names, which copies of the protocol and pickles use.
+GivenAway = SequenceRecord

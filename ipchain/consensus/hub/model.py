@@ -5,7 +5,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.consensus.hub.core import core_for, learner_core
-from ipchain.consensus.hub.messages import GivenAway, Held, Missed, Ordered, Seal, Standing
+from ipchain.consensus.hub.messages import Held, Missed, Ordered, Seal, SequenceRecord, Standing
 from ipchain.consensus.hub.seals import PURPOSE, seal_holds, sealed_by, statement
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable, Question
@@ -51,6 +51,6 @@ HUB: Final = Model(
     restart_quorum=lambda members: min(1, members - 1),
     learner=learner_core,
     learner_messages=(Missed, Ordered),
-    safety_records=(GivenAway,),  # a height is assigned once
+    safety_records=(SequenceRecord,),  # a height is assigned once
     message_table=MESSAGE_TABLE,
 )

@@ -29,7 +29,7 @@ from ipchain.consensus.core import (
     SetTimer,
 )
 from ipchain.consensus.hub import refusals
-from ipchain.consensus.hub.messages import LARGEST, GivenAway, Held, Missed, Ordered, Seal, Standing
+from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Seal, SequenceRecord, Standing
 from ipchain.consensus.hub.refusals import MALFORMED, refused
 from ipchain.consensus.hub.seals import ordered
 from ipchain.consensus.hub.settings import HubSettings
@@ -142,7 +142,7 @@ class Orderer:
             digest_hex = batch.digest.hex()
             out.append(Observe(QuorumReached(self._me, ROUND, height, digest_hex, (self._me,))))
             # Record and block are durable before the broadcast, so the hub never assigns a height twice.
-            out.append(Persist(GivenAway(height, batch.digest)))
+            out.append(Persist(SequenceRecord(height, batch.digest)))
             out.append(Commit(height, batch, decision.seal))
             out.append(Observe(VoteCast(self._me, "order", ROUND, height, digest_hex)))
             out.append(Broadcast(decision))
@@ -157,7 +157,7 @@ class Orderer:
 
     def _compare_with_ledger(self, last_record: Record) -> None:
         """Check that the last assigned height is on the ledger, unless a crash came between record and block."""
-        assert isinstance(last_record, GivenAway), last_record
+        assert isinstance(last_record, SequenceRecord), last_record
         ledger_height = self._seat.history.height
         invariant(
             last_record.height <= ledger_height + 1,

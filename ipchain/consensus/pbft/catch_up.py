@@ -55,8 +55,8 @@ class CatchUpSession:
     __slots__ = (
         "_claims",
         "_execution",
+        "_faulty_peers",
         "_last_help",
-        "_liars",
         "_new_view_contents",
         "_overheard",
         "_replica",
@@ -78,7 +78,7 @@ class CatchUpSession:
         """The member that was asked for each open page, by its first sequence."""
         self._unassigned: list[Height] = []
         self._overheard = OverheardVotes(replica.seat, replica.settings.window)
-        self._liars: set[OfficeId] = set()
+        self._faulty_peers: set[OfficeId] = set()
         self._last_help: Micros | None = None
         self._stalled_at: int | None = None
         """The executed height at the last request for help."""
@@ -129,7 +129,7 @@ class CatchUpSession:
         self._claims[sender] = message
         if message.asks:
             self._help(now, sender, message, out)
-        if sender in self._liars:
+        if sender in self._faulty_peers:
             del self._claims[sender]
         elif self.asked is None and self._is_ahead(message):
             self._fetch(now, sender, out)
@@ -258,7 +258,7 @@ class CatchUpSession:
             replica.refuse(sender, message, refusal, out)
             if sequence == replica.executed + 1 and sender != replica.me:
                 # The members and keys of the next decision are known, so the sender is at fault.
-                self._liars.add(sender)
+                self._faulty_peers.add(sender)
                 self._claims.pop(sender, None)
                 if self.asked is not None and sender in (self.asked, *self._sources.values()):
                     self._replace(now, sender, out)

@@ -27,7 +27,7 @@ from ipchain.consensus.pbft.follower import PbftFollower
 from ipchain.consensus.pbft.member import PbftMember
 from ipchain.consensus.pbft.messages import CheckpointCertificate
 from ipchain.consensus.pbft.read_only import ReadOnlyRequests
-from ipchain.consensus.pbft.records import StableKept, promise_of
+from ipchain.consensus.pbft.records import CheckpointRecord, promise_of
 from ipchain.consensus.pbft.settings import PbftSettings, catch_up_wait_us
 from ipchain.consensus.pbft.statements import PURPOSE
 from ipchain.consensus.safety_kernel import SafetyKernel
@@ -53,7 +53,7 @@ class PbftCore:
         for record in recovered:
             self._safety.replay(record)
         epoch_start = seat.roster.since(seat.history.height)
-        checkpoints = (record.certificate for record in recovered if isinstance(record, StableKept))
+        checkpoints = (record.certificate for record in recovered if isinstance(record, CheckpointRecord))
         self._base = max(
             (checkpoint for checkpoint in checkpoints if checkpoint.sequence <= epoch_start),
             key=lambda checkpoint: checkpoint.sequence,

@@ -17,7 +17,7 @@ from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.certificates import checkpoint_certificate_holds, next_state_digest
 from ipchain.consensus.pbft.committee import Committee
 from ipchain.consensus.pbft.messages import LARGEST, Checkpoint, CheckpointCertificate, CommitCertificate
-from ipchain.consensus.pbft.records import StableKept
+from ipchain.consensus.pbft.records import CheckpointRecord
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.request_bodies import MOST_PER_SEQUENCE
 from ipchain.consensus.pbft.statements import CHECKPOINT, PURPOSE, checkpoint_statement
@@ -229,7 +229,7 @@ class Execution:
             replica.halt(DIVERGED, out)
             return
         # The proof must outlive a crash: P and the votes below it are dropped now.
-        replica.safety.persist(StableKept(certificate), out)
+        replica.safety.persist(CheckpointRecord(certificate), out)
         out.append(Observe(CheckpointStable(replica.me, sequence, certificate.digest.hex())))
         replica.set_stable(certificate)
         replica.slots.drop_up_to(sequence)

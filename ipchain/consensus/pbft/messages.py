@@ -118,7 +118,7 @@ class ViewChange(Struct, frozen=True, array_like=True, gc=False, tag=44):
     signature: SignatureField
 
 
-class Carried(Struct, frozen=True, array_like=True, gc=False, tag=63):
+class ReissuedPrePrepare(Struct, frozen=True, array_like=True, gc=False, tag=63):
     """One element of O: the new primary's PRE-PREPARE without the body."""
 
     sequence: Count
@@ -131,7 +131,7 @@ class NewView(Struct, frozen=True, array_like=True, gc=False, tag=45):
 
     view: Count
     view_changes: Annotated[tuple[ViewChange, ...], Meta(max_length=MOST_MEMBERS)]
-    carried: tuple[Carried, ...]
+    carried: tuple[ReissuedPrePrepare, ...]
     signature: SignatureField
 
 
@@ -140,7 +140,7 @@ class NewViewInBrief(Struct, frozen=True, array_like=True, gc=False, tag=51):
 
     view: Count
     view_changes: Annotated[tuple[DigestField, ...], Meta(max_length=MOST_MEMBERS)]
-    carried: tuple[Carried, ...]
+    carried: tuple[ReissuedPrePrepare, ...]
     signature: SignatureField
 
 
@@ -237,3 +237,6 @@ PbftMessage = (
     | ReadReply
 )
 """Everything one replica sends to another; hosts decode with it."""
+
+# Earlier names, which copies of the protocol and pickles use.
+Carried = ReissuedPrePrepare

@@ -24,7 +24,14 @@ from ipchain.consensus.pbft.messages import (
     ReadReply,
     ViewChange,
 )
-from ipchain.consensus.pbft.records import Accepted, BodyKept, Prepared, StableKept, ViewEntered, ViewLeft
+from ipchain.consensus.pbft.records import (
+    BatchRecord,
+    CheckpointRecord,
+    NewViewRecord,
+    PreparedRecord,
+    PrePrepareRecord,
+    ViewChangeRecord,
+)
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.pbft.statements import (
     CHECKPOINT,
@@ -114,7 +121,7 @@ def _core(context: CoreContext, settings: PbftSettings) -> Core:
 def _select_stable_checkpoint(records: Sequence[Record], height: Height) -> Sequence[Record]:
     """Keep the newest stable checkpoint within the ledger. Without it, the window would begin at block 1."""
     checkpoints = [
-        record for record in records if isinstance(record, StableKept) and record.certificate.sequence <= height
+        record for record in records if isinstance(record, CheckpointRecord) and record.certificate.sequence <= height
     ]
     return checkpoints[-1:]
 
@@ -140,12 +147,12 @@ PBFT: Final = Model(
     learner=PbftLearner,
     learner_messages=(CatchUp, Decided),
     safety_records=(
-        Accepted,  # the only proposal for its view and sequence
-        BodyKept,  # a PREPARE for a carried proposal depends on it
-        Prepared,  # a COMMIT depends on it
-        ViewLeft,  # no vote in a lower view any more
-        ViewEntered,  # votes in the new view depend on it
-        StableKept,  # the log below it was dropped
+        PrePrepareRecord,  # the only proposal for its view and sequence
+        BatchRecord,  # a PREPARE for a carried proposal depends on it
+        PreparedRecord,  # a COMMIT depends on it
+        ViewChangeRecord,  # no vote in a lower view any more
+        NewViewRecord,  # votes in the new view depend on it
+        CheckpointRecord,  # the log below it was dropped
     ),
     next_epoch=next_epoch,
     confirms=True,

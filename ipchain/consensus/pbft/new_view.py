@@ -10,7 +10,7 @@ from ipchain.consensus.core import Broadcast, Effect, Message, Send
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.acceptance import is_body_of
 from ipchain.consensus.pbft.messages import LARGEST, BatchGiven, BatchWanted, PrePrepare
-from ipchain.consensus.pbft.records import BodyKept
+from ipchain.consensus.pbft.records import BatchRecord
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.slots import Slot
 from ipchain.consensus.pbft.statements import PRE_PREPARE
@@ -93,7 +93,7 @@ class NewViewContents:
         slot.batch = batch
         self._voting.keep_body(slot.sequence, batch)
         # Our PREPARE tells others that we can give the body, also after a crash.
-        replica.safety.persist(BodyKept(slot.sequence, batch), out)
+        replica.safety.persist(BatchRecord(slot.sequence, batch), out)
         self._go_on(slot, batch, out)
 
     # ---- sending again --------------------------------------------------------------------------

@@ -1,12 +1,12 @@
 """PBFT's durable records. Each is persisted before the message that depends on it is sent.
 
 | record | durable before |
-| Accepted | PRE-PREPARE or PREPARE for it |
-| BodyKept | PREPARE for a carried proposal whose body had to be fetched |
-| Prepared | COMMIT for it |
-| ViewLeft | VIEW-CHANGE; from then on no vote in a lower view |
-| ViewEntered | NEW-VIEW, and every vote in the new view |
-| StableKept | dropping the log below it |
+| PrePrepareRecord | PRE-PREPARE or PREPARE for it |
+| BatchRecord | PREPARE for a carried proposal whose body had to be fetched |
+| PreparedRecord | COMMIT for it |
+| ViewChangeRecord | VIEW-CHANGE; from then on no vote in a lower view |
+| NewViewRecord | NEW-VIEW, and every vote in the new view |
+| CheckpointRecord | dropping the log below it |
 
 Source: PBFT paper, sections 4.2 to 4.4, which assume that memory survives.
 
@@ -31,62 +31,62 @@ from ipchain.foundation.names import Digest
 from ipchain.ledger.block import Batch
 
 
-class Accepted(Struct, frozen=True, array_like=True, gc=False, tag=140):
+class PrePrepareRecord(Struct, frozen=True, array_like=True, gc=False, tag=140):
     """This proposal, body included, is the only one for its view and sequence."""
 
     pre_prepare: PrePrepare
 
 
-class BodyKept(Struct, frozen=True, array_like=True, gc=False, tag=141):
+class BatchRecord(Struct, frozen=True, array_like=True, gc=False, tag=141):
     """The body of a carried proposal."""
 
     sequence: int
     batch: Batch
 
 
-class Prepared(Struct, frozen=True, array_like=True, gc=False, tag=142):
+class PreparedRecord(Struct, frozen=True, array_like=True, gc=False, tag=142):
     """The prepared certificate."""
 
     certificate: PreparedCertificate
 
 
-class ViewLeft(Struct, frozen=True, array_like=True, gc=False, tag=143):
+class ViewChangeRecord(Struct, frozen=True, array_like=True, gc=False, tag=143):
     """This office's VIEW-CHANGE, with its prepared requests (P) and checkpoint (C). The view is not active yet."""
 
     view_change: ViewChange
 
 
-class ViewEntered(Struct, frozen=True, array_like=True, gc=False, tag=144):
+class NewViewRecord(Struct, frozen=True, array_like=True, gc=False, tag=144):
     """The NEW-VIEW, with its VIEW-CHANGEs (V) and carried proposals (O). Its view is active."""
 
     new_view: NewView
 
 
-class StableKept(Struct, frozen=True, array_like=True, gc=False, tag=145):
+class CheckpointRecord(Struct, frozen=True, array_like=True, gc=False, tag=145):
     """The proof of the newest stable checkpoint."""
 
     certificate: CheckpointCertificate
 
 
-PbftRecord = Accepted | BodyKept | Prepared | ViewLeft | ViewEntered | StableKept
+PbftRecord = PrePrepareRecord | BatchRecord | PreparedRecord | ViewChangeRecord | NewViewRecord | CheckpointRecord
 """Everything a replica persists; hosts decode with it."""
 
 
 def promise_of(record: Record) -> Promise[int] | None:
     """Return what a record commits its office to, for the safety kernel; None if it holds no statement of its own."""
-    if type(record) is Accepted:
+    if type(record) is PrePrepareRecord:
         proposal = record.pre_prepare
         return Promise(proposal.view, _agreed(proposal.view, proposal.sequence, proposal.digest))
-    if type(record) is Prepared:
+    if type(record) is PreparedRecord:
         proof = record.certificate
         statement = vote_statement(COMMIT, proof.view, proof.sequence, proof.digest)
         return Promise(proof.view, (Statement(COMMIT, proof.sequence, statement),))
-    if type(record) is ViewLeft:
+    if type(record) is ViewChangeRecord:
         change = record.view_change
         content = view_change_content(change.stable, change.prepared)
         statement = view_change_statement(change.view, change.office, content)
         return Promise(change.view, (Statement(VIEW_CHANGE, WHOLE_TERM, statement),))
-    if type(record) is ViewEntered:
+    if type(record) is NewViewRecord:
         new_view = record.new_view
         per_proposal = (_agreed(new_view.view, carried.sequence, carried.digest) for carried in new_view.carried)
         return Promise(new_view.view, tuple(statement for statements in per_proposal for statement in statements))
@@ -99,3 +99,12 @@ def _agreed(view: int, sequence: int, digest: Digest) -> tuple[Statement, ...]:
         Statement(PRE_PREPARE, sequence, vote_statement(PRE_PREPARE, view, sequence, digest)),
         Statement(PREPARE, sequence, vote_statement(PREPARE, view, sequence, digest)),
     )
+
+
+# Earlier names, which copies of the protocol and pickles use.
+Accepted = PrePrepareRecord
+BodyKept = BatchRecord
+Prepared = PreparedRecord
+ViewLeft = ViewChangeRecord
+ViewEntered = NewViewRecord
+StableKept = CheckpointRecord

@@ -10,7 +10,14 @@ from collections.abc import Sequence
 
 from ipchain.consensus.core import Record
 from ipchain.consensus.pbft.messages import CheckpointCertificate, PreparedCertificate
-from ipchain.consensus.pbft.records import Accepted, BodyKept, Prepared, StableKept, ViewEntered, ViewLeft
+from ipchain.consensus.pbft.records import (
+    BatchRecord,
+    CheckpointRecord,
+    NewViewRecord,
+    PreparedRecord,
+    PrePrepareRecord,
+    ViewChangeRecord,
+)
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.errors import InvariantViolation
 from ipchain.foundation.names import Digest, Signature
@@ -28,30 +35,30 @@ def recover(replica: Replica, records: Sequence[Record]) -> CheckpointCertificat
     accepted: dict[int, tuple[Digest, Signature]] = {}
     bodies: list[tuple[int, Batch]] = []
     for record in records:
-        if isinstance(record, Accepted):
+        if isinstance(record, PrePrepareRecord):
             proposal = record.pre_prepare
             accepted[proposal.sequence] = (proposal.digest, proposal.signature)
             bodies.append((proposal.sequence, proposal.batch))
-        elif isinstance(record, BodyKept):
+        elif isinstance(record, BatchRecord):
             bodies.append((record.sequence, record.batch))
-        elif isinstance(record, Prepared):
+        elif isinstance(record, PreparedRecord):
             # Views only rise, so the latest certificate is that of the highest view.
             replica.prepared[record.certificate.sequence] = record.certificate
-        elif isinstance(record, ViewLeft):
+        elif isinstance(record, ViewChangeRecord):
             if not committee.has_view(record.view_change.view):
                 continue
             replica.move_to(record.view_change.view, active=False)
             replica.view_change = record.view_change
             replica.given_up.append(record.view_change)
             accepted.clear()
-        elif isinstance(record, ViewEntered):
+        elif isinstance(record, NewViewRecord):
             if not committee.has_view(record.new_view.view):
                 continue
             replica.move_to(record.new_view.view, active=True)
             replica.view_change, replica.new_view = None, record.new_view
             replica.given_up.clear()
             accepted = {carried.sequence: (carried.digest, carried.signature) for carried in record.new_view.carried}
-        elif isinstance(record, StableKept):
+        elif isinstance(record, CheckpointRecord):
             if record.certificate.sequence <= replica.low:
                 continue
             replica.set_stable(record.certificate)

@@ -7,7 +7,7 @@ Source: PBFT paper, sections 4.2 to 4.4; what the paper authenticates message by
 from functools import lru_cache
 from typing import Final
 
-from ipchain.consensus.pbft.messages import Carried, CheckpointCertificate, PreparedCertificate, ViewChange
+from ipchain.consensus.pbft.messages import CheckpointCertificate, PreparedCertificate, ReissuedPrePrepare, ViewChange
 from ipchain.foundation.encoding import digest_of, encode
 from ipchain.foundation.names import Digest, OfficeId
 
@@ -43,6 +43,8 @@ def view_change_statement(view: int, office: OfficeId, content: Digest) -> bytes
     return encode((VIEW_CHANGE, view, office, content))
 
 
-def new_view_statement(view: int, view_changes: tuple[ViewChange, ...], carried: tuple[Carried, ...]) -> bytes:
+def new_view_statement(
+    view: int, view_changes: tuple[ViewChange, ...], carried: tuple[ReissuedPrePrepare, ...]
+) -> bytes:
     """Encode the signed bytes of a NEW-VIEW, with the digest of its VIEW-CHANGEs (V) and carried proposals (O)."""
     return encode((NEW_VIEW, view, digest_of((view_changes, carried))))

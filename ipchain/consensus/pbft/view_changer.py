@@ -13,9 +13,9 @@ from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft import settings as timing
 from ipchain.consensus.pbft.execution import Execution
 from ipchain.consensus.pbft.message_sizes import abbreviate_if_large
-from ipchain.consensus.pbft.messages import LARGEST, Carried, NewView, Status, ViewChange
+from ipchain.consensus.pbft.messages import LARGEST, NewView, ReissuedPrePrepare, Status, ViewChange
 from ipchain.consensus.pbft.new_view import NewViewContents
-from ipchain.consensus.pbft.records import ViewEntered, ViewLeft
+from ipchain.consensus.pbft.records import NewViewRecord, ViewChangeRecord
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.statements import (
     NEW_VIEW,
@@ -96,7 +96,7 @@ class ViewChanger:
         message = ViewChange(view, replica.me, replica.stable, prepared, signature)
         replica.view_change = message
         self._repeats = 0
-        replica.safety.persist(ViewLeft(message), out)
+        replica.safety.persist(ViewChangeRecord(message), out)
         replica.bind(VIEW_CHANGE, view, WHOLE_TERM, content.hex(), out)
         replica.broadcast_view_message(now, message, out)
         out.append(CancelTimer(timing.VIEW_CHANGE))
@@ -238,7 +238,7 @@ class ViewChanger:
         replica = self._replica
         view, sign = replica.view, replica.safety.sign
         carried = tuple(
-            Carried(
+            ReissuedPrePrepare(
                 sequence, digest, sign(view, PRE_PREPARE, sequence, vote_statement(PRE_PREPARE, view, sequence, digest))
             )
             for sequence, digest in carried_over(view, view_changes, replica.committee)
@@ -273,7 +273,7 @@ class ViewChanger:
         view = message.view
         is_rotation = self._is_rotation(message)
         # V and O must be durable before the NEW-VIEW or any vote in the view is sent.
-        replica.safety.persist(ViewEntered(message), out)
+        replica.safety.persist(NewViewRecord(message), out)
         replica.move_to(view, active=True)
         replica.view_changed = True
         replica.new_view = message

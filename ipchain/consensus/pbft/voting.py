@@ -9,7 +9,7 @@ from ipchain.consensus.core import Broadcast, Effect, Observe
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.execution import Execution
 from ipchain.consensus.pbft.messages import CommitCertificate, CommitVote, Prepare, PreparedCertificate, PrePrepare
-from ipchain.consensus.pbft.records import Accepted, Prepared
+from ipchain.consensus.pbft.records import PreparedRecord, PrePrepareRecord
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.slots import STRUCK_DIGEST, Slot, VoteT, tally
 from ipchain.consensus.pbft.statements import COMMIT, PREPARE, PURPOSE, vote_statement
@@ -35,7 +35,7 @@ class Voting:
         slot.batch = message.batch
         replica.loaded_at = now
         replica.highest_accepted = max(replica.highest_accepted, message.sequence)
-        replica.safety.persist(Accepted(message), out)
+        replica.safety.persist(PrePrepareRecord(message), out)
 
     def keep_body(self, sequence: int, batch: Batch) -> None:
         """Store a body for this and later views, without evicting the one prepared here."""
@@ -81,7 +81,7 @@ class Voting:
             slot.prepared = certificate
             replica.prepared[slot.sequence] = certificate
             # Peers that count our COMMIT rely on us to report this certificate in every later view (section 4.4).
-            replica.safety.persist(Prepared(certificate), out)
+            replica.safety.persist(PreparedRecord(certificate), out)
             self.send_commit(slot, out)
         if slot.prepared is not None and slot.decided is None and slot.commit_count >= replica.committee.quorum:
             decision = self._commit_certificate(slot, slot.digest, out)

@@ -34,7 +34,13 @@ from ipchain.consensus.tendermint.messages import (
     Proposal,
     Vote,
 )
-from ipchain.consensus.tendermint.records import Abstained, Locked, Prevoted, Proposed, TendermintRecord
+from ipchain.consensus.tendermint.records import (
+    LockRecord,
+    NilPrecommitRecord,
+    PrevoteRecord,
+    ProposalRecord,
+    TendermintRecord,
+)
 from ipchain.consensus.tendermint.state import Lock, State, Step, Valid
 from ipchain.consensus.tendermint.statements import PRECOMMIT, PREVOTE, PROPOSAL, proposal_statement, vote_statement
 from ipchain.consensus.tendermint.votes import ROUNDS_KEPT
@@ -173,7 +179,7 @@ class Algorithm:
         statement = proposal_statement(height, round_, -1 if polka is None else polka.round, digest)
         signature = state.kernel.sign((height, round_), PROPOSAL, height, statement)
         proposal = Proposal(height, round_, digest, signature, batch, () if polka is None else (polka,))
-        state.kernel.persist(Proposed(proposal), out)
+        state.kernel.persist(ProposalRecord(proposal), out)
         state.kernel.require_durable((height, round_), PROPOSAL, height)
         state.current_round.proposal = proposal
         state.bodies[digest] = batch
@@ -208,7 +214,7 @@ class Algorithm:
     def prevote(self, choice: Digest, out: list[Effect]) -> None:
         """Vote in the first step, for a value or for nil."""
         vote = Prevote(self._state.height, self._state.round, choice, self._signature(PREVOTE, choice))
-        self._send_vote(PREVOTE, vote, Prevoted(vote), out)
+        self._send_vote(PREVOTE, vote, PrevoteRecord(vote), out)
         self._state.step = Step.PREVOTE
 
     def _signature(self, phase: str, choice: Digest) -> Signature:
@@ -253,7 +259,7 @@ class Algorithm:
         if state.step is Step.PREVOTE:
             state.locked = Lock(state.round, polka.digest)
             vote = self._precommit_for(polka.digest)
-            self._precommit(vote, Locked(vote, polka, batch), out)
+            self._precommit(vote, LockRecord(vote, polka, batch), out)
         return True
 
     def upon_nil_polka(self, now: Micros, out: list[Effect]) -> bool:
@@ -265,12 +271,12 @@ class Algorithm:
 
     def _abstain(self, out: list[Effect]) -> None:
         vote = self._precommit_for(NIL)
-        self._precommit(vote, Abstained(vote), out)
+        self._precommit(vote, NilPrecommitRecord(vote), out)
 
     def _precommit_for(self, choice: Digest) -> Precommit:
         return Precommit(self._state.height, self._state.round, choice, self._signature(PRECOMMIT, choice))
 
-    def _precommit(self, vote: Precommit, record: Abstained | Locked, out: list[Effect]) -> None:
+    def _precommit(self, vote: Precommit, record: NilPrecommitRecord | LockRecord, out: list[Effect]) -> None:
         self._send_vote(PRECOMMIT, vote, record, out)
         self._state.step = Step.PRECOMMIT
 

@@ -25,7 +25,7 @@ from ipchain.consensus.tendermint.messages import (
     Proposal,
 )
 from ipchain.consensus.tendermint.proposer_rotation import ERA_TURNS
-from ipchain.consensus.tendermint.records import Abstained, Locked, Prevoted, Proposed
+from ipchain.consensus.tendermint.records import LockRecord, NilPrecommitRecord, PrevoteRecord, ProposalRecord
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.consensus.tendermint.statements import (
     PRECOMMIT,
@@ -139,10 +139,10 @@ TENDERMINT: Final = Model(
     learner=TendermintLearner,
     learner_messages=(CatchUp, Decided),
     safety_records=(
-        Proposed,  # the only proposal for its height and round
-        Prevoted,  # the only prevote for its height and round
-        Abstained,  # the only precommit for its height and round
-        Locked,  # the same for a value, with the lock that later votes heed
+        ProposalRecord,  # the only proposal for its height and round
+        PrevoteRecord,  # the only prevote for its height and round
+        NilPrecommitRecord,  # the only precommit for its height and round
+        LockRecord,  # the same for a value, with the lock that later votes heed
     ),
     next_epoch=_next_epoch,
     message_table=MESSAGE_TABLE,

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from ipchain.consensus.core import Record
 from ipchain.consensus.tendermint.messages import Precommit, Prevote, Proposal
-from ipchain.consensus.tendermint.records import Abstained, Locked, Prevoted, Proposed
+from ipchain.consensus.tendermint.records import LockRecord, NilPrecommitRecord, PrevoteRecord, ProposalRecord
 from ipchain.consensus.tendermint.state import Lock, State, Step, Valid
 from ipchain.errors import InvariantViolation
 
@@ -21,18 +21,18 @@ def recover(state: State, records: Sequence[Record]) -> None:
     for record in records:
         state.kernel.replay(record)
         match record:
-            case Proposed(proposal):
+            case ProposalRecord(proposal):
                 if _is_of_this_height(state, proposal):
                     state.current_round.proposal = proposal
                     state.bodies[proposal.digest] = proposal.batch
-            case Prevoted(vote):
+            case PrevoteRecord(vote):
                 if _is_of_this_height(state, vote):
                     state.step = Step.PREVOTE
                     state.current_round.prevotes.held[state.validators.seat_of[state.me]] = vote
-            case Abstained(vote):
+            case NilPrecommitRecord(vote):
                 if _is_of_this_height(state, vote):
                     _precommitted(state, vote)
-            case Locked(vote, polka, batch):
+            case LockRecord(vote, polka, batch):
                 if _is_of_this_height(state, vote):
                     _precommitted(state, vote)
                     state.locked = Lock(vote.round, vote.digest)

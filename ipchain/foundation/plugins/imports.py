@@ -19,17 +19,17 @@ _SHARED_MODULES: Final = ("messages", "records", "settings")
 """A copy takes these modules from its protocol, because messages, stores and scenarios depend on their classes."""
 
 _EARLIER_CHECKSUMS: Final = {
-    "ipchain.consensus.authority.messages": ("db5603b7df937e60", "0ed07a1aeda3d67d"),
+    "ipchain.consensus.authority.messages": ("db5603b7df937e60", "0ed07a1aeda3d67d", "4abfbc1b4992a9bf"),
     "ipchain.consensus.authority.settings": ("ee998db8e786cb61",),
     "ipchain.consensus.hotstuff.messages": ("fec8af261dd36cbd", "fbba48eaf9236470"),
-    "ipchain.consensus.hotstuff.records": ("e6638173f5cb2ade", "4cdfb5df75dfe23a"),
+    "ipchain.consensus.hotstuff.records": ("e6638173f5cb2ade", "4cdfb5df75dfe23a", "3aa4313b38d437b4"),
     "ipchain.consensus.hotstuff.settings": ("499d5a4c33e58b47", "116153925726f647"),
-    "ipchain.consensus.hub.messages": ("861aec66253947d7",),
-    "ipchain.consensus.pbft.messages": ("098458cc1effa0b2",),
-    "ipchain.consensus.pbft.records": ("68897442a5823786",),
+    "ipchain.consensus.hub.messages": ("861aec66253947d7", "53c2d6cb8441180c"),
+    "ipchain.consensus.pbft.messages": ("098458cc1effa0b2", "6c0715dcbc6b4611"),
+    "ipchain.consensus.pbft.records": ("68897442a5823786", "e419980ba3e83459"),
     "ipchain.consensus.pbft.settings": ("09bf061e335c2f15",),
     "ipchain.consensus.raft.settings": ("cba7c7d025396b7f",),
-    "ipchain.consensus.tendermint.records": ("1c229ff63bb1e0d8", "d9d97507e27745f9"),
+    "ipchain.consensus.tendermint.records": ("1c229ff63bb1e0d8", "d9d97507e27745f9", "27e1600071acfcf8"),
 }
 """SHA-256 prefixes of earlier versions of the shared modules. Users' copies contain those; add one at each change."""
 

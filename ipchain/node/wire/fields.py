@@ -214,7 +214,7 @@ _COMMITTED: Final = _define_fields(
 _STABLE: Final = _define_fields(
     pbft.CheckpointCertificate, sequence=_PBFT, digest=_DIGEST, signers=_SIGNERS, signatures=_SIGNATURES
 )
-_CARRIED: Final = _define_fields(pbft.Carried, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE)
+_CARRIED: Final = _define_fields(pbft.ReissuedPrePrepare, sequence=_SEQUENCE, digest=_DIGEST, signature=_SIGNATURE)
 _VIEW_CHANGE: Final = _define_fields(
     pbft.ViewChange,
     view=_LATER_VIEW,
@@ -263,7 +263,7 @@ _HEADER: Final = _define_fields(
     signer=_CODE,
     signature=_SIGNATURE,
 )
-_BUILT: Final = _define_fields(authority.Built, headers=ArrayRange(_HEADER, 1, MAX_ITEMS))
+_BUILT: Final = _define_fields(authority.FinalityProof, headers=ArrayRange(_HEADER, 1, MAX_ITEMS))
 
 _SEAL: Final = _define_fields(hub.Seal, height=_SEQUENCE, digest=_DIGEST, hub=_CODE, signature=_SIGNATURE)
 _POLKA: Final = _define_fields(

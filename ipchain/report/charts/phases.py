@@ -65,9 +65,10 @@ def draw_phases(diagram: PhaseDiagram, number: int | None, words: Localizer, tit
     return _Drawing(diagram, words).draw(number, title)
 
 
-def format_phase_name(phase: Phase) -> str:
-    """Name a phase by its kind of message, as the trace does."""
-    return f"{phase.kind} nil" if phase.is_nil else phase.kind
+def format_phase_name(phase: Phase, words: Localizer) -> str:
+    """Name a phase by the label of its messages."""
+    label = words.label_message(phase.kind)
+    return f"{label} nil" if phase.is_nil else label
 
 
 class _Drawing:
@@ -91,7 +92,10 @@ class _Drawing:
         self._columns = list(self._lay_out_columns(WIDTH - self._left - result_width))
         self._right = self._columns[-1].right
         self._width = max(WIDTH, self._right + result_width)
-        is_crowded = any(right - left < _measure(phase.kind) + _BOLD_PADDING for phase, _, left, right in self._columns)
+        is_crowded = any(
+            right - left < _measure(words.label_message(phase.kind)) + _BOLD_PADDING
+            for phase, _, left, right in self._columns
+        )
         self._heading_class = "" if is_crowded else "name"
 
     def draw(self, number: int | None, title: str) -> Markup:
@@ -170,7 +174,7 @@ class _Drawing:
             sentences.append(
                 say(
                     "phases.alt-phase",
-                    kind=format_phase_name(phase),
+                    kind=format_phase_name(phase, self._words),
                     senders=self._words.join_list(senders),
                     time=self._format_send_time(phase),
                     amount=self._format_count(phase),
@@ -189,7 +193,10 @@ class _Drawing:
         phases = self._diagram.phases
         wait_widths = [self._measure_wait(phase) for phase in phases]
         label_widths = [
-            6 + _measure(_shorten_phase_name(phase), self._format_count(phase), self._format_send_time(phase))
+            6
+            + _measure(
+                _shorten_phase_name(phase, self._words), self._format_count(phase), self._format_send_time(phase)
+            )
             for phase in phases
         ]
         spare_width = max(0, available_width - sum(wait_widths) - sum(label_widths)) // len(phases)
@@ -253,7 +260,7 @@ class _Drawing:
         middle = (left + right) // 2
         return element(
             "g",
-            _write(middle, _TITLE_Y, _shorten_phase_name(phase), self._heading_class, "middle"),
+            _write(middle, _TITLE_Y, _shorten_phase_name(phase, self._words), self._heading_class, "middle"),
             _write(middle, _COUNT_Y, self._format_count(phase), "quiet", "middle"),
             _write(left + 2, self._footer_y, self._format_send_time(phase), "quiet"),
             *self._draw_arrows(column),
@@ -318,8 +325,8 @@ class _Drawing:
             yield _write(x, y + 4, str(number), "inside", "middle")
 
 
-def _shorten_phase_name(phase: Phase) -> str:
-    return truncate_to_fit(format_phase_name(phase), _MAX_LABEL_WIDTH, _FONT_SIZE)
+def _shorten_phase_name(phase: Phase, words: Localizer) -> str:
+    return truncate_to_fit(format_phase_name(phase, words), _MAX_LABEL_WIDTH, _FONT_SIZE)
 
 
 def _measure(*labels: str) -> int:

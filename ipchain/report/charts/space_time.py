@@ -209,10 +209,8 @@ def _list_message_rows(run: MessageExcerpt, words: Localizer) -> Iterator[tuple[
             outcome = words.say(FATE_KEYS[fate])
         else:
             outcome = words.say(FATE_KEYS[fate], at=format_time_in_us(sent_us + delay_us))
-        yield (
-            sent_us,
-            (format_time_in_us(sent_us), run.offices[sender], run.kinds[kind], run.offices[receiver], outcome),
-        )
+        label = words.label_message(run.kinds[kind])
+        yield sent_us, (format_time_in_us(sent_us), run.offices[sender], label, run.offices[receiver], outcome)
 
 
 def _list_mark_rows(run: MessageExcerpt, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
@@ -222,11 +220,17 @@ def _list_mark_rows(run: MessageExcerpt, words: Localizer) -> Iterator[tuple[Mic
 
 def describe_mark(mark_id: str, details: Sequence[str], words: Localizer) -> str:
     """Describe an event at an office. `details` fill the placeholders of the mark's sentence, in order."""
-    mark = MARK_BY_ID[mark_id]
-    facts = dict(zip(mark.placeholders, details, strict=True))
+    return words.say(MARK_BY_ID[mark_id].description_key, **localize_mark_details(mark_id, details, words))
+
+
+def localize_mark_details(mark_id: str, details: Sequence[str], words: Localizer) -> dict[str, str]:
+    """Return the details of an event as they are displayed, by placeholder."""
+    facts = dict(zip(MARK_BY_ID[mark_id].placeholders, details, strict=True))
     if "verb" in facts:
         facts["verb"] = words.word("verb", facts["verb"])
-    return words.say(mark.description_key, **facts)
+    if "kind" in facts:
+        facts["kind"] = words.label_message(facts["kind"])
+    return facts
 
 
 def list_first_window_messages(run: MessageExcerpt) -> list[tuple[Micros, int, int, int, Micros, int]]:

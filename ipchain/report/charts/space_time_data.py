@@ -14,14 +14,19 @@ from msgspec import json
 from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.message_families import (
     FAMILIES,
-    MARK_BY_ID,
     MARKS,
     RESUME_MARKS,
     STOP_MARKS,
     find_family_index,
 )
 from ipchain.report.charts.plot import AXIS_HEIGHT, LINE_HEIGHT, TICK_GAP, WIDTH
-from ipchain.report.charts.space_time import FATE_KEYS, SPACE_TIME_FIGURE_ID, lay_out_lanes, measure_header_height
+from ipchain.report.charts.space_time import (
+    FATE_KEYS,
+    SPACE_TIME_FIGURE_ID,
+    lay_out_lanes,
+    localize_mark_details,
+    measure_header_height,
+)
 from ipchain.report.data.messages import LOST_ON_SEND, MessageExcerpt
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.visible_text import escape_controls
@@ -36,7 +41,7 @@ def encode_space_time_data(run: MessageExcerpt, words: Localizer) -> Markup:
     document = {
         "figure": SPACE_TIME_FIGURE_ID,
         "offices": [escape_controls(office) for office in run.offices],
-        "kinds": [[escape_controls(kind), find_family_index(kind)] for kind in run.kinds],
+        "kinds": [[escape_controls(words.label_message(kind)), find_family_index(kind)] for kind in run.kinds],
         "families": [[f"s{family.series_index}", words.say(family.name_key)] for family in FAMILIES],
         "marks": _encode_mark_kinds(words),
         "stops": [mark_indices[mark_id] for mark_id in STOP_MARKS],
@@ -99,10 +104,7 @@ def _encode_events(run: MessageExcerpt, mark_indices: dict[str, int], words: Loc
 
 
 def _localize_details(mark_id: str, details: tuple[str, ...], words: Localizer) -> list[str]:
-    return [
-        escape_controls(words.word("verb", detail) if name == "verb" else detail)
-        for name, detail in zip(MARK_BY_ID[mark_id].placeholders, details, strict=True)
-    ]
+    return [escape_controls(detail) for detail in localize_mark_details(mark_id, details, words).values()]
 
 
 def _delta_encode(times_us: tuple[int, ...]) -> list[int]:

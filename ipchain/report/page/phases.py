@@ -78,7 +78,7 @@ def _describe_outcome(diagram: PhaseDiagram, words: Localizer) -> str:
     has_altered = any(arrow.is_altered for phase in diagram.phases for arrow in phase.arrows)
     legend = words.say("phases.altered") if has_altered else ""
     if diagram.outcome == "elected":
-        kind = format_phase_name(diagram.phases[0])
+        kind = format_phase_name(diagram.phases[0], words)
         return words.sentences(words.say("phases.elected", office=office, length=length, kind=kind), legend)
 
     sentences = []

@@ -11,6 +11,7 @@ from functools import cache
 
 from markupsafe import Markup
 
+from ipchain.consensus.labels import label_message_id
 from ipchain.errors import InvariantViolation
 from ipchain.foundation.names import HOUR, SECOND, Micros
 from ipchain.foundation.run_clock import CONTINUOUS, RunClock
@@ -39,9 +40,10 @@ def cite_english_title(text: str) -> Markup:
 class Localizer:
     """Formats text in one language: sentences from the message catalogue, and times, numbers and dates."""
 
-    def __init__(self, language: Language, clock: RunClock = CONTINUOUS) -> None:
+    def __init__(self, language: Language, clock: RunClock = CONTINUOUS, protocol: str | None = None) -> None:
         self.language = language
         self.clock = clock
+        self._protocol = protocol
 
     def say(self, key: str, **facts: str | int) -> str:
         """Fill in the sentence with this key. A missing key, or a missing or surplus value, is a bug in ipchain."""
@@ -55,6 +57,10 @@ class Localizer:
         if any(isinstance(value, Markup) for value in facts.values()):
             return sentence.html(self.language)
         return sentence.text(self.language)
+
+    def label_message(self, kind: str) -> str:
+        """Return the label of a message id, which is the same in every language."""
+        return label_message_id(kind, self._protocol)
 
     def word(self, kind: str, code: str) -> str:
         """Translate a code from a fixed vocabulary, such as the code `assign` of the kind `verb`."""

@@ -13,6 +13,7 @@ from typing import Final, cast
 
 from msgspec import Struct
 
+from ipchain.consensus.labels import find_message_id
 from ipchain.consensus.plugin_core import wire_types
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.plugins.plugin import Plugin
@@ -304,6 +305,9 @@ def check_message_kind(name: str, model: str, plugins: Iterable[Plugin]) -> Inva
     all_kinds = set(_COMMON_KINDS).union(*kinds_by_model.values())
     if name in all_kinds:
         return None
+
+    if message_id := find_message_id(name):
+        return InvalidValue("E205", f"'{name}' is the label of a message, not its id", f"write '{message_id}'")
 
     model_kinds = (*_COMMON_KINDS, *kinds_by_model.get(model, ()))
     note = did_you_mean(name, model_kinds) or did_you_mean(name, sorted(all_kinds))

@@ -1,0 +1,69 @@
+"""The labels under which messages are displayed, and the ids under which messages and records are stored or typed.
+
+A message's id is the name of its class. Trace hashes cover it, so it never changes. Its label is the name in the
+protocol's paper, or the usual term if the paper has none. No label is another message's label or id, because a scenario
+may name the messages of any protocol.
+"""
+
+from collections.abc import Mapping
+from typing import Final
+
+MESSAGE_LABELS: Final[Mapping[str, Mapping[str, str]]] = {
+    "raft": {"StandNow": "TimeoutNow", "ClaimLead": "TransferRequestVote", "LedgerWanted": "EntriesRequest"},
+    "pbft": {
+        "CommitVote": "Commit",
+        "NewViewInBrief": "NewViewDigests",
+        "ViewChangesWanted": "ViewChangeFetch",
+        "ViewChangeGiven": "ViewChangeFetchReply",
+        "BatchWanted": "BatchRequest",
+        "BatchGiven": "BatchResponse",
+    },
+    "hotstuff": {},
+    "tendermint": {"BodyWanted": "BlockRequest", "BodyGiven": "BlockResponse"},
+    "authority": {"Signed": "SignedBlock", "GiveUp": "TurnTimeout"},
+    "hub": {"Ordered": "OrderedBatch", "Held": "Ack", "Standing": "HubHeartbeat", "Missed": "Fetch"},
+}
+"""By protocol and id, the labels that differ from the id."""
+
+RECORD_IDS: Final[Mapping[str, str]] = {
+    "PrePrepareRecord": "Accepted",
+    "BatchRecord": "BodyKept",
+    "PreparedRecord": "Prepared",
+    "ViewChangeRecord": "ViewLeft",
+    "NewViewRecord": "ViewEntered",
+    "CheckpointRecord": "StableKept",
+    "VoteRecord": "Accepted",
+    "TimeoutRecord": "GaveUp",
+    "ProposalRecord": "Proposed",
+    "PrevoteRecord": "Prevoted",
+    "NilPrecommitRecord": "Abstained",
+    "LockRecord": "Locked",
+    "TurnRecord": "Kept",
+    "SequenceRecord": "GivenAway",
+}
+"""By class name, the ids that differ from it. Only failpoints name a record; stores use its numeric tag."""
+
+_LABELS_BY_ID: Final = {kind: label for labels in MESSAGE_LABELS.values() for kind, label in labels.items()}
+_IDS_BY_LABEL: Final = {label: kind for kind, label in _LABELS_BY_ID.items()}
+
+
+def label_message_id(kind: str, protocol: str | None = None) -> str:
+    """Return the label of a message id in this protocol, or in any built-in one. A plugin's protocol has no labels."""
+    labels = _LABELS_BY_ID if protocol is None else MESSAGE_LABELS.get(protocol, {})
+    return labels.get(kind, kind)
+
+
+def label_message_type(message_type: type) -> str:
+    """Return the label of a message class. A plugin's own class keeps its name."""
+    is_built_in = message_type.__module__.startswith("ipchain.consensus.")
+    return label_message_id(message_type.__name__) if is_built_in else message_type.__name__
+
+
+def find_message_id(label: str) -> str | None:
+    """Find the id of the message with this label; None if the text is not in `MESSAGE_LABELS`."""
+    return _IDS_BY_LABEL.get(label)
+
+
+def get_record_id(record_type: type) -> str:
+    """Return the id of a record class."""
+    return RECORD_IDS.get(record_type.__name__, record_type.__name__)
