@@ -26,7 +26,7 @@ TOLERANCE = Fraction(1, 10)
 
 CAPS = (
     "consensus.anti_entropy:PAGE",
-    "consensus.authority.fork_choice:MOST_STRAY",
+    "consensus.authority.fork_choice:MAX_ORPHANS",
     "consensus.fetch_window:INITIAL_PAGES",
     "consensus.fetch_window:MAX_OPEN_BYTES",
     "consensus.fetch_window:MAX_OPEN_PAGES",

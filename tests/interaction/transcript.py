@@ -10,6 +10,7 @@ from string import Formatter
 from ipchain.consensus.authority.replica import BEFORE_ALL as BEFORE_ALL_TURNS
 from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL
+from ipchain.consensus.labels import label_message_id, label_message_type
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.raft.messages import AppendEntries
 from ipchain.errors import EncodingError
@@ -25,7 +26,7 @@ from ipchain.foundation.trace import (
 )
 from ipchain.ledger.block import Batch
 
-AT_REST = {"Heartbeat", "HeartbeatReply", "Standing"}
+AT_REST = {"Heartbeat", "HeartbeatReply", "HubHeartbeat"}
 
 UNSAID = {"signature", "signatures", "office", "proposer"}
 """What a kind without a phrase does not show: proof, or what the line says already."""
@@ -44,37 +45,37 @@ PHRASES = {
         "AppendRefused": "AppendRefused after {previous_index}, try {hint_index} of term {hint_term}",
         "Entry": "{batch}@{term}",
         "ChangeEntry": "members {voters}[ beside {outgoing}]@{term}",
-        "StandNow": "StandNow in term {term}",
-        "ClaimLead": "ClaimLead in term {term}, log ends at {last_index} of term {last_term}",
+        "TimeoutNow": "TimeoutNow in term {term}",
+        "TransferRequestVote": "TransferRequestVote in term {term}, log ends at {last_index} of term {last_term}",
         "ReadIndex": "ReadIndex in term {term}",
         "ReadIndexReply": "ReadIndexReply {index}",
-        "LedgerWanted": "LedgerWanted behind {height}",
+        "EntriesRequest": "EntriesRequest behind {height}",
         "HardState": "term {term}, vote for {voted_for}",
         "LogRecord": "log after {previous_index}: {entries}",
     },
     "ipchain.consensus.pbft": {
         "PrePrepare": "PrePrepare {sequence} = {batch} in view {view}",
         "Prepare": "Prepare {sequence} = {digest} in view {view}",
-        "CommitVote": "CommitVote {sequence} = {digest} in view {view}",
+        "Commit": "Commit {sequence} = {digest} in view {view}",
         "PreparedCertificate": "{sequence} = {digest} in view {view}",
-        "Carried": "{sequence} = {digest}",
+        "ReissuedPrePrepare": "{sequence} = {digest}",
         "Checkpoint": "Checkpoint {sequence}",
         "CheckpointCertificate": "checkpoint {sequence}",
         "ViewChange": "ViewChange to view {view}, from {stable}, prepared {prepared}",
         "NewView": "NewView {view}, carried over {carried}",
         "Status": "Status in view {view}, decided up to {executed}: what did I miss?",
         "CatchUp": "CatchUp from {first} on",
-        "BatchWanted": "BatchWanted {sequence} = {digest}",
+        "BatchRequest": "BatchRequest {sequence} = {digest}",
         "ReadRequest": "ReadRequest {number}",
         "ReadReply": "ReadReply {number}: up to {sequence}",
-        "BatchGiven": "BatchGiven {sequence} = {batch}",
+        "BatchResponse": "BatchResponse {sequence} = {batch}",
         "Decided": "Decided {sequence} = {batch}",
-        "Accepted": "accepted {pre_prepare.sequence} = {pre_prepare.batch} in view {pre_prepare.view}",
-        "BodyKept": "body of {sequence} = {batch}",
-        "Prepared": "prepared {certificate}",
-        "ViewLeft": "no more votes below view {view_change.view}",
-        "ViewEntered": "view {new_view.view} begins",
-        "StableKept": "stable {certificate}",
+        "PrePrepareRecord": "accepted {pre_prepare.sequence} = {pre_prepare.batch} in view {pre_prepare.view}",
+        "BatchRecord": "body of {sequence} = {batch}",
+        "PreparedRecord": "prepared {certificate}",
+        "ViewChangeRecord": "no more votes below view {view_change.view}",
+        "NewViewRecord": "view {new_view.view} begins",
+        "CheckpointRecord": "stable {certificate}",
     },
     "ipchain.consensus.hotstuff": {
         "Proposal": "Proposal {node} on {justify}[, after {timeouts}]",
@@ -86,8 +87,8 @@ PHRASES = {
         "Status": "Status in view {view}, certified view {certified}, decided up to {committed}: what did I miss?",
         "CatchUp": "CatchUp from {first} on",
         "Decided": "Decided {height} = {batch}",
-        "Accepted": "vote for {proposal.node}, locked on {locked}",
-        "GaveUp": "no more votes up to view {timeout.view}",
+        "VoteRecord": "vote for {proposal.node}, locked on {locked}",
+        "TimeoutRecord": "no more votes up to view {timeout.view}",
     },
     "ipchain.consensus.tendermint": {
         "Proposal": "Proposal {batch} in round {round}[, with {shown}]",
@@ -97,27 +98,27 @@ PHRASES = {
         "Status": "Status at height {height}, round {round}: what did I miss?",
         "CatchUp": "CatchUp from {first} on",
         "Decided": "Decided {height} = {batch}",
-        "BodyWanted": "BodyWanted {digest}",
-        "BodyGiven": "BodyGiven {batch}",
-        "Proposed": "proposed {proposal.batch} in round {proposal.round}",
-        "Prevoted": "prevote {vote.digest} in round {vote.round}",
-        "Abstained": "precommit {vote.digest} in round {vote.round}",
-        "Locked": "locked on {vote.digest} in round {vote.round}",
+        "BlockRequest": "BlockRequest {digest}",
+        "BlockResponse": "BlockResponse {batch}",
+        "ProposalRecord": "proposed {proposal.batch} in round {proposal.round}",
+        "PrevoteRecord": "prevote {vote.digest} in round {vote.round}",
+        "NilPrecommitRecord": "precommit {vote.digest} in round {vote.round}",
+        "LockRecord": "locked on {vote.digest} in round {vote.round}",
     },
     "ipchain.consensus.authority": {
-        "Signed": "{header} on {header.parent}",
+        "SignedBlock": "{header} on {header.parent}",
         "Header": "{batch}@{turn}",
-        "GiveUp": "GiveUp up to turn {turn}, holds {head}",
+        "TurnTimeout": "TurnTimeout up to turn {turn}, holds {head}",
         "Status": "Status at turn {turn}, decided up to {committed}: what did I miss?",
         "CatchUp": "CatchUp from {first} on",
         "Decided": "Decided {height} = {batch}",
-        "Kept": "{blocks}[; {gave_up}]",
+        "TurnRecord": "{blocks}[; {gave_up}]",
     },
     "ipchain.consensus.hub": {
-        "Ordered": "Ordered {seal.height} = {batch}",
-        "Held": "Held up to {height}",
-        "Missed": "Missed from {first} on",
-        "GivenAway": "{height} = {digest}",
+        "OrderedBatch": "OrderedBatch {seal.height} = {batch}",
+        "Ack": "Ack up to {height}",
+        "Fetch": "Fetch from {first} on",
+        "SequenceRecord": "{height} = {digest}",
     },
 }
 
@@ -157,7 +158,7 @@ class Wording(Formatter):
             case SteppedDown(_, number, why):
                 return f"leads {self.round_word} {number} no more ({why})"
             case Rejected(_, sender, kind, reason):
-                return f"refuses {kind} of {sender}: {reason}"
+                return f"refuses {label_message_id(kind)} of {sender}: {reason}"
             case Contradicted(_, against, phase, number):
                 return f"holds evidence against {against}: two answers to one {phase} in {self.round_word} {number}"
             case VotersChanged(_, _, voters, outgoing):
@@ -189,7 +190,7 @@ class Wording(Formatter):
 
     def struct(self, thing):
         """A message, record or certificate, by its phrase; or its kind, then what it says."""
-        kind = type(thing).__name__
+        kind = label_message_type(type(thing))
         self.learn(thing)
         for place, phrases in PHRASES.items():
             if type(thing).__module__.startswith(place) and kind in phrases:
@@ -214,7 +215,8 @@ class Wording(Formatter):
 
 def at_rest(message):
     """True for periodic messages."""
-    return type(message).__name__ in AT_REST or (type(message).__name__ == "Status" and not message.asks)
+    label = label_message_type(type(message))
+    return label in AT_REST or (label == "Status" and not message.asks)
 
 
 def named(entry):

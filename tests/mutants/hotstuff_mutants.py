@@ -8,7 +8,7 @@ from ipchain.consensus.hotstuff.chaining import Chaining
 from ipchain.consensus.hotstuff.core import HotStuffCore
 from ipchain.consensus.hotstuff.messages import CommitProof
 from ipchain.consensus.hotstuff.pacemaker import Pacemaker
-from ipchain.consensus.hotstuff.records import Accepted
+from ipchain.consensus.hotstuff.records import VoteRecord
 from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.safety import SafetyRecord
 from ipchain.consensus.hotstuff.three_chain import ThreeChain
@@ -241,7 +241,7 @@ MUTANTS = (
         around(Chaining, "commit_ready", _newest_first),
     ),
     Mutant(
-        "H19", "a vote leaves before it is durable", "textbook", TWO_VOTES, record_late(HotStuffCore, Accepted, Send)
+        "H19", "a vote leaves before it is durable", "textbook", TWO_VOTES, record_late(HotStuffCore, VoteRecord, Send)
     ),
     Mutant(
         "H20",

@@ -10,7 +10,7 @@ from ipchain.consensus.pbft.execution import Checkpoints, Execution
 from ipchain.consensus.pbft.member import PbftMember
 from ipchain.consensus.pbft.messages import CheckpointCertificate, CommitVote
 from ipchain.consensus.pbft.normal_case import NormalCase
-from ipchain.consensus.pbft.records import Accepted, Prepared
+from ipchain.consensus.pbft.records import PreparedRecord, PrePrepareRecord
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.pbft.slots import Slots, Tally
 from ipchain.consensus.pbft.view_changer import ViewChanger
@@ -51,7 +51,7 @@ def _forgets_prepared(honest):
 def _never_writes_prepared(honest):
     def advance(self, slot, out):
         honest(self, slot, out)
-        out[:] = [e for e in out if not (isinstance(e, Persist) and isinstance(e.record, Prepared))]
+        out[:] = [e for e in out if not (isinstance(e, Persist) and isinstance(e.record, PreparedRecord))]
 
     return advance
 
@@ -203,14 +203,14 @@ MUTANTS = (
         "PREPARE leaves before the proposal is durable",
         "textbook",
         TWO_VOTES,
-        record_late(PbftMember, Accepted, Broadcast),
+        record_late(PbftMember, PrePrepareRecord, Broadcast),
     ),
     Mutant(
         "m32",
         "COMMIT leaves before its certificate is durable",
         "textbook",
         FORKS,
-        record_late(PbftMember, Prepared, Broadcast),
+        record_late(PbftMember, PreparedRecord, Broadcast),
     ),
     Mutant(
         "m33",

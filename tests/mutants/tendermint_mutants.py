@@ -9,7 +9,7 @@ from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.consensus.tendermint.catch_up import CatchUpSession
 from ipchain.consensus.tendermint.core import TendermintCore
 from ipchain.consensus.tendermint.messages import Polka
-from ipchain.consensus.tendermint.records import Locked, Prevoted
+from ipchain.consensus.tendermint.records import LockRecord, PrevoteRecord
 from ipchain.consensus.tendermint.state import Step
 from ipchain.office import equivocation_detector as vigilance
 
@@ -90,7 +90,7 @@ def _precommits_any_proposal(honest):
         digest = round_.proposal.digest
         polka = Polka(state.height, state.round, digest, (), ())
         vote = self._precommit_for(digest)
-        self._precommit(vote, Locked(vote, polka, batch), out)
+        self._precommit(vote, LockRecord(vote, polka, batch), out)
         return True
 
     return upon_any_prevotes
@@ -195,7 +195,7 @@ MUTANTS = (
         "a prevote leaves before it is durable",
         "textbook",
         TWO_VOTES,
-        record_late(TendermintCore, Prevoted, Broadcast),
+        record_late(TendermintCore, PrevoteRecord, Broadcast),
     ),
     Mutant(
         "H25",

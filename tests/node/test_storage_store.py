@@ -464,9 +464,9 @@ def test_evidence_that_cannot_be_kept_is_told():
 
 
 def test_every_record_that_an_office_persists_has_a_kind():
-    from ipchain.consensus.authority.messages import Kept
+    from ipchain.consensus.authority.messages import TurnRecord
     from ipchain.consensus.hotstuff.records import HotStuffRecord
-    from ipchain.consensus.hub.messages import GivenAway
+    from ipchain.consensus.hub.messages import SequenceRecord
     from ipchain.consensus.pbft import records as pbft
     from ipchain.consensus.plugin_core import PluginRecord
     from ipchain.consensus.raft.messages import RECORD_KINDS
@@ -474,7 +474,14 @@ def test_every_record_that_an_office_persists_has_a_kind():
     from ipchain.office import messages as office
 
     voting = {*pbft.PbftRecord.__args__, *HotStuffRecord.__args__, *TendermintRecord.__args__, PluginRecord}
-    assert set(KINDS) == {*RECORD_KINDS, *voting, GivenAway, Kept, office.BlockRecord, office.SubmissionRecord}
+    assert set(KINDS) == {
+        *RECORD_KINDS,
+        *voting,
+        SequenceRecord,
+        TurnRecord,
+        office.BlockRecord,
+        office.SubmissionRecord,
+    }
 
 
 def test_a_record_without_a_kind_is_our_mistake():

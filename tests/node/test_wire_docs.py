@@ -105,7 +105,7 @@ def new_view(members, prepared):
     )
     stable = pbft.CheckpointCertificate(100_000, bytes(32), signers, signatures)
     changes = tuple(pbft.ViewChange(301, office, stable, shown, bytes(64)) for office in signers)
-    carried = tuple(pbft.Carried(100_001 + i, bytes(32), bytes(64)) for i in range(prepared))
+    carried = tuple(pbft.ReissuedPrePrepare(100_001 + i, bytes(32), bytes(64)) for i in range(prepared))
     return pbft.NewView(301, changes, carried, bytes(64))
 
 

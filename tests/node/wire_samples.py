@@ -66,7 +66,7 @@ PREPARED = pbft.PreparedCertificate(3, 129, digest("batch"), signature("AU"), (E
 COMMITTED = pbft.CommitCertificate(3, 129, digest("batch"), QUORUM, SIGNATURES)
 CHANGE = pbft.ViewChange(4, AU, STABLE, (PREPARED,), signature("change"))
 BARE_CHANGE = pbft.ViewChange(4, EM, START, (), signature("bare"))
-CARRIED = pbft.Carried(129, digest("batch"), signature("carried"))
+CARRIED = pbft.ReissuedPrePrepare(129, digest("batch"), signature("carried"))
 NODES = tuple(hotstuff.Node(0, 40 + k, 61 + k, digest(f"parent {k}"), digest("batch")) for k in range(3))
 BEGINNING = hotstuff.QuorumCertificate(0, 0, digest("root"), (), ())
 CERTIFIED = hotstuff.QuorumCertificate(0, 63, NODES[-1].name, QUORUM, SIGNATURES)
@@ -135,7 +135,7 @@ SAMPLES = {
     "authority-status": authority.Status(62, 63, 0, 40, asks=False),
     "authority-status-largest": authority.Status(*[authority.LARGEST] * 4, asks=True),
     "authority-catch-up": authority.CatchUp(40),
-    "authority-decided": authority.Decided(40, BATCH, authority.Built(HEADERS)),
+    "authority-decided": authority.Decided(40, BATCH, authority.FinalityProof(HEADERS)),
     "ordered": hub.Ordered(BATCH, hub.Seal(129, digest("batch"), AU, signature("seal"))),
     "held": hub.Held(129),
     "held-nothing": hub.Held(0),

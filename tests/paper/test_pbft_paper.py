@@ -17,7 +17,7 @@ from ipchain.consensus.core import Broadcast, Commit, Observe, Send, SetTimer
 from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft.certificates import commit_certificate_holds
 from ipchain.consensus.pbft.committee import Committee
-from ipchain.consensus.pbft.records import ViewLeft
+from ipchain.consensus.pbft.records import ViewChangeRecord
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.pbft.view_change import carried_over
 from ipchain.foundation.trace import CheckpointStable, CopyConfirmed, QuorumReached, RoundEntered, VoteCast
@@ -277,7 +277,7 @@ def test_a_view_change_shows_the_stable_checkpoint_its_proof_and_everything_prep
     net.fate = lambda *parcel: () if type(parcel[-1]) is m.CommitVote else (10 * MS,)
     net.submit(6, 7)
     net.run(QUICK.view_change_timeout_us)
-    (change,) = {r.view_change for r in net.places[net.offices[ME]].records if isinstance(r, ViewLeft)}
+    (change,) = {r.view_change for r in net.places[net.offices[ME]].records if isinstance(r, ViewChangeRecord)}
     assert change.stable.sequence == 4
     assert len(change.stable.signers) == 3
     assert [(proof.view, proof.sequence) for proof in change.prepared] == [(0, 5), (0, 6), (0, 7)]

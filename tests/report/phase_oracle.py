@@ -9,6 +9,8 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass
 from xml.etree import ElementTree as ET
 
+from ipchain.consensus.labels import find_message_id, label_message_id
+
 SVG = "{http://www.w3.org/2000/svg}"
 NUMBER = r"-?\d+(?:\.\d+)?"
 SEGMENT = re.compile(rf"M({NUMBER}) ?({NUMBER})l({NUMBER}) ?({NUMBER})")
@@ -152,7 +154,8 @@ class _Comparison:
 
     def _check_column(self, column, drawn):
         name, amount, time = (text.text for text in column.findall(f"{SVG}text"))
-        kind = name.split()[0]
+        heading = name.split()[0]
+        kind = find_message_id(heading) or heading
         first_us, last_us = map(int, column.get("data-sent-us").split())
         *lost_counts, sent = (int(digits.replace(",", "")) for digits in re.findall(r"\d[\d,]*", amount))
         lost = sum(lost_counts)
@@ -221,7 +224,7 @@ class _Comparison:
             votes = [copy for copy in copies if (copy.kind, copy.choice) == (kind, self.block.batch)]
             expected = self._list_routes(copy for copy in votes if copy.sender in voters - byzantine)
             for column in self.columns:
-                if column[0].text == kind:
+                if column[0].text == label_message_id(kind):
                     expected -= self._read_routes(column, "seq-sent", "seq-altered", "seq-lost")
             if expected:
                 yield f"arrow: {kind} is missing for {sorted(expected)}"

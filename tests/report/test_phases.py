@@ -337,7 +337,7 @@ def change_last_lane(diagram, **fields):
 PLANTED_BUGS = {
     "arrow: no PrePrepare": lambda diagram: change_arrow(diagram, "PrePrepare", -1, sender=2),
     "arrow: no Prepare": lambda diagram: change_arrow(diagram, "Prepare", 0, lost=0),
-    "loss: no CommitVote": lambda diagram: change_arrow(diagram, "CommitVote", -1, lost=1),
+    "loss: no Commit": lambda diagram: change_arrow(diagram, "CommitVote", -1, lost=1),
     "count: Relay": lambda diagram: change_arrow(diagram, "Relay", -1, sent=2),
     "arrow: US altered": lambda diagram: change_arrow(diagram, "Prepare", -1, is_altered=True),
     "arrow: Prepare is missing": lambda diagram: change_phase(

@@ -9,12 +9,12 @@ from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.authority import deciding, refusals, rotation
 from ipchain.consensus.authority.core import AuthorityCore
 from ipchain.consensus.authority.finality import builders_of, built_holds
-from ipchain.consensus.authority.fork_choice import MOST_STRAY
+from ipchain.consensus.authority.fork_choice import MAX_ORPHANS
 from ipchain.consensus.authority.messages import (
     LARGEST,
-    Built,
     CatchUp,
     Decided,
+    FinalityProof,
     GiveUp,
     Header,
     Signed,
@@ -307,8 +307,8 @@ def test_blocks_of_two_laps_do_not_add_up_to_more_than_half():
     third = header(made, 3, 1_002, "AC", Batch("AC", 0, ()), parent=second)
     members = made.roster.at(0)
 
-    assert not built_holds(Built((first, second)), 1, block.digest, members, made.notary)
-    assert built_holds(Built((first, second, third)), 1, block.digest, members, made.notary)
+    assert not built_holds(FinalityProof((first, second)), 1, block.digest, members, made.notary)
+    assert built_holds(FinalityProof((first, second, third)), 1, block.digest, members, made.notary)
 
 
 def count_over_any_chain(headers, needed):
@@ -546,15 +546,15 @@ def test_a_block_that_is_not_to_be_taken_in_is_refused_with_its_reason(reason):
 def test_blocks_that_hang_in_the_air_are_kept_in_a_bounded_number():
     made = cluster()
     parent = header(made, 1, 1, "AA", Batch("AA", 0, ()), parent=None)
-    for turn in range(2, MOST_STRAY + 10):
+    for turn in range(2, MAX_ORPHANS + 10):
         batch = Batch("AA", 0, ())
         parent = header(made, turn, turn, "AA", batch, parent=parent)
         made.give("AC", "AA", Signed(parent, batch))
 
     chain = made.places["AC"].core._replica.chain
-    assert len(chain) == MOST_STRAY
+    assert len(chain) == MAX_ORPHANS
     assert chain.in_turn(2) is None
-    assert chain.in_turn(MOST_STRAY + 9) is not None
+    assert chain.in_turn(MAX_ORPHANS + 9) is not None
 
 
 def test_a_second_block_of_one_turn_is_evidence():
@@ -579,11 +579,11 @@ def test_messages_that_make_no_sense_are_refused():
     made.file()
     made.deliver()
     batch, proof = made.places["AA"].ledger.decision(1)
-    cut = Built(proof.headers[:1])
+    cut = FinalityProof(proof.headers[:1])
     made.give("AB", "AC", Decided(1, batch, proof))
     assert made.reasons() == []  # it came twice, which is no offence
     for message, reason in (
-        (Built(()), refusals.UNKNOWN_KIND),
+        (FinalityProof(()), refusals.UNKNOWN_KIND),
         (Status(LARGEST + 1, 0, 0, 0, asks=False), refusals.MALFORMED),
         (GiveUp(0, LARGEST + 1, 0, bytes(32)), refusals.MALFORMED),
         (GiveUp(7, 1, 0, bytes(32)), refusals.OTHER_EPOCH),
@@ -624,7 +624,7 @@ def test_a_proof_proves_its_own_decision_and_nothing_else():
     assert not built_holds(proof, 1, bytes(32), members, made.notary)
     assert not built_holds(proof, 1, batch.digest, members.with_members(("AA", "AB", "AC")), made.notary)
     for headers in ((), (first, second), (first, third), (first, second, second)):
-        assert not built_holds(Built(headers), 1, batch.digest, members, made.notary)
+        assert not built_holds(FinalityProof(headers), 1, batch.digest, members, made.notary)
 
 
 @pytest.mark.parametrize(

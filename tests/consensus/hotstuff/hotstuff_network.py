@@ -18,7 +18,7 @@ from ipchain.consensus.hotstuff.messages import (
     TimeoutCertificate,
     Vote,
 )
-from ipchain.consensus.hotstuff.records import Accepted, GaveUp
+from ipchain.consensus.hotstuff.records import TimeoutRecord, VoteRecord
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.hotstuff.statements import PURPOSE, timeout_statement, vote_statement
 from ipchain.foundation.encoding import digest_of
@@ -60,7 +60,7 @@ class HotStuffSafety(Safety):
             self._voted(place, message.view, message.node)
         elif kind is Timeout:
             self.require(
-                any(isinstance(one, GaveUp) and one.timeout == message for one in place.records),
+                any(isinstance(one, TimeoutRecord) and one.timeout == message for one in place.records),
                 "S-I1 SpeakAfterDurable",
                 office,
                 message,
@@ -82,7 +82,7 @@ class HotStuffSafety(Safety):
             self.last_voted[office] = view
             self.votes[office, view] = name
         self.voters.setdefault((view, name), set()).add(office)
-        durable = any(isinstance(one, Accepted) and one.proposal.node.name == name for one in place.records)
+        durable = any(isinstance(one, VoteRecord) and one.proposal.node.name == name for one in place.records)
         self.require(durable, "S-I1 SpeakAfterDurable", office, view)
 
     def _certificate(self, certificate):
@@ -98,7 +98,7 @@ class HotStuffSafety(Safety):
         self.require(len(set(certificate.signers)) >= quorum_of(len(members)), "H-I2 QCUnique", certificate)
 
     def persisted(self, place, record):
-        if isinstance(record, Accepted):
+        if isinstance(record, VoteRecord):
             self.require(record.locked_view >= self.locks[place.office], "H-I3 LockMonotone", place.office, record)
             self.locks[place.office] = record.locked_view
 

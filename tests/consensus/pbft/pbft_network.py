@@ -10,7 +10,6 @@ from timed_cluster import MS, OFFICES, Safety, TimedCluster
 from ipchain.consensus.pbft.committee import NO_CHECKPOINT
 from ipchain.consensus.pbft.epochs import next_epoch
 from ipchain.consensus.pbft.messages import (
-    Carried,
     Checkpoint,
     CheckpointCertificate,
     CommitCertificate,
@@ -20,9 +19,10 @@ from ipchain.consensus.pbft.messages import (
     Prepare,
     PreparedCertificate,
     PrePrepare,
+    ReissuedPrePrepare,
     ViewChange,
 )
-from ipchain.consensus.pbft.records import Accepted, Prepared, ViewEntered, ViewLeft
+from ipchain.consensus.pbft.records import NewViewRecord, PreparedRecord, PrePrepareRecord, ViewChangeRecord
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.pbft.statements import (
     PURPOSE,
@@ -98,7 +98,7 @@ class PbftSafety(Safety):
                 supporters = self.support.get((view, sequence, digest), set()) | self.faulty
                 self.require(len(supporters) >= self.members_of(view)[1], "P-I4 CommitSupported", office, message)
                 durable = any(
-                    isinstance(record, Prepared) and _names(record.certificate, view, sequence, digest)
+                    isinstance(record, PreparedRecord) and _names(record.certificate, view, sequence, digest)
                     for record in reversed(place.records)
                 )
             else:
@@ -111,23 +111,23 @@ class PbftSafety(Safety):
             self.require(is_repeated or message.view >= self.left_for[office], "P-I8 ViewMonotone", office, message)
             self.left_for[office] = max(message.view, self.left_for[office])
             self.asked[office].append(message)
-            self.require(ViewLeft(message) in place.records, "P-I16 SpeakAfterDurable", office, message)
+            self.require(ViewChangeRecord(message) in place.records, "P-I16 SpeakAfterDurable", office, message)
         elif kind is NewView:
-            self.require(ViewEntered(message) in place.records, "P-I16 SpeakAfterDurable", office, message)
+            self.require(NewViewRecord(message) in place.records, "P-I16 SpeakAfterDurable", office, message)
         elif kind is NewViewInBrief:
-            entered = [one.new_view.signature for one in place.records if isinstance(one, ViewEntered)]
+            entered = [one.new_view.signature for one in place.records if isinstance(one, NewViewRecord)]
             self.require(message.signature in entered, "P-I16 SpeakAfterDurable", office, message)
 
     def persisted(self, place, record):
-        if isinstance(record, Prepared):
+        if isinstance(record, PreparedRecord):
             proof = record.certificate
             key = (proof.view, proof.sequence)
             self.require(self.prepared.setdefault(key, proof.digest) == proof.digest, "P-I3 PreparedAgreement", proof)
-        elif isinstance(record, ViewLeft | ViewEntered):
-            view = record.view_change.view if isinstance(record, ViewLeft) else record.new_view.view
+        elif isinstance(record, ViewChangeRecord | NewViewRecord):
+            view = record.view_change.view if isinstance(record, ViewChangeRecord) else record.new_view.view
             self.require(view >= self.views[place.office], "P-I8 ViewMonotone", place.office, view)
             self.views[place.office] = view
-            if isinstance(record, ViewEntered):
+            if isinstance(record, NewViewRecord):
                 self._entered(place.office, record.new_view)
 
     def _entered(self, office, message):
@@ -169,10 +169,10 @@ def _names(proof, view, sequence, digest):
 
 
 def _accepts(record, view, sequence, digest):
-    if isinstance(record, Accepted):
+    if isinstance(record, PrePrepareRecord):
         return _names(record.pre_prepare, view, sequence, digest)
     return (
-        isinstance(record, ViewEntered)
+        isinstance(record, NewViewRecord)
         and record.new_view.view == view
         and any((item.sequence, item.digest) == (sequence, digest) for item in record.new_view.carried)
     )
@@ -247,7 +247,9 @@ class Net(TimedCluster):
         """`carried` as (sequence, digest); signed by the view's primary."""
         primary = view % len(self.offices)
         items = tuple(
-            Carried(sequence, digest, self.signed(primary, vote_statement("pre-prepare", view, sequence, digest)))
+            ReissuedPrePrepare(
+                sequence, digest, self.signed(primary, vote_statement("pre-prepare", view, sequence, digest))
+            )
             for sequence, digest in carried
         )
         changes = tuple(view_changes)

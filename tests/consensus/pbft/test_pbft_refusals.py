@@ -71,7 +71,7 @@ def _unsigned_proposal(net):
     digest = net.batch(2).digest
     proof = net.prepared_certificate(0, 1, digest, (1, 2))
     changes = tuple(net.view_change(seat, 1, proof) for seat in (0, 1, 2))
-    carried = (m.Carried(1, digest, b"\0" * 64),)
+    carried = (m.ReissuedPrePrepare(1, digest, b"\0" * 64),)
     return m.NewView(1, changes, carried, net.signed(1, new_view_statement(1, changes, carried)))
 
 
@@ -469,14 +469,14 @@ ANYTHING = st.one_of(
         m.NewView,
         INTEGERS,
         st.lists(CHANGES, max_size=4).map(tuple),
-        st.lists(st.builds(m.Carried, INTEGERS, DIGESTS, SIGNATURES), max_size=3).map(tuple),
+        st.lists(st.builds(m.ReissuedPrePrepare, INTEGERS, DIGESTS, SIGNATURES), max_size=3).map(tuple),
         SIGNATURES,
     ),
     st.builds(
         m.NewViewInBrief,
         INTEGERS,
         st.lists(DIGESTS, max_size=4).map(tuple),
-        st.lists(st.builds(m.Carried, INTEGERS, DIGESTS, SIGNATURES), max_size=3).map(tuple),
+        st.lists(st.builds(m.ReissuedPrePrepare, INTEGERS, DIGESTS, SIGNATURES), max_size=3).map(tuple),
         SIGNATURES,
     ),
     st.builds(m.ViewChangesWanted, INTEGERS, st.lists(DIGESTS, max_size=4).map(tuple)),

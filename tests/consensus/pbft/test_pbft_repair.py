@@ -11,7 +11,7 @@ from ipchain.consensus.core import Broadcast, Persist
 from ipchain.consensus.pbft import messages as m
 from ipchain.consensus.pbft.certificates import next_state_digest
 from ipchain.consensus.pbft.committee import STATE_BEFORE_ALL
-from ipchain.consensus.pbft.records import Accepted, Prepared, StableKept
+from ipchain.consensus.pbft.records import CheckpointRecord, PreparedRecord, PrePrepareRecord
 from ipchain.foundation.trace import CheckpointStable, LeaderChosen, OfficeHalted, VoteCast
 
 
@@ -83,7 +83,7 @@ def test_f_plus_one_checkpoints_are_not_stable():
 
 def test_the_proof_is_durable_before_the_log_below_it_is_dropped():
     net = busy(4)
-    record = [r for r in net.places[net.offices[2]].records if isinstance(r, StableKept)][-1]
+    record = [r for r in net.places[net.offices[2]].records if isinstance(r, CheckpointRecord)][-1]
     assert record.certificate.sequence == 4
     assert len(record.certificate.signers) == 3
 
@@ -369,11 +369,11 @@ def test_every_own_vote_is_shown_after_its_record_and_before_its_message():
     kinds = [type(effect).__name__ for effect in effects]
     assert kinds[:3] == ["Persist", "Observe", "Broadcast"]
     assert isinstance(effects[0], Persist)
-    assert isinstance(effects[0].record, Accepted)
+    assert isinstance(effects[0].record, PrePrepareRecord)
     assert effects[1].event == VoteCast(net.offices[3], "prepare", 0, 1, batch.digest.hex())
     effects = tuple(node.core.receive(0, net.offices[1], net.prepare(1, 0, 1, batch.digest)))
     assert [type(effect).__name__ for effect in effects] == ["Persist", "Observe", "Broadcast"]
-    assert isinstance(effects[0].record, Prepared)
+    assert isinstance(effects[0].record, PreparedRecord)
 
 
 def far_behind(rewrite=None):

@@ -10,7 +10,7 @@ from functools import partial
 from timed_cluster import MS, Safety, TimedCluster
 
 from ipchain.consensus.tendermint.messages import NIL, Precommit, Prevote, Proposal
-from ipchain.consensus.tendermint.records import Locked
+from ipchain.consensus.tendermint.records import LockRecord
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.consensus.tendermint.statements import PURPOSE, proposal_statement, vote_statement
 from ipchain.identity.roster import Member, Membership
@@ -113,7 +113,7 @@ class TendermintSafety(Safety):
 
     def persisted(self, place, record):
         """What is locked is valid, and proven so by votes of that very round."""
-        if isinstance(record, Locked):
+        if isinstance(record, LockRecord):
             shown = (record.polka.round, record.polka.digest, record.batch.digest)
             wanted = (record.vote.round, record.vote.digest, record.vote.digest)
             self.require(shown == wanted, "M-I11 ValidNotBelowLocked", place.office, shown, wanted)

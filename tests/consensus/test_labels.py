@@ -1,0 +1,88 @@
+"""Messages are displayed by their labels, and stored and typed by their ids."""
+
+from importlib import import_module
+
+import pytest
+
+import ipchain
+from ipchain.analysis.diagram.fields import MessageFormatter
+from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.hub.messages import Held
+from ipchain.consensus.labels import MESSAGE_LABELS, RECORD_IDS, get_record_id
+from ipchain.consensus.pbft.records import ViewChangeRecord
+from ipchain.extend import Value
+from ipchain.node import failpoints
+from ipchain.node.wire.kinds import KINDS
+from ipchain.problems import ScenarioError
+from ipchain.report.charts.space_time import describe_mark
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.sections.costs import MESSAGE_KINDS
+
+
+def test_each_label_belongs_to_one_message_and_is_no_id():
+    assert MESSAGE_LABELS.keys() == MESSAGE_KINDS.keys()
+    names = list({kind.message.__name__ for kind in KINDS})
+    for protocol, labels in MESSAGE_LABELS.items():
+        for kind, label in labels.items():
+            assert [owner for owner, kinds in MESSAGE_KINDS.items() if kind in kinds] == [protocol]
+            names.append(label)
+    assert len(names) == len(set(names))
+
+
+def test_the_id_of_a_record_is_an_alias_of_its_class_and_names_its_failpoint():
+    records = [record for model in MODELS.values() for record in model.safety_records]
+    assert RECORD_IDS.keys() <= {record.__name__ for record in records}
+    for record in records:
+        record_id = get_record_id(record)
+        assert getattr(import_module(record.__module__), record_id) is record
+        assert f"after-keep-{record_id}" in failpoints.FAILPOINT_NAMES
+
+
+def test_a_diagram_labels_a_built_in_message_but_not_a_plugins_class_of_such_a_name():
+    class Missed(Value):
+        first: int
+
+    formatter = MessageFormatter(())
+    assert formatter.format_message(Held(3)) == "Ack height=3"
+    assert formatter.format_message(Missed(3)) == "Missed first=3"
+
+
+@pytest.mark.parametrize(("protocol", "label"), [("raft", "TimeoutNow"), ("mine", "StandNow")])
+def test_a_page_labels_the_messages_of_built_in_protocols(protocol, label):
+    assert label in describe_mark("rejected", ("QM", "StandNow", "stale"), Localizer("en", protocol=protocol))
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "costs: {messages: {Commit: {send: 1 ms}}}",
+        "expect: [{limit: {metric: messages_per_block.Commit, at_most: 12}}]",
+    ],
+)
+def test_a_scenario_that_names_a_label_is_told_the_id(line):
+    with pytest.raises(ScenarioError, match="write 'CommitVote'"):
+        ipchain.load_text(f"ipchain: 1\ntitle: Labels\noffices: [EM, JP, US, CN]\nconsensus: pbft\n{line}\n")
+
+
+@pytest.fixture
+def exit_instead_of_kill(monkeypatch):
+    def exit_process():
+        raise SystemExit
+
+    monkeypatch.setattr(failpoints, "die", exit_process)
+
+
+@pytest.mark.usefixtures("exit_instead_of_kill")
+@pytest.mark.parametrize("name", ["ViewLeft", "ViewChangeRecord"])
+def test_a_failpoint_takes_the_id_or_the_class_name_of_a_record(name):
+    writer = failpoints.FailpointWriter(None, failpoints.Failpoint(f"before-keep-{name}"))
+    with pytest.raises(SystemExit):
+        writer.write([ViewChangeRecord(None)], None)
+
+
+@pytest.mark.usefixtures("exit_instead_of_kill")
+@pytest.mark.parametrize("name", ["Held", "Ack"])
+def test_a_failpoint_takes_the_id_or_the_label_of_a_message(name):
+    port = failpoints.FailpointPort(None, failpoints.Failpoint(f"before-say-{name}"))
+    with pytest.raises(SystemExit):
+        port.broadcast(Held(1))
