@@ -1,4 +1,4 @@
-"""Compares a rendered message diagram with the raw trace. It shares no code with the selection or the drawing.
+"""Compares a rendered message diagram with the raw trace. It shares only the labels of messages with the drawing.
 
 It reads the panel as a person does: lanes by their labels, arrows by where they begin and end. Render the panel in
 English with a plain `Localizer`, so that lanes are labelled with office codes.
