@@ -15,7 +15,7 @@ For example, a live run ignores `skip_quiet`, and prints a warning with the key'
 
 A run is a single run, or part of a [comparison](../guides/comparisons.md).
 It can also be [live](../guides/live-runs.md), have [several ledgers](../concepts/linked-ledgers.md), \
-and have [dates](scenario-files.md#dates).
+and have [dates](dates.md#dated-runs).
 A feature works if all columns of the run support it.
 
 - **refused**: nothing is run, and the command exits with 2.

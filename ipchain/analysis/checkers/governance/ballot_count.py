@@ -1,6 +1,6 @@
 """Counts the ballots on one motion, independently of `governance.tally`.
 
-Source of the rules: docs/concepts/governance.md.
+Source of the rules: docs/reference/voting.md.
 """
 
 from collections.abc import Mapping

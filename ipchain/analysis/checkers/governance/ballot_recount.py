@@ -5,7 +5,7 @@ motions opened, ballots accepted, recounts, results, decisions waiting and in fo
 and `governance.amendment` with the ledger (`named_changes` checks the latter). It computes eligibility, deadlines,
 counts, results and heights independently, because a checker that used the code under test would find nothing.
 
-Source of the rules: docs/concepts/governance.md.
+Source of the rules: docs/reference/voting.md.
 Not checked: ballot signatures (see `signatures`), and whether a refused motion should have been accepted.
 """
 
@@ -73,7 +73,7 @@ ExpectedEvent = tuple[object, ...]
 """An event as the name of its type followed by its fields, without the office that reports it."""
 
 NEXT_BLOCK: Final = 1
-"""A decision of block h governs from block h + 1 on. Source: docs/concepts/governance.md, what a decision does."""
+"""A decision of block h governs from block h + 1 on. Source: docs/reference/voting.md, what a decision does."""
 
 GovernanceEvent = MotionOpened | BallotTaken | MotionRecounted | MotionDecided | DecisionScheduled | DecisionEnacted
 

@@ -1,7 +1,7 @@
 """Lists the values of a traced constitution, and those that a decision or refounding names.
 
 This module must not use `governance.amendment`, whose results it predicts.
-Source of the rules: docs/concepts/governance.md.
+Source of the rules: docs/reference/voting.md.
 """
 
 from collections.abc import Collection, Iterable, Mapping

@@ -7,7 +7,7 @@
 
 Whether a quorum was running is inferred from stops and starts alone. That part is skipped from the first fault of
 another kind or change of members on, and if a request has been pending for the whole period.
-Source of the rules: docs/concepts/governance.md.
+Source of the rules: docs/reference/voting.md.
 """
 
 from typing import Final

@@ -4,7 +4,7 @@
 reason. `EndorsementGuarantee`: an act is refused for lack of endorsements exactly if too few members have signed it.
 
 Both derive the settings of a block from the decisions in the trace, and share with the offices only the format of a
-motion and of the signed statement. Source of the rules: docs/concepts/governance.md.
+motion and of the signed statement. Source of the rules: docs/reference/voting.md.
 """
 
 from collections.abc import Collection, Mapping
