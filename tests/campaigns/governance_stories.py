@@ -2,7 +2,7 @@
 
     python -m tests.campaigns.governance_stories [--seeds 1-200] [--show]
 
-The model follows docs/concepts/governance.md, and shares no code with ipchain. A story has at most one step in each
+The model follows docs/reference/voting.md, and shares no code with ipchain. A story has at most one step in each
 turn, which lasts six seconds, or a day in every fourth story. Both must agree on each motion's result, deadline and
 votes, on the turn in which each decision or notice takes effect, and on the final members. Any difference, or a
 violated guarantee, ends the campaign with exit code 1.
