@@ -58,5 +58,5 @@ def test_the_names_of_the_real_manual_can_be_pinned():
     names = describe_documented_surface(read_manual())
 
     assert {"ipchain:run", "ipchain:Result.metrics", "ipchain.rights.actions:License.territory"} <= names.keys()
-    assert "ipchain.checkers.verdict:Finding.NOT_TESTED" in names
+    assert "ipchain.analysis.checkers.verdict:Finding.NOT_TESTED" in names
     assert "ipchain.rights.licences:Licence" not in names
