@@ -200,7 +200,7 @@ def test_of_several_ballots_the_slowest_is_shown():
     )
     result = run_filing(steps=steps)
     diagram = find_diagram(result, "ballots")
-    ballots = [request for request in RunFacts(result).request_timings if request.verb == "vote"]
+    ballots = [request for request in RunFacts(result).requests.timings if request.verb == "vote"]
     assert diagram.took_us == max(request.decided_at - request.due_at for request in ballots)
     assert "The slowest of 3 requests" in read_caption(diagram)
 
@@ -337,7 +337,7 @@ def change_last_lane(diagram, **fields):
 PLANTED_BUGS = {
     "arrow: no PrePrepare": lambda diagram: change_arrow(diagram, "PrePrepare", -1, sender=2),
     "arrow: no Prepare": lambda diagram: change_arrow(diagram, "Prepare", 0, lost=0),
-    "loss: no CommitVote": lambda diagram: change_arrow(diagram, "CommitVote", -1, lost=1),
+    "loss: no Commit": lambda diagram: change_arrow(diagram, "CommitVote", -1, lost=1),
     "count: Relay": lambda diagram: change_arrow(diagram, "Relay", -1, sent=2),
     "arrow: US altered": lambda diagram: change_arrow(diagram, "Prepare", -1, is_altered=True),
     "arrow: Prepare is missing": lambda diagram: change_phase(

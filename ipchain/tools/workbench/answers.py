@@ -28,7 +28,7 @@ from ipchain.sentences.clauses import as_clause, as_sentence
 from ipchain.sentences.localized import LocalizedText, with_translations
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.simulator.facts.run_facts import RunFacts
-from ipchain.tools.advice.advice import Advice
+from ipchain.tools.advice.model import Advice
 from ipchain.tools.advice.needs.model import Needs
 from ipchain.tools.advice.report.wording import describe_recommendation, describe_run_count, list_key_facts
 from ipchain.tools.workbench import expectations
@@ -320,7 +320,7 @@ def _summarise_import(holdings: Holdings) -> ImportSummary:
 def _list_right_options(run: RunFacts) -> tuple[RightOption, ...]:
     scenario = run.scenario
     parties = {party.id for party in scenario.parties}
-    final_owners = {event.right: event.owners[0][0] for _, event in run.list_events(RegisterShown) if event.owners}
+    final_owners = {event.right: event.owners[0][0] for _, event in run.events.select(RegisterShown) if event.owners}
 
     def build_option(right: str, words: str, first_owner: str, office: str) -> RightOption:
         owner = final_owners.get(right, first_owner)

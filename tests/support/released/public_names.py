@@ -76,7 +76,7 @@ def written_forms():
     """Names and fields of the types that reach traces, stores, recordings and the wire."""
     found = {}
     for kind in classes():
-        package = kind.__module__.split(".")[1]
+        package = kind.__module__.replace(".foundation.", ".").split(".")[1]
         if issubclass(kind, msgspec.Struct) and kind.__struct_config__.tag is not None:
             if package in {"trace", "consensus", "office"}:
                 protocol = re.search(r"\.(raft|pbft|hotstuff|tendermint|authority|hub)\.", kind.__module__)
@@ -84,6 +84,11 @@ def written_forms():
                 if package == "office" and kind.__struct_config__.tag in {12, 13}:
                     name = "confidential text"  # neither message nor record, so its class name is not written
                 found[f"{name}, tag {kind.__struct_config__.tag}"] = list(kind.__struct_encode_fields__)
+                if protocol:  # a renamed record is found by its alias; a test of `costs` pins the names of messages
+                    aliases = (alias for alias, value in vars(import_module(kind.__module__)).items() if value is kind)
+                    for alias in aliases:
+                        form = f"{protocol[1]}.{alias}, tag {kind.__struct_config__.tag}"
+                        found[form] = list(kind.__struct_encode_fields__)
         elif kind.__name__ == "StoreState":
             found["StoreState"] = sorted(state.value for state in kind)
     for effect in import_module("ipchain.consensus.core").Effect.__args__:

@@ -10,8 +10,8 @@ import pytest
 
 from ipchain.cli.app import main
 from ipchain.node.keys.key_store import make_keys
-from ipchain.node.local_network.gateway_tokens import TOKENS_FILE, create_token, read_tokens
 from ipchain.node.local_network.state import STATE_FILE
+from ipchain.tools.gateway.tokens import TOKENS_FILE, create_token, read_tokens
 from ipchain.tools.gateway.write_log import WriteLog
 from tests.support.node.gateway_harness import API, BEARER, blocks_in, gateway_of, mark_named
 from tests.support.node.node_network import PATIENCE_S, open_network
