@@ -5,7 +5,8 @@ protocol's paper, or the usual term if the paper has none. No label is another m
 may name the messages of any protocol.
 """
 
-from collections.abc import Mapping
+import re
+from collections.abc import Collection, Mapping
 from typing import Final
 
 MESSAGE_LABELS: Final[Mapping[str, Mapping[str, str]]] = {
@@ -53,10 +54,10 @@ def label_message_id(kind: str, protocol: str | None = None) -> str:
     return labels.get(kind, kind)
 
 
-def label_message_type(message_type: type) -> str:
-    """Return the label of a message class. A plugin's own class keeps its name."""
-    is_built_in = message_type.__module__.startswith("ipchain.consensus.")
-    return label_message_id(message_type.__name__) if is_built_in else message_type.__name__
+def label_message_ids(text: str, except_ids: Collection[str] = ()) -> str:
+    """Replace each word that is the id of a built-in message by its label. The value of a field stays as it is."""
+    words = re.split(r"([\w=]+)", text, flags=re.ASCII)
+    return "".join(word if word in except_ids else label_message_id(word) for word in words)
 
 
 def find_message_id(label: str) -> str | None:

@@ -5,7 +5,9 @@ from importlib import import_module
 import pytest
 
 import ipchain
-from ipchain.analysis.diagram.fields import MessageFormatter
+from ipchain.analysis.diagram.recording import MessageRecording
+from ipchain.analysis.diagram.rows import build_diagram
+from ipchain.analysis.diagram.selection import select_all_steps
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.hub.messages import Held
 from ipchain.consensus.labels import MESSAGE_LABELS, RECORD_IDS, get_record_id
@@ -15,6 +17,7 @@ from ipchain.node import failpoints
 from ipchain.node.wire.kinds import KINDS
 from ipchain.problems import ScenarioError
 from ipchain.report.charts.space_time import describe_mark
+from ipchain.report.page.diagram import build_section
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.costs import MESSAGE_KINDS
 
@@ -42,9 +45,17 @@ def test_a_diagram_labels_a_built_in_message_but_not_a_plugins_class_of_such_a_n
     class Missed(Value):
         first: int
 
-    formatter = MessageFormatter(())
-    assert formatter.format_message(Held(3)) == "Ack height=3"
-    assert formatter.format_message(Missed(3)) == "Missed first=3"
+    recording = MessageRecording({}, ())
+    for message in (Held(3), Missed(3)):
+        recording.record_send(0, "QM", message, ["QN"], [0])
+        recording.record_receipt(0, "QM", "QN", message)
+    selection = select_all_steps(recording.entries, is_broken=False)
+    diagram = build_diagram(recording, selection, ["QM", "QN"], "", "Title", has_clock=False, round_word="view")
+
+    assert [row.text.en for row in diagram.rows] == ["QM Held height=3", "QM Missed first=3"]
+    for output in (diagram.text(), diagram.text("zh"), repr(build_section(diagram, "en", may_open=True))):
+        assert "QM Ack height=3" in output
+        assert "QM Missed first=3" in output
 
 
 @pytest.mark.parametrize(("protocol", "label"), [("raft", "TimeoutNow"), ("mine", "StandNow")])

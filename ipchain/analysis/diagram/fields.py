@@ -9,7 +9,6 @@ from typing import Any, Final
 
 from msgspec import Struct
 
-from ipchain.consensus.labels import label_message_type
 from ipchain.ledger.block import Batch
 from ipchain.problems import truncate
 from ipchain.sentences.rounds import format_round
@@ -64,11 +63,11 @@ class MessageFormatter:
         self._digests_by_prefix: dict[str, list[bytes]] = {}
 
     def format_message(self, message: Struct, sender: str = "") -> str:
-        """Format a message's label and fields, omitting a field that names the sender as the signer."""
+        """Format a message's kind and fields, omitting a field that names the sender as the signer."""
         if description := get_opaque_description(message):
             return description
         hidden_field = self._find_signer_field(message) if self.find_signer(message) == sender else ""
-        return f"{label_message_type(type(message))} {self._format_fields(message, {}, 0, hidden_field)}".rstrip()
+        return f"{type(message).__name__} {self._format_fields(message, {}, 0, hidden_field)}".rstrip()
 
     def find_signer(self, value: object) -> str:
         """Return the office that signed a struct; empty for any other value."""

@@ -8,8 +8,9 @@ o------>*------>x       AA RequestVote term=1 last_index=0 last_term=0
 from collections.abc import Iterator
 from typing import Final, Literal
 
-from msgspec import Struct
+from msgspec import UNSET, Struct, UnsetType
 
+from ipchain.consensus.labels import label_message_ids
 from ipchain.foundation.names import SECOND, Micros
 from ipchain.problems import wrap_by_columns
 from ipchain.sentences.catalogue import ENGLISH, Language
@@ -86,6 +87,7 @@ class Diagram(Struct, frozen=True, kw_only=True):
         notes: Remarks below the diagram, such as why it has no rows.
         is_expected: Whether the scenario asks for the violation.
         ledger: The name of the ledger; empty unless the run has several.
+        unlabelled_ids: Set if a plugin's messages have the ids of built-in ones, whose labels do not apply to them.
     """
 
     check: str
@@ -95,6 +97,7 @@ class Diagram(Struct, frozen=True, kw_only=True):
     notes: tuple[LocalizedText, ...] = ()
     is_expected: bool = False
     ledger: str = ""
+    unlabelled_ids: tuple[str, ...] | UnsetType = UNSET
 
     @property
     def legend(self) -> list[tuple[str, LocalizedText]]:
@@ -131,7 +134,7 @@ class Diagram(Struct, frozen=True, kw_only=True):
         yield " " * time_width + "".join(lane.ljust(lane_width) for lane in self.lanes).rstrip(), ""
 
         for row in self.rows:
-            first_line, *more_lines = _wrap_row(row, language, text_width)
+            first_line, *more_lines = _wrap_row(format_row_texts(self, row, language), text_width)
             time = f"{row.time}  ".rjust(time_width) if time_width else ""
             yield f"{time}{_draw_lanes(row, lane_width)}{first_line}", row.tone
 
@@ -157,10 +160,16 @@ class Diagram(Struct, frozen=True, kw_only=True):
     table = format_table
 
 
-def _wrap_row(row: Row, language: Language, width: int) -> list[str]:
-    lines = wrap_by_columns(row.text.in_language(language), width, subsequent_indent="   ", break_on_hyphens=False)
-    for remark in row.remarks:
-        text = remark.in_language(language)
+def format_row_texts(diagram: Diagram, row: Row, language: Language) -> list[str]:
+    """Return the text of a row, then its remarks, with labels in place of the stored ids of messages."""
+    except_ids = diagram.unlabelled_ids or ()
+    return [label_message_ids(text.in_language(language), except_ids) for text in (row.text, *row.remarks)]
+
+
+def _wrap_row(texts: list[str], width: int) -> list[str]:
+    description, *remarks = texts
+    lines = wrap_by_columns(description, width, subsequent_indent="   ", break_on_hyphens=False)
+    for text in remarks:
         lines += wrap_by_columns(text, width, initial_indent="   ^ ", subsequent_indent="     ", break_on_hyphens=False)
     return lines
 

@@ -36,7 +36,6 @@ from ipchain.analysis.diagram.recording import (
 )
 from ipchain.analysis.diagram.relevance import RowRank
 from ipchain.analysis.diagram.selection import DiagramSelection, SelectedEntry
-from ipchain.consensus.labels import label_message_type
 from ipchain.consensus.model import RoundWord
 from ipchain.foundation.encoding import encode
 from ipchain.foundation.names import Micros, OfficeId
@@ -268,7 +267,7 @@ class RowWriter:
         genuine_types = self._genuine_parts.get(encode(forged[0]))
         if not genuine_types:
             return [diagram_sentence("forged", offices=victims)]
-        genuine_kind = min(map(label_message_type, genuine_types))
+        genuine_kind = min(genuine_type.__name__ for genuine_type in genuine_types)
         return [diagram_sentence("relabelled", offices=victims, kind=genuine_kind)]
 
     def _describe_change(self, path: str, old: object, new: object) -> str:
@@ -277,8 +276,8 @@ class RowWriter:
             return diagram_sentence("other-signature", field=path)
         formatter = self._formatter
         field_name = path.rpartition(".")[2]
-        before = formatter.value(formatter.format_rounds(field_name, old)) if path else label_message_type(type(old))
-        after = formatter.value(formatter.format_rounds(field_name, new)) if path else label_message_type(type(new))
+        before = formatter.value(formatter.format_rounds(field_name, old)) if path else type(old).__name__
+        after = formatter.value(formatter.format_rounds(field_name, new)) if path else type(new).__name__
         if before == after:
             return diagram_sentence("other-contents", field=path)
         return diagram_sentence(
@@ -335,6 +334,5 @@ def _describe_violation(event: DiagramEvent, key: str) -> str:
     if event.step.cause is None or isinstance(event.content, OfficeStarted | LedgerShown):
         return diagram_sentence(key)
     send = event.step.cause.send
-    message = unwrap_message(send.message)
-    kind = get_opaque_description(message).partition(" ")[0] or label_message_type(type(message))
+    kind = get_opaque_description(unwrap_message(send.message)).partition(" ")[0] or type(send.message).__name__
     return diagram_sentence(f"{key}-after", kind=kind, sender=send.office)

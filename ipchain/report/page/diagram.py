@@ -9,7 +9,7 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.analysis.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS, Diagram, Row
+from ipchain.analysis.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS, Diagram, Row, format_row_texts
 from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.space_time import MessageArrow, build_arrowhead_path, build_shaft_path
 from ipchain.report.charts.svg import build_shape_path, element, text
@@ -66,7 +66,8 @@ def _build_table(diagram: Diagram, say: SectionLocalizer) -> Table:
     meanings = {mark: say.said(meaning) for mark, meaning in diagram.legend}
     rows = []
     for row in diagram.rows:
-        description = add_notes(Code(say.said(row.text)), *map(say.said, row.remarks))
+        row_text, *remarks = format_row_texts(diagram, row, say.language)
+        description = add_notes(Code(row_text), *remarks)
         rows.append((row.time, _draw_lanes(row, diagram, meanings), description))
 
     return Table(

@@ -108,7 +108,7 @@ def format_story_diagram(
 
 
 def format_message(message: Message) -> str:
-    """Format the type of a message with its fields, as a diagram shows it."""
+    """Format the type of a message with its fields, as a diagram stores it."""
     return MessageFormatter(()).format_message(unwrap_message(message))
 
 
