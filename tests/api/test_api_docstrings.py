@@ -14,10 +14,10 @@ import ipchain
 from ipchain import extend
 
 FURTHER_NAMES = {
-    "answers.asking": "Offer Offers",
-    "answers.model": "Answer Asked Cause StepLine",
-    "answers.what_changed": "Changed WhatChanged",
-    "api.advice": "Tolerance",
+    "analysis.checkers.verdict": "Finding",
+    "analysis.diagram.model": "Diagram",
+    "analysis.metrics.metric": "Measurement",
+    "analysis.metrics.yearly": "YearlyUsage forecast",
     "api.errors": "DoesNotHold NoSuchName",
     "api.export": "ExportResult export table",
     "api.governance": "Governance",
@@ -27,15 +27,9 @@ FURTHER_NAMES = {
     "api.result": "Page",
     "api.right": "Right",
     "api.table": "Table",
-    "checkers.verdict": "Finding",
     "consensus.core": "Core History Pending",
-    "diagram.model": "Diagram",
-    "experiment.comparisons.comparison": "Standing",
-    "experiment.facts.bottlenecks": "Bottleneck",
-    "experiment.runner": "Progress",
+    "foundation.trace.journal": "Trace.only",
     "identity.keys": "Signer Verifier",
-    "metrics.metric": "Measurement",
-    "metrics.yearly": "YearlyUsage forecast",
     "node.control_client": (
         "OfficeGone OfficeOutdated RequestRefused connect ControlClient.ask ControlClient.follow "
         "ControlClient.hand_in ControlClient.read ControlClient.read_filing"
@@ -43,15 +37,21 @@ FURTHER_NAMES = {
     "node.freshness": "Freshness",
     "office.confidential_request": "confidential_request",
     "office.queries": "RightQuery",
+    "report.answers.asking": "Offer Offers",
+    "report.answers.model": "Answer Asked Cause StepLine",
+    "report.answers.what_changed": "Changed WhatChanged",
     "report.certificate_files": "WrittenCertificate",
     "report.comparison.summary": "ComparisonAnswer",
     "report.provenance": "Provenance",
     "report.verification": "Verification",
     "rights.view": "RightView",
-    "search.fuzz.campaign": "Played find_violations",
     "sentences.localized": "LocalizedText",
+    "simulator.comparisons.comparison": "Standing",
+    "simulator.facts.bottlenecks": "Bottleneck",
+    "simulator.runner": "Progress",
     "testing.plugin": "ipchain_broker ipchain_run",
-    "trace.journal": "Trace.only",
+    "tools.advice.api": "Tolerance",
+    "tools.search.fuzz.campaign": "Played find_violations",
 }
 """What the exported names return or pass to plugins, and what the manual imports from other modules."""
 

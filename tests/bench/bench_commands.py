@@ -19,7 +19,8 @@ import statistics
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.bench.sides import FIRST_RELEASE, PHASES_FILE, ROOT, Cost, Side, open_sides
+from tests.bench.sides import FIRST_RELEASE, PHASES_FILE, Cost, Side, open_sides
+from tests.support.paths import ROOT
 
 PARTS = ("check", "comparison", "long")
 

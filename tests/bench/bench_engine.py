@@ -32,15 +32,16 @@ from fractions import Fraction
 from pathlib import Path
 from types import FrameType
 
-from ipchain.experiment.runner import Result, run
-from ipchain.names import MILLISECOND, SECOND
-from ipchain.trace import BlockCommitted, Requested, Sent
-
 import ipchain
 from ipchain.consensus.catalogue import MODELS
+from ipchain.experiment.runner import Result, run
+from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from tests.bench.sides import FIRST_RELEASE, ROOT, checkout
+from ipchain.trace import BlockCommitted, Requested, Sent
+from tests.bench.sides import FIRST_RELEASE, checkout
+from tests.support import other_checkout
+from tests.support.paths import ROOT
 
 try:
     from ipchain.experiment import generated_scenarios
@@ -147,7 +148,7 @@ class Side:
         self._folder = folder
         self._process = stack.enter_context(
             subprocess.Popen(
-                [sys.executable, __file__, "--side", *cell],
+                [sys.executable, *other_checkout.build_arguments(__spec__.name, "--side", *cell)],
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 text=True,
@@ -190,7 +191,8 @@ def shares(model: str, members: int, decisions: int) -> None:
         while frame is not None:
             _, inside, path = frame.f_code.co_filename.rpartition("/ipchain/")
             if inside:
-                seen["/".join(path.split("/")[:2] if path.startswith("consensus/") else path.split("/")[:1])] += 1
+                folders = path.split("/")[:-1]
+                seen["/".join(folders[:2]) or path] += 1
                 return
             frame = frame.f_back
 

@@ -15,14 +15,13 @@ import tempfile
 import time
 from pathlib import Path
 
-from ipchain.experiment.runner import run
-
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.loader import load
+from ipchain.simulator.runner import run
 
 MOST = 12
 

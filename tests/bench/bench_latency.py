@@ -11,6 +11,7 @@ import statistics
 import sys
 
 from tests.bench.sides import LAST_RELEASE, open_sides, run_in_slices
+from tests.support import other_checkout
 
 TOLERANCE = 0.02
 RATES = {
@@ -34,9 +35,8 @@ load: {{rate: {rate}/s, from: 3 s, until: 13 s}}
 def measure_latencies(consensus):
     """Return the number of committed requests, and their median and 95th percentile in milliseconds."""
     from ipchain.experiment.runner import run
-    from ipchain.trace import EntryExecuted, Requested
-
     from ipchain.scenario.loader import parse
+    from ipchain.trace import EntryExecuted, Requested
 
     scenario, problems = parse(SCENARIO.format(consensus=consensus, rate=RATES[consensus]), "healthy.ipchain.yaml")
     assert scenario is not None, problems
@@ -60,7 +60,10 @@ def main():
         return 0
 
     with open_sides(arguments.against) as sides:
-        ours, theirs = (json.loads(finished.output) for finished in run_in_slices(sides, (__file__, "--measure")))
+        ours, theirs = (
+            json.loads(finished.output)
+            for finished in run_in_slices(sides, other_checkout.build_arguments(__spec__.name, "--measure"))
+        )
 
     print(f"| Consensus | Committed | then | Median, ms | then | p95, ms | then | Largest change |\n|{' --- |' * 8}")
     changes = []

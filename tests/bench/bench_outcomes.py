@@ -16,10 +16,9 @@ from functools import partial, wraps
 from pathlib import Path
 
 import pytest
-from ipchain.experiment import runner
-from ipchain.metrics import interoperability, table
-from ipchain.metrics.outcomes import Outcomes
 
+from ipchain.analysis.metrics import interoperability, table
+from ipchain.analysis.metrics.outcomes import Outcomes
 from ipchain.report import measures
 from ipchain.report.data import run as run_data
 from ipchain.report.page import transactions as transactions_page
@@ -27,6 +26,7 @@ from ipchain.report.provenance import Stopwatch
 from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
+from ipchain.simulator import runner
 from tests.bench.bench_madrid import list_overrides
 
 PARTS = ("final effects", "outcomes", "disagreement", "statistics", "report")

@@ -18,11 +18,10 @@ import argparse
 from collections import Counter, defaultdict
 from typing import NamedTuple
 
-from ipchain.experiment.runner import run
-from ipchain.names import SECOND
-from ipchain.trace import EntryExecuted, Sent
-
+from ipchain.foundation.names import SECOND
+from ipchain.foundation.trace import EntryExecuted, Sent
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("EM", "JP", "KR", "US")

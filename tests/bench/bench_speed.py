@@ -24,6 +24,7 @@ from pathlib import Path
 from tests.bench import bench_madrid, short_workloads
 from tests.bench.short_workloads import FUZZ, WORKLOADS
 from tests.bench.sides import LAST_RELEASE, Side, open_sides, run_in_slices
+from tests.support import other_checkout
 
 COMMANDS = {
     "cable-cut": ("`ipchain run cable-cut`", ("run", "cable-cut")),
@@ -39,7 +40,7 @@ CACHEGRIND = ("valgrind", "--tool=cachegrind", "--cache-sim=no", "--quiet", "--c
 def measure_round(sides: Sequence[Side], names: Sequence[str]) -> list[dict[str, float]]:
     """Run each workload once, and return for each side the processor seconds by name."""
     seconds_by_side = []
-    for finished in run_in_slices(sides, (short_workloads.__file__, *names)):
+    for finished in run_in_slices(sides, other_checkout.build_arguments(short_workloads.__name__, *names)):
         reports = map(json.loads, finished.output.splitlines())
         seconds_by_side.append({report["name"]: report["seconds"] for report in reports})
 
@@ -52,7 +53,7 @@ def measure_round(sides: Sequence[Side], names: Sequence[str]) -> list[dict[str,
 
 def count_instructions(side: Side, names: Sequence[str]) -> dict[str, int]:
     """Count the instructions of the short workloads, by name."""
-    command = [*CACHEGRIND, sys.executable, short_workloads.__file__, *names, "--fork"]
+    command = [*CACHEGRIND, sys.executable, *other_checkout.build_arguments(short_workloads.__name__, *names, "--fork")]
     environment = side.environment | {"PYTHONHASHSEED": "0"}  # the seed changes the collisions in dictionaries
     with tempfile.TemporaryDirectory(prefix="ipchain-bench-") as folder:
         process = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)

@@ -17,17 +17,13 @@ from itertools import count
 from pathlib import Path
 from unittest.mock import patch
 
-from ipchain.experiment.generated_scenarios import build_uniform_network, generate_scenario
-from ipchain.names import MILLISECOND, SECOND, PartyId, RightId
-from ipchain.random_streams import RandomStream
-from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.scenario_driver.office_setup import build_office_configs, build_signers_and_verifier, build_start_config
-from ipchain.trace import EntryExecuted
-
 from ipchain.consensus.catalogue import core_factory
 from ipchain.consensus.core import Commit, CoreContext, Observe
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
+from ipchain.foundation.names import MILLISECOND, SECOND, PartyId, RightId
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
@@ -46,7 +42,10 @@ from ipchain.node.start import configure_process, run_node
 from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.office.office import Office
+from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register, encode_action
+from ipchain.scenario.driver.office_setup import build_office_configs, build_signers_and_verifier, build_start_config
+from ipchain.simulator.generated_scenarios import build_uniform_network, generate_scenario
 from tests.bench.closed_loop import ClosedLoop
 
 NETWORK = "bench"

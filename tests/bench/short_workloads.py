@@ -38,7 +38,6 @@ def prepare_imports():
 
 def prepare_tiny_runs(*, reads_metrics):
     from ipchain.experiment.runner import run
-
     from ipchain.scenario.loader import parse
 
     def run_once():
@@ -59,7 +58,6 @@ def prepare_tiny_runs(*, reads_metrics):
 
 def prepare_decisions(model):
     from ipchain.experiment.runner import run
-
     from tests.bench.bench_engine import build_busy_scenario
 
     return partial(run, build_busy_scenario(model, 4, DECISIONS, DECISIONS), measured=False)

@@ -10,7 +10,7 @@ from tests.bench import bench_outcomes, bench_speed, short_workloads
 
 @pytest.mark.slow
 def test_every_short_workload_runs(tmp_path):
-    command = [sys.executable, short_workloads.__file__, *short_workloads.WORKLOADS]
+    command = [sys.executable, "-m", short_workloads.__name__, *short_workloads.WORKLOADS]
     process = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=240, check=False)
     assert process.returncode == 0, process.stderr
     assert len(process.stdout.splitlines()) == len(short_workloads.WORKLOADS)

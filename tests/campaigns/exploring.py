@@ -5,7 +5,7 @@
 
 It prints after how many worlds each was found, how many surprises it takes, and the steps of the shortest story.
 
-Not here: the mistakes (`tests/mutants`), and the search without any (`ipchain explore`).
+Not here: the mistakes (`tests/support/mutants`), and the search without any (`ipchain explore`).
 """
 
 import argparse
@@ -19,7 +19,7 @@ from ipchain.tools.search.exploration.search import SearchResult
 from tests.support.mutants.registry import BY_ID
 
 PLANTED = {"R04": 3, "R33": 4, "m07": 3, "m33": 4, "m40": 4, "m46": 4, "m47": 4, "R39": 3, "R17": 3}
-"""By the ids of `tests/mutants`, among how many offices. Each shows without any lie, and after a few seconds."""
+"""By the ids of `tests/support/mutants`, among how many offices. Each shows without any lie, after a few seconds."""
 
 WITH_READS = {"R39", "R17"}
 """Mistakes in answering reads; the search has one read and five timeouts."""

@@ -3,7 +3,7 @@
     python -m tests.campaigns.feature_combinations 0 300
     python -m tests.campaigns.feature_combinations 7 8 --keep FOLDER    FOLDER/7 has the scenario, output and run
 
-The seeds run from FIRST up to LAST, which is left out. The features and the rules are in `tests/report/`.
+The seeds run from FIRST up to LAST, which is left out. The features and the rules are in `tests/support/combinations/`.
 """
 
 import argparse

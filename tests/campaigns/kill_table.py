@@ -35,7 +35,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.support.mutants.judges import HARNESSES, hunted, needs
-from tests.support.mutants.registry import ALL, BY_ID, CONTROLS, REPORTED, REPORTED_2
+from tests.support.mutants.registry import ALL, BY_ID, CONTROLS, HELD_OUT, REPORTED
 from tests.support.mutants.thinning import CLASSES
 from tests.support.paths import ROOT
 
@@ -43,7 +43,7 @@ RECORDS = ROOT / "tests/mutants"
 RECORD = RECORDS / "kill_table.json"
 OF_REPORTED = RECORDS / "reported.json"
 
-LISTS = {0: ((*ALL, *CONTROLS), RECORD), 1: (REPORTED, OF_REPORTED), 2: (REPORTED_2, RECORDS / "held_out.json")}
+LISTS = {0: ((*ALL, *CONTROLS), RECORD), 1: (REPORTED, OF_REPORTED), 2: (HELD_OUT, RECORDS / "held_out.json")}
 """The mutants and their record, by the value of `--reported`."""
 
 ABLATED = "clocks,disk,duplicates,one-way,twins"

@@ -156,7 +156,7 @@ def find_named_cap(run):
 
 def run_side(names, caps, factor):
     request = json.dumps([names, caps, factor])
-    return json.loads(subprocess.check_output((sys.executable, __file__, "--side", request)))
+    return json.loads(subprocess.check_output((sys.executable, "-m", __spec__.name, "--side", request)))
 
 
 def has_changed(usual, scaled):

@@ -52,7 +52,7 @@ LEAST = {
     "m73": (5, "four offices and a filing"),
     "m75": (7, "six offices, two thirds of which are whole, and a filing"),
 }
-"""By the id of the mistake (`tests/mutants`): the least size, and why."""
+"""By the id of the mistake (`tests/support/mutants`): the least size, and why."""
 
 SCHEDULES = 60
 """How many are played to find a mistake."""

@@ -130,7 +130,7 @@ def outputs(tree, scenarios, chosen, stages, cache):
         print(f"making {len(missing)} cases with {tree}", file=sys.stderr, flush=True)
         environment = {"PYTHONPATH": str(tree), "PATH": os.environ["PATH"], "COLUMNS": "9999", "PYTHONUTF8": "1"}
         done = subprocess.run(
-            (sys.executable, SIDE, scenarios), input=json.dumps(missing), text=True, env=environment, check=False
+            (sys.executable, "-P", SIDE, scenarios), input=json.dumps(missing), text=True, env=environment, check=False
         )
         if done.returncode:
             sys.exit(f"{tree} failed with exit code {done.returncode}")

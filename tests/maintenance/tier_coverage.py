@@ -18,7 +18,7 @@ def read_percentages(report_file):
     taken, possible = Counter(), Counter()
     for path, measurement in json.loads(Path(report_file).read_bytes())["files"].items():
         _, *folders, _ = Path(path).parts
-        package = folders[0] if folders else "(top level)"
+        package = "/".join(folders[:2]) or "(top level)"
         taken[package] += measurement["summary"]["covered_branches"]
         possible[package] += measurement["summary"]["num_branches"]
 
@@ -28,9 +28,9 @@ def read_percentages(report_file):
 
 def main(fast_report, full_report):
     fast, full = read_percentages(fast_report), read_percentages(full_report)
-    print(f"{'package':<16} {'test':>8} {'test-all':>8} {'gap':>6}")
+    print(f"{'package':<26} {'test':>8} {'test-all':>8} {'gap':>6}")
     for package in full:
-        print(f"{package:<16} {fast[package]:>8.1f} {full[package]:>8.1f} {full[package] - fast[package]:>6.1f}")
+        print(f"{package:<26} {fast[package]:>8.1f} {full[package]:>8.1f} {full[package] - fast[package]:>6.1f}")
 
 
 if __name__ == "__main__":

@@ -41,7 +41,7 @@ from tests.support.consensus.raft_network import (
     transaction,
 )
 from tests.support.consensus.stepped_cluster import Cluster
-from tests.support.mutants.registry import BY_ID, REPORTED_2
+from tests.support.mutants.registry import BY_ID, HELD_OUT
 from tests.support.office import office_harness
 
 QA, QB, QC, QD = "QA", "QB", "QC", "QD"
@@ -382,7 +382,7 @@ def w30():
 
 
 @pytest.mark.sampled(4)
-@pytest.mark.parametrize("mutant", REPORTED_2, ids=lambda one: one.id)
+@pytest.mark.parametrize("mutant", HELD_OUT, ids=lambda one: one.id)
 def test_a_witness_holds_until_its_mistake_is_planted(mutant, monkeypatch):
     witness = globals()[mutant.id.lower()]
     witness()
@@ -395,4 +395,4 @@ def test_a_witness_holds_until_its_mistake_is_planted(mutant, monkeypatch):
 def test_each_of_the_thirty_has_a_report_that_no_other_mutant_has():
     origins = [one.origin for one in BY_ID.values()]
 
-    assert [origins.count(one.origin) for one in REPORTED_2] == [1] * 30
+    assert [origins.count(one.origin) for one in HELD_OUT] == [1] * 30

@@ -13,7 +13,7 @@ from tests.support.mutants import law_mutants, settings_mutants
 from tests.support.mutants.harnesses import HARNESSES
 from tests.support.mutants.judges import JUDGES, hunted, shown
 from tests.support.mutants.mutant import Mutant, edited
-from tests.support.mutants.registry import ALL, BY_ID, CONTROLS, REPORTED, REPORTED_2
+from tests.support.mutants.registry import ALL, BY_ID, CONTROLS, HELD_OUT, REPORTED
 from tests.support.paths import ROOT
 
 PAGE = ROOT / "docs/project/fuzzer-internals.md"
@@ -107,7 +107,7 @@ def test_a_mutant_whose_text_or_names_are_gone_does_not_apply(right, wrong, monk
 
 
 def test_every_mutant_has_an_id_of_its_own_and_guarantees_to_break():
-    assert len(BY_ID) == len(ALL) + len(CONTROLS) + len(REPORTED) + len(REPORTED_2)
+    assert len(BY_ID) == len(ALL) + len(CONTROLS) + len(REPORTED) + len(HELD_OUT)
     assert all(one.fires and one.models for one in ALL)
 
 

@@ -5,7 +5,6 @@ import sys
 
 import pytest
 
-from tests.support.paths import ROOT
 from tests.support.requirements import require
 
 
@@ -13,8 +12,7 @@ from tests.support.requirements import require
 def test_offices_that_start_before_their_broker_is_reachable_join_by_themselves():
     for tool in ("mosquitto", "ip", "mount", "namespaces"):
         require(tool)
-    script = ROOT / "tests/campaigns/broker_outages.py"
-    command = [sys.executable, script, "5", "--outage", "0", "--within", "inf"]
+    command = [sys.executable, "-m", "tests.campaigns.broker_outages", "5", "--outage", "0", "--within", "inf"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
 
     assert done.returncode == 0, done.stdout + done.stderr

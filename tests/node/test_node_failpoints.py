@@ -7,9 +7,8 @@ import sys
 import pytest
 
 from tests.support.node.node_network import PATIENCE_S
-from tests.support.paths import ROOT
 
-CAMPAIGN = ROOT / "tests/campaigns/failpoints.py"
+CAMPAIGN = (sys.executable, "-m", "tests.campaigns.failpoints")
 PLACES = ("before-keep-SubmissionRecord", "after-keep-LogRecord", "after-answer")
 
 
@@ -17,7 +16,7 @@ PLACES = ("before-keep-SubmissionRecord", "after-keep-LogRecord", "after-answer"
 @pytest.mark.skipif(not hasattr(os, "waitid"), reason="on macOS, os.waitid needs Python 3.13")
 def test_an_office_that_drops_dead_at_a_named_place_loses_nothing():
     run = subprocess.run(
-        [sys.executable, CAMPAIGN, "raft", *PLACES, "--least", str(len(PLACES)), "--patience", str(PATIENCE_S)],
+        [*CAMPAIGN, "raft", *PLACES, "--least", str(len(PLACES)), "--patience", str(PATIENCE_S)],
         capture_output=True,
         text=True,
         check=False,

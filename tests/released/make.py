@@ -1,6 +1,8 @@
-"""Write the folder of a release, with the code of that release: `PYTHONPATH=CHECKOUT python make.py COMMIT [PART...]`.
+"""Write the folder of a release, with the code of that release.
 
-Add the commit to `LAWS` in `releases.py` first.
+    PYTHONPATH=CHECKOUT python -P tests/support/other_checkout.py tests.released.make COMMIT [PART...]
+
+Add the commit to `LAWS` in `tests/support/released/releases.py` first.
 This needs Mosquitto, and Node.js with the packages of CHECKOUT's workbench.
 
 - `scenarios`: `scenarios.tar.xz`, the shipped scenarios and cases.
@@ -32,12 +34,11 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest import mock
 
-from ipchain.workbench.calls import Workbench
-
 from ipchain.cli.app import main
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
 from ipchain.version import PACKAGE
+from ipchain.workbench.calls import Workbench
 from tests.support.released import draws, exit_codes, pickled, public_names, public_types
 from tests.support.released.manual_names import describe_documented_types, read_manual
 from tests.support.released.releases import LAWS, RELEASED, find_scenarios, pack, unpack
@@ -298,7 +299,7 @@ def write_office_file():
 
 
 def write_bridge():
-    shutil.copy(CHECKOUT / "tests/support/plugins/bridge_child.py", ".")
+    shutil.copy(next(CHECKOUT.glob("tests/**/bridge_child.py")), ".")
     Path("version_1.py").write_text(BRIDGE_PROGRAM)
     Path("own.py").write_text(BRIDGE_PLUGIN)
     Path("bridge.ipchain.yaml").write_text(BRIDGE_SCENARIO)

@@ -1,4 +1,6 @@
-"""Write `ledgers.tar.xz` of a release, with its code: `PYTHONPATH=CHECKOUT python make_ledgers.py COMMIT`.
+"""Write `ledgers.tar.xz` of a release, with its code.
+
+    PYTHONPATH=CHECKOUT python -P tests/support/other_checkout.py tests.released.make_ledgers COMMIT
 
 Run this once, after `make.py`. It imports only what every release has, and `stored_ledgers.py` describes the format.
 """
@@ -10,8 +12,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import msgspec
-from ipchain.experiment.runner import run
 
+from ipchain.experiment.runner import run
 from ipchain.scenario.loader import load
 from tests.support.released.releases import LAWS, RELEASED, SUFFIX, find_scenarios, pack, select_runs, unpack_scenarios
 

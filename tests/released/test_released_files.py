@@ -9,7 +9,6 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from ipchain.workbench.calls import Workbench
 
 import ipchain
 from ipchain.cli.app import main
@@ -28,6 +27,7 @@ from ipchain.scenario.data.law_editions import NEWEST_EDITION
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.testing import lock
+from ipchain.tools.workbench.calls import Workbench
 from ipchain.version import VERSION
 from tests.support.released.releases import LAWS, NEWEST, RELEASED, state_law, unpack
 

@@ -1,8 +1,8 @@
 """Ledgers of every edition of the law replay to the state roots that their release computed."""
 
 import pytest
-from ipchain.random_streams import RandomStream
 
+from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import PROCESSED_PREFIX
 from tests.support.released.releases import LAWS, RELEASED, unpack
 from tests.support.released.stored_ledgers import ReleasedScenario, find_divergences

@@ -3,11 +3,11 @@
 from contextlib import suppress
 
 import pytest
-from ipchain.gateway.routes import ROUTES
 
 from ipchain.rights.law import build_office_laws
 from ipchain.rights.register import Registers
 from ipchain.scenario.data.law_editions import load_profiles_under
+from ipchain.tools.gateway.routes import ROUTES
 from tests.support.released import public_names
 from tests.support.released.public_types import accepts_old_calls
 from tests.support.released.releases import LAWS
@@ -91,7 +91,7 @@ def test_a_planted_loss_in_the_gateway_is_caught(monkeypatch, loss):
     routes = [other for other in ROUTES if other is not route]
     if loss == "parameter":
         routes.append(route._replace(parameters=route.parameters[1:]))
-    monkeypatch.setattr("ipchain.gateway.openapi.ROUTES", routes)
+    monkeypatch.setattr("ipchain.tools.gateway.openapi.ROUTES", routes)
     monkeypatch.setattr(public_names, "openapi", public_names.openapi.__wrapped__)  # without its cache
 
     problems = broken(released("gateway"), public_names.gateway_offers(), contains)

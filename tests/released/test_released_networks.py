@@ -4,11 +4,11 @@ from dataclasses import fields
 from pathlib import Path
 
 import pytest
-from ipchain.names import MILLISECOND, SECOND
 
 from ipchain.cli.app import main
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import KIB, RaftSettings
+from ipchain.foundation.names import MILLISECOND, SECOND
 from ipchain.node.keys import read_consortium
 from ipchain.scenario.loader import load
 from tests.support.released.releases import LAWS, NEWEST, RELEASED, unpack

@@ -9,13 +9,12 @@ from contextlib import suppress
 from datetime import date
 
 import pytest
-from ipchain.diagram.model import Diagram
-from ipchain.experiment.runner import Result
-from ipchain.structs import AcceptsReleasedKeywords, Renamed
 
 import ipchain
 from ipchain import extend
+from ipchain.analysis.diagram.model import Diagram
 from ipchain.cli.showing import format_right_as_json
+from ipchain.foundation.structs import AcceptsReleasedKeywords, Renamed
 from ipchain.interop.record import FieldKey
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import RightTold
@@ -23,6 +22,7 @@ from ipchain.rights.crossing import LicenceTerms
 from ipchain.rights.extracts import RegisterExtract
 from ipchain.rights.legal_effect import CitedFact
 from ipchain.rights.licences import Licence
+from ipchain.simulator.runner import Result
 from tests.support.released.public_types import CONSTRUCTOR, accepts_old_calls, describe_members, read_types
 from tests.support.released.releases import LAWS, NEWEST
 

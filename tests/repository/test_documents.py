@@ -117,7 +117,7 @@ def test_every_name_a_document_gives_for_a_file_is_defined_there():
 def test_a_planted_wrong_name_is_seen():
     text = "[here](files.py) `name_of` and [here](files.py) `no_such_function` and [x](bans.py) `found`"
 
-    assert missing_code(ROOT / "tests/support/repository/page.md", text) == ["files.py no_such_function"]
+    assert missing_code(ROOT / "tests/support/repository/files.py", text) == ["files.py no_such_function"]
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from functools import update_wrapper
 from pathlib import Path
 
 FOLDER = Path(__file__).absolute().parent
-TESTS_PREFIX = f"{FOLDER.parent}/"
+TESTS_PREFIX = f"{FOLDER.parents[1]}/"
 
 F_FULLFSYNC = 51
 MAX_OPEN_FILES = 256

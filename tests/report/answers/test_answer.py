@@ -44,6 +44,7 @@ from tests.support.answers.answer_oracle import falsehoods
 from tests.support.report.page_reader import read_body, read_page, text_of
 from tests.support.report.results import MAKING, NASTY
 from tests.support.report.terminal_text import spoken
+from tests.support.repository.files import MODULES
 from tests.support.wording.sentences import with_grounds, wording
 
 HEAD = """\
@@ -469,7 +470,7 @@ def test_the_oracle_catches_a_hidden_failure(change):
 def test_every_clause_of_the_catalogue_is_used():
     """By its key, or by the fixed beginning of a key that the code puts together."""
     whole, beginnings = set(), set()
-    for path in Path(ipchain.report.answers.__file__).parents[1].rglob("*.py"):
+    for path in MODULES:
         if "sentences.clauses" in (source := path.read_text(encoding="utf-8")) or path.name in {
             "legal_effect.py",
             "clauses.py",

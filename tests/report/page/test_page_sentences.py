@@ -45,6 +45,7 @@ from ipchain.tools.advice.needs.table import NEEDS, BudgetNeed, PowerNeed, Simul
 from tests.support.report.page_reader import dossier
 
 REPORT = Path(ipchain.report.__file__).parent
+TOOLS = REPORT.parent / "tools"
 NOT_OF_THE_PAGE = ("language.", "caption.", "required.", "observed.", "answer.", "terminal.", "terms.", "word-")
 NOT_OF_THE_PAGE += ("messages.", "reasons.", "vote-reasons.", "unread.", "request-reasons.", "metrics.")
 NOT_OF_THE_PAGE += ("link-reasons.", "scope.", "recordal.")
@@ -226,13 +227,13 @@ def keys_spelt_in(source, section):
 def spelt_keys():
     """A module of the page writes in the section of its own name."""
     found = set()
-    for path in REPORT.rglob("*.py"):
+    for path in (*REPORT.rglob("*.py"), *TOOLS.glob("findings/**/*.py"), *TOOLS.glob("archive/*.py")):
         section = SECTION_OF.get(f"{path.parent.name}/{path.stem}", path.stem if path.parent.name == "page" else "")
         found.update(keys_spelt_in(path.read_text(encoding="utf-8"), section))
-    for path in (*(REPORT / "advice").glob("*.py"), REPORT.parent / "experiment/advice/replays.py"):
+    for path in TOOLS.glob("advice/**/*.py"):
         found.update(keys_spelt_in(path.read_text(encoding="utf-8"), "advice"))
-    found.update(keys_spelt_in((REPORT.parent / "gateway/page.py").read_text(encoding="utf-8"), "network"))
-    served = (REPORT.parent / "gateway/page.py", REPORT / "page/templates/network.html.j2")
+    found.update(keys_spelt_in((TOOLS / "gateway/page.py").read_text(encoding="utf-8"), "network"))
+    served = (TOOLS / "gateway/page.py", REPORT / "page/templates/network.html.j2")
     words = (word for path in served for word in re.findall(r'"([a-z-]+)"', path.read_text(encoding="utf-8")))
     found.update(PAGE_KEYS.intersection(f"network.{word}" for word in words))
     for path in (REPORT / "page/templates").glob("*.j2"):

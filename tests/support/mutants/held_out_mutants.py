@@ -70,7 +70,7 @@ def _reported(number, model, report, says, plant):
 
 _TAKE_BACK = "replica.seat.pending.take_back()"
 
-REPORTED_2 = tuple(_reported(number, *row) for number, row in enumerate((
+HELD_OUT = tuple(_reported(number, *row) for number, row in enumerate((
     ("raft", "camunda/camunda/issues/57393", "a change of members still counts after its entry was overwritten",
      edited(Replica.persist_entries, "if self.log.changes or self.voters.since:",
             "if self.log.changes and self.log.changes[-1][0] > self.voters.since:")),

@@ -15,14 +15,14 @@ from ipchain.consensus.raft.state import Replica
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.tools.search.fuzz.campaign import find_violations
 from ipchain.tools.search.fuzz.schedule import LATEST_DRAW
-from tests.support.mutants.held_out_mutants import REPORTED_2
+from tests.support.mutants.held_out_mutants import HELD_OUT
 from tests.support.mutants.mutant import SETTLES, Mutant, edited
 
 MOST_SEEDS = 300
 RULES = ("messages-keep-rules",)
 
 MUTANTS = (
-    *(one for one in REPORTED_2 if one.id in {"W01", "W02", "W09"}),
+    *(one for one in HELD_OUT if one.id in {"W01", "W02", "W09"}),
     Mutant("Y01", "a leader sends no block that a follower has once acknowledged", "own", SETTLES,
            edited(leading.on_ledger_wanted, "leadership.matches[follower.office_index] = 0",
                   "message = LedgerWanted(r.term, max(message.height, leadership.matches[follower.office_index]))"),

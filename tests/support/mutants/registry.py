@@ -13,7 +13,7 @@ from tests.support.mutants import (
     wire_mutants,
 )
 from tests.support.mutants.controls import CONTROLS
-from tests.support.mutants.held_out_mutants import REPORTED_2
+from tests.support.mutants.held_out_mutants import HELD_OUT
 from tests.support.mutants.mutant import Mutant
 from tests.support.mutants.raft_mutants import IN_CHANGES, IN_CHANGES_OF_OFFICES, IN_OFFICES, MUTANTS
 from tests.support.mutants.reported_mutants import REPORTED
@@ -59,4 +59,4 @@ ALL = (
     *_under("ledger", *ledger_mutants.MUTANTS),
 )
 
-BY_ID = {one.id: one for one in (*ALL, *CONTROLS, *REPORTED, *REPORTED_2)}
+BY_ID = {one.id: one for one in (*ALL, *CONTROLS, *REPORTED, *HELD_OUT)}

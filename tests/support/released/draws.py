@@ -1,7 +1,6 @@
 """The schedules that `ipchain fuzz --draw N` promises. `make.py` stores their texts."""
 
 from ipchain.experiment.fuzz.campaign import schedule_of
-
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 
 DRAWS = range(1, 7)

@@ -5,10 +5,9 @@ Releases under which a scenario has the same outcome share one section.
 
 from collections import defaultdict
 
-from ipchain.checkers.verdict import Finding
-from ipchain.experiment.runner import run
-from ipchain.trace import StepDecided
-
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import StepDecided
+from ipchain.simulator.runner import run
 from tests.support.released.releases import LAWS, RELEASED
 
 SNAPSHOT = RELEASED / "outcomes.txt"

@@ -15,11 +15,11 @@ from pathlib import Path
 
 import msgspec
 from cyclopts import App
-from ipchain.gateway.openapi import openapi
-from ipchain.gateway.server import Gateway
 
 import ipchain
 from ipchain.cli.app import main
+from ipchain.gateway.openapi import openapi
+from ipchain.gateway.server import Gateway
 from ipchain.sentences.catalogue import load_section
 from tests.support.paths import ROOT
 from tests.support.released.manual_names import describe_documented_types, read_manual
@@ -76,7 +76,7 @@ def written_forms():
     """Names and fields of the types that reach traces, stores, recordings and the wire."""
     found = {}
     for kind in classes():
-        package = kind.__module__.split(".")[1]
+        package = kind.__module__.replace(".foundation.", ".").split(".")[1]
         if issubclass(kind, msgspec.Struct) and kind.__struct_config__.tag is not None:
             if package in {"trace", "consensus", "office"}:
                 protocol = re.search(r"\.(raft|pbft|hotstuff|tendermint|authority|hub)\.", kind.__module__)

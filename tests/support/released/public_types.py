@@ -22,7 +22,7 @@ CONSTRUCTOR = "__init__"
 RESULT = "return"
 SPECIAL_METHODS = ("__getitem__", "__iter__", "__aiter__", "__next__", "__anext__", "__enter__", "__aenter__")
 
-ENGINE_MODULES = re.compile(r"\.(run_facts|(scenario_driver|staging)\.network)$")
+ENGINE_MODULES = re.compile(r"\.(run_facts|(scenario[._]driver|staging)\.network)$")
 """The working state of the reports and of the simulated network. Only helpers that no document names give it out."""
 
 

@@ -9,12 +9,12 @@ from functools import cached_property
 from pathlib import Path
 
 import msgspec
-from ipchain.ecosystem.setup import build_genesis_state
 
 from ipchain.ledger.block import Batch
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.state import SharedExecutions
 from ipchain.scenario.loader import load
+from ipchain.simulator.linked_ledgers.setup import build_genesis_state
 from tests.support.released.releases import RELEASED, find_scenarios, select_runs, state_law, unpack, unpack_scenarios
 
 

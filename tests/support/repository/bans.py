@@ -4,6 +4,7 @@ A name is followed to what was imported: `from time import monotonic as now` is 
 """
 
 import ast
+import re
 
 CLOCK = (
     "ipchain.node",
@@ -21,6 +22,12 @@ CLOCK = (
 
 WORDS = ("ipchain.cli", "ipchain.report")
 """May print."""
+
+TOOL_COMMAND = re.compile(r"ipchain\.tools\..*[._]command")
+"""The command of a tool may do what `ipchain.cli` may."""
+
+ANSWERS = "ipchain.report.answers"
+"""Answers follow from the run alone, so they may do neither, unlike the rest of `ipchain.report`."""
 
 YAML_PARSER = "ipchain.scenario.yaml.parser"
 YAML_EVENTS = {"parse", "BaseLoader", "CBaseLoader", "YAMLError", "__with_libyaml__"}
@@ -71,7 +78,7 @@ def _bad_imports(node, module):
         top = name.split(".")[0]
         if top in NEVER_IMPORTED and (module, name) != (YAML_PARSER, "yaml"):
             yield f"imports {top}"
-        if top == "time" and not _in(module, CLOCK):
+        if top == "time" and not _is_allowed(module, CLOCK):
             yield "imports time"
     if isinstance(node, ast.ImportFrom) and node.module == "random":
         for alias in node.names:
@@ -87,17 +94,17 @@ def _bad_name(dotted, module):
         yield f"uses {dotted}"
     if parts[0] == "secrets" and len(parts) > 1:
         yield f"uses {dotted}"
-    if parts[0] == "time" and len(parts) > 1 and not _in(module, CLOCK):
+    if parts[0] == "time" and len(parts) > 1 and not _is_allowed(module, CLOCK):
         yield f"uses {dotted}"
     clock_of = parts[0] == "datetime" or (len(parts) > 1 and parts[-2] in {"datetime", "date"})
-    if clock_of and parts[-1] in READS_THE_CALENDAR and not _in(module, CLOCK):
+    if clock_of and parts[-1] in READS_THE_CALENDAR and not _is_allowed(module, CLOCK):
         yield f"uses {dotted}"
 
 
 def _bad_call(node, dotted, module):
     if dotted in NEVER_CALLED and not (module == PLUGIN_MODULES and dotted in {"compile", "exec"}):
         yield f"calls {dotted}"
-    if dotted == "print" and not _in(module, WORDS):
+    if dotted == "print" and not _is_allowed(module, WORDS):
         yield "calls print"
     for keyword in node.keywords:
         if keyword.arg == "shell" and not (isinstance(keyword.value, ast.Constant) and keyword.value.value is False):
@@ -110,6 +117,12 @@ def _dotted(node, names):
     if isinstance(node, ast.Attribute):
         return f"{_dotted(node.value, names)}.{node.attr}"
     return "?"
+
+
+def _is_allowed(module, places):
+    if _in(module, [ANSWERS]):
+        return False
+    return _in("ipchain.cli" if TOOL_COMMAND.fullmatch(module) else module, places)
 
 
 def _in(module, places):

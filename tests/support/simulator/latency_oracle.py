@@ -3,7 +3,7 @@
 Computing and writing take no time. A quorum is n - f, the first office leads, and `down` others are silent. Each
 function returns one sample of the decision times of all running offices.
 
-As a script it prints the expected times: `python latency_oracle.py 100000`.
+As a script it prints the expected times: `python -m tests.support.simulator.latency_oracle 100000`.
 """
 
 import sys

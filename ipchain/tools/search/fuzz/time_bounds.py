@@ -23,7 +23,8 @@ The longer time counts.
 
 Later filings meet no backlog. They get `LATER_FILING_TIMEOUTS`, in case a slow leader is replaced only then.
 
-Most schedules need two timeouts. A stuck protocol exceeds any bound, as the planted bugs of `tests/mutants` show.
+Most schedules need two timeouts. A stuck protocol exceeds any bound, as the planted bugs of `tests/support/mutants`
+show.
 """
 
 from collections.abc import Collection, Mapping
