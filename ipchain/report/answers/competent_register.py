@@ -15,12 +15,12 @@ from ipchain.simulator.facts.run_law import RightChange
 
 def describe_recordals_in_place_of_wipo(run: RunFacts) -> Iterator[Sentence]:
     """Name the changes of holder that were accepted only because WIPO does not keep the registration in this run."""
-    if not clauses.CORRECTIONS_2027_03.is_in_version(run.scenario.law):
+    if not clauses.INTERNATIONAL_REGISTER.is_in_version(run.scenario.law):
         return
 
     steps_by_article: dict[str, dict[str, Step]] = {}
     for ledger in run.ledgers.values() or (run,):
-        for changes in ledger.legal_state.changes.values():
+        for changes in ledger.law.state.changes.values():
             for change in changes:
                 step = run.steps.get(change.entry.reference)
                 if step is not None and _is_in_place_of_wipo(change, step):

@@ -67,11 +67,11 @@ def explain_missing_facts(run: RunFacts, missing_facts: MissingFacts) -> Iterato
 
 def find_missing_for_royalty(run: RunFacts, account: DutyAccount) -> MissingFacts:
     """Find the missing facts that decide how much of a royalty is owed, or to whom."""
-    if account.duty != ROYALTY or not run.all_profiles[account.office].legal.has(clauses.CORRECTIONS_2027_03):
+    if account.duty != ROYALTY or not run.all_profiles[account.office].legal.has(clauses.MISSING_ROYALTY_FACTS):
         return ()
 
     missing_facts = []
-    for note in run.legal_state.rights[account.right].items.missing_facts:
+    for note in run.law.state.rights[account.right].items.missing_facts:
         if note.reference != account.reference:
             continue
         decides_creditors = note.path.endswith(".royalties.shared") and any(amount for _, amount in account.owed)
@@ -80,6 +80,6 @@ def find_missing_for_royalty(run: RunFacts, account: DutyAccount) -> MissingFact
             missing_facts.append((note.office, note.path))
 
     if account.ended_on is not None:
-        for effect in run.legal_effects.get(account.reference, ()):
+        for effect in run.law.effects.get(account.reference, ()):
             missing_facts += (fact for fact in effect.missing_facts if fact[1].endswith(".sublicence_survives"))
     return tuple(missing_facts)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.node.local_network.gateways import load_or_create_token
+from ipchain.tools.gateway.tokens import load_or_create_token
 from tests.support.cli.commands import environment, ipchain
 from tests.support.paths import ROOT
 from tests.support.requirements import require
