@@ -20,7 +20,9 @@ from tests.support.paths import ROOT
 from tests.support.repository.documents import anchors, broken_links, commands, links, missing_code, missing_pages
 from tests.support.repository.files import PACKAGE, repository_files
 
-DOCUMENTS = [path for path in repository_files() if path.suffix == ".md" and "tests" not in path.parts]
+DOCUMENTS = [
+    path for path in repository_files() if path.suffix == ".md" and "tests" not in path.relative_to(ROOT).parts
+]
 
 PLANTED = """\
 # A title, with `code` & more

@@ -5,10 +5,10 @@
 
 import json
 
+import ipchain
+
 # Releases run this module too, so it uses their paths.
 from ipchain.trace import EffectShown
-
-import ipchain
 from tests.support.released.releases import RELEASED, find_scenarios
 
 FOLDER = RELEASED / "clause_cases"
