@@ -20,7 +20,9 @@ from tests.support.paths import ROOT
 from tests.support.repository.documents import anchors, broken_links, commands, links, missing_code, missing_pages
 from tests.support.repository.files import PACKAGE, repository_files
 
-DOCUMENTS = [path for path in repository_files() if path.suffix == ".md" and "tests" not in path.parts]
+DOCUMENTS = [
+    path for path in repository_files() if path.suffix == ".md" and "tests" not in path.relative_to(ROOT).parts
+]
 
 PLANTED = """\
 # A title, with `code` & more
@@ -117,7 +119,7 @@ def test_every_name_a_document_gives_for_a_file_is_defined_there():
 def test_a_planted_wrong_name_is_seen():
     text = "[here](files.py) `name_of` and [here](files.py) `no_such_function` and [x](bans.py) `found`"
 
-    assert missing_code(ROOT / "tests/support/repository/page.md", text) == ["files.py no_such_function"]
+    assert missing_code(ROOT / "tests/support/repository/files.py", text) == ["files.py no_such_function"]
 
 
 @pytest.mark.parametrize(

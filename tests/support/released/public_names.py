@@ -15,11 +15,11 @@ from pathlib import Path
 
 import msgspec
 from cyclopts import App
-from ipchain.gateway.openapi import openapi
-from ipchain.gateway.server import Gateway
 
 import ipchain
 from ipchain.cli.app import main
+from ipchain.gateway.openapi import openapi
+from ipchain.gateway.server import Gateway
 from ipchain.sentences.catalogue import load_section
 from tests.support.paths import ROOT
 from tests.support.released.manual_names import describe_documented_types, read_manual
