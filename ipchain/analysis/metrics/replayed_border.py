@@ -62,7 +62,7 @@ class ReplayedBorder:
         copied = exchange.store_update(event.link, news, position) if news is not None else None
 
         if isinstance(event, PacketTaken) and isinstance(item, Packet) and item.kind in CARGO_BY_PACKET_KIND:
-            self._registers.rights_known_elsewhere.add(item.right)
+            self._registers.note_known_elsewhere(item.right)
             is_judged = event.reason not in FORMAL_REFUSALS
             decision = exchange.judge_incoming(item, position) if is_judged else RequestDecision(Refused(event.reason))
             return exchange.close_entry(

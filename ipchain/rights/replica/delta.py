@@ -6,7 +6,7 @@ from datetime import date
 from msgspec import Struct, field
 
 from ipchain.foundation.names import Digest, OfficeId, RightId
-from ipchain.rights.deposits import DepositKey
+from ipchain.identity.confidential import DepositKey
 from ipchain.rights.items import Deposited
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.recorded_act import RecordedAct

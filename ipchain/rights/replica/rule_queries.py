@@ -5,7 +5,7 @@ from datetime import date
 
 from ipchain.foundation.encoding import digest_of
 from ipchain.foundation.names import OfficeId, RightId
-from ipchain.rights.deposits import DepositKey
+from ipchain.identity.confidential import DepositKey
 from ipchain.rights.items import Deposited
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Regions
