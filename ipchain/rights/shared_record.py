@@ -66,6 +66,16 @@ class WrittenItems(Struct, frozen=True):
     items: tuple[RecordItem, ...]
 
 
+class RecordUpdate(Struct, frozen=True):
+    """The difference between two states of a record. If `is_new`, the earlier state is an empty record."""
+
+    is_new: bool
+    items: tuple[RecordItem, ...]
+    key_suffixes: tuple[tuple[str, int, tuple[Key, ...]], ...]
+    """For each changed list: its sort, the number of leading keys that stay, and the keys that follow them."""
+    has_copied_filing: bool
+
+
 class SharedRecord:
     """One ledger's copy of a right's record. `here` names that ledger. Callers must not change `items`."""
 
@@ -87,6 +97,28 @@ class SharedRecord:
         duplicate._last_position = self._last_position
         duplicate._has_copied_filing = self._has_copied_filing
         return duplicate
+
+    def build_update(self, original: "SharedRecord | None") -> RecordUpdate:
+        """Collect what was written to this copy of `original`, or to this new record."""
+        old_items = original.items if original else {}
+        old_lists: dict[str, list[Key]] = original._keys if original else {}  # noqa: SLF001 - the same class
+        items = tuple(item for key, item in self.items.items() if item is not old_items.get(key))
+
+        key_suffixes = []
+        for sort in old_lists | self._keys:
+            old_keys = old_lists.get(sort, [])
+            new_keys = self._keys.get(sort, [])
+            if new_keys != old_keys:
+                start = len(old_keys) if new_keys[: len(old_keys)] == old_keys else 0
+                key_suffixes.append((sort, start, tuple(new_keys[start:])))
+        return RecordUpdate(original is None, items, tuple(key_suffixes), self._has_copied_filing)
+
+    def apply(self, update: RecordUpdate) -> None:
+        """Write an update that was built from an equal record."""
+        self.store_items(update.items)
+        for sort, start, keys in update.key_suffixes:
+            self._keys[sort][start:] = keys
+        self._has_copied_filing = update.has_copied_filing
 
     def value(self, key: Key) -> Any:
         """Return the decoded content of an item, or None if there is none."""

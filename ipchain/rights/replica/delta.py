@@ -14,7 +14,7 @@ from ipchain.rights.replica.law_in_force import LawInForce
 from ipchain.rights.replica.shared_acts import SharedActs
 from ipchain.rights.replica.used_numbers import UsedNumbers
 from ipchain.rights.right import Right
-from ipchain.rights.shared_record import SharedRecord, WrittenItems
+from ipchain.rights.shared_record import RecordUpdate, WrittenItems
 from ipchain.rights.view import EntryAt
 
 
@@ -58,7 +58,8 @@ class Delta(Struct):
     deposits: tuple[Deposited, ...] = ()
     refused_deposit: DepositKey | None = None
 
-    shared_records: dict[RightId, SharedRecord] = field(default_factory=dict)
+    record_updates: tuple[tuple[RightId, RecordUpdate], ...] = ()
+    """Only the changes to shared records, because the cache keeps every delta."""
     written_items: list[WrittenItems] = field(default_factory=list)
     rights_known_elsewhere: tuple[RightId, ...] = ()
 

@@ -28,7 +28,7 @@ from ipchain.rights.view import EntryAt
 class Draft:
     """A delta in the making. It reads its own changes, and leaves the store as it is."""
 
-    __slots__ = ("backdated_to", "delta", "effective_on", "law", "store", "today")
+    __slots__ = ("_originals", "_records", "backdated_to", "delta", "effective_on", "law", "store", "today")
 
     def __init__(self, store: RegisterStore, delta: Delta | None = None, backdated_to: date | None = None) -> None:
         """Begin or continue a delta. `backdated_to` is the day from which the act counts, if that is before `today`."""
@@ -38,6 +38,17 @@ class Draft:
         self.backdated_to = backdated_to
         self.today = self.delta.today or store.today
         self.effective_on = backdated_to or self.today
+        self._records: dict[RightId, SharedRecord] = {}
+        self._originals: dict[RightId, SharedRecord | None] = {}
+        """The stored record from which each of `_records` was copied; None if it is new."""
+
+    def finish(self) -> Delta:
+        """Complete the delta with the changes to shared records, and return it."""
+        if self._records:
+            self.delta.record_updates = tuple(
+                (name, record.build_update(self._originals[name])) for name, record in self._records.items()
+            )
+        return self.delta
 
     # ---- rights ---------------------------------------------------------------------------------
 
@@ -114,14 +125,14 @@ class Draft:
 
     def find_record(self, name: RightId) -> SharedRecord | None:
         """Find the newest version of a shared record. Read-only."""
-        return self.delta.shared_records.get(name) or self.store.shared_records.get(name)
+        return self._records.get(name) or self.store.shared_records.get(name)
 
     def edit_record(self, name: RightId) -> SharedRecord:
         """Return the draft's own copy of a shared record, which is empty if there was none."""
-        if name not in self.delta.shared_records:
-            record = self.store.shared_records.get(name)
-            self.delta.shared_records[name] = record.copy() if record else SharedRecord(self.law.neighbours.ledger_name)
-        return self.delta.shared_records[name]
+        if name not in self._records:
+            record = self._originals[name] = self.store.shared_records.get(name)
+            self._records[name] = record.copy() if record else SharedRecord(self.law.neighbours.ledger_name)
+        return self._records[name]
 
     def add_dealing(self, act: RecordedAct) -> None:
         """Add a dealing of this ledger, also to the record of its right if that is shared."""
@@ -155,7 +166,8 @@ class Draft:
             return
 
         parent_record = self.find_record(right.divided_from) if previous_right is None else None
-        record = self.delta.shared_records[right.id] = SharedRecord(self.law.neighbours.ledger_name)
+        record = self._records[right.id] = SharedRecord(self.law.neighbours.ledger_name)
+        self._originals[right.id] = None
         parent = None if parent_record is None else (parent_record, self.get_right(right.divided_from))
         items = record.write_initial_items(right, parent)
         if (

@@ -73,7 +73,7 @@ class Executor:
         index_entry(draft, judgement, position, receipt, written_rights, max_legal_date)
         if draft.effective_on.toordinal() != parsed.legal_date:
             receipt = replace(receipt, effective_on=draft.effective_on)
-        return Execution(receipt, delta)
+        return Execution(receipt, draft.finish())
 
     def dry_run(self, parsed: ParsedEntry, position: EntryAt, today: date) -> Ruling | AcceptedWithoutRight:
         """Set the legal date and judge an entry, without writing any right. Its signer and number are not checked."""
@@ -112,7 +112,7 @@ class Executor:
         receipt = build_receipt(draft, parsed, "refused", reason, find_status(draft, parsed))
         note_refused_deposit(draft.delta, parsed, receipt)
         self._extend_root(draft, EntryAt(height, index, parsed.entry, parsed.signer), receipt, ())
-        self._store.apply(draft.delta)
+        self._store.apply(draft.finish())
         return receipt
 
     def execute_date_entry(self, height: Height, index: int, entry: SignedTransaction, max_legal_date: int) -> Receipt:
@@ -162,7 +162,7 @@ class Executor:
         else:
             receipt, written_rights = enter_ruling(draft, parsed, office, ruling, reference)
         self._extend_root(draft, position, receipt, written_rights)
-        self._store.apply(draft.delta)
+        self._store.apply(draft.finish())
         return receipt
 
     # ---- the steps of an execution --------------------------------------------------------------

@@ -38,7 +38,7 @@ class SharedRecords:
         unshared_deposits = [deposit for deposit in store.deposits.values() if not draft.find_record(deposit.record)]
         for deposit in unshared_deposits:
             draft.share_deposit(deposit, deposit.reference)
-        store.apply(draft.delta)
+        store.apply(draft.finish())
 
     def check_items(self, name: RightId, items: Sequence[RecordItem]) -> str:
         """Check items that another ledger sent for the right of this name. Return a reason code, or "" if valid."""
@@ -87,7 +87,7 @@ class SharedRecords:
             self._merge_right(draft, name, items, position)
         else:  # a deposit without a right
             draft.edit_record(name).store_items(items)
-        self._store.apply(draft.delta)
+        self._store.apply(draft.finish())
 
     def _merge_right(self, draft: Draft, name: RightId, items: Sequence[RecordItem], position: EntryAt) -> None:
         previous_right = self._store.rights.get(name)

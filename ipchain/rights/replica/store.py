@@ -94,10 +94,8 @@ class RegisterStore:
             self._write_dealings(delta)
         if delta.confidential_entries or delta.deposits or delta.refused_deposit:
             self._write_deposits(delta)
-        if delta.shared_records or delta.rights_known_elsewhere:
-            self.shared_records.update(delta.shared_records)
-            self._written_items += delta.written_items
-            self.rights_known_elsewhere.update(delta.rights_known_elsewhere)
+        if delta.record_updates or delta.rights_known_elsewhere:
+            self._write_shared_records(delta)
 
         if delta.law is not None:
             self._write_law(delta.law)
@@ -154,6 +152,15 @@ class RegisterStore:
             self.deposits.note_refusal(delta.refused_deposit)
         for deposit in delta.deposits:
             self.deposits.put(deposit)
+
+    def _write_shared_records(self, delta: Delta) -> None:
+        law = delta.law or self.law
+        for name, update in delta.record_updates:
+            if update.is_new:
+                self.shared_records[name] = SharedRecord(law.neighbours.ledger_name)
+            self.shared_records[name].apply(update)
+        self._written_items += delta.written_items
+        self.rights_known_elsewhere.update(delta.rights_known_elsewhere)
 
     def _write_law(self, law: LawInForce) -> None:
         if law.laws is not self.law.laws:
