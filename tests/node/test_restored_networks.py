@@ -342,7 +342,7 @@ def test_a_disk_is_replaced_while_a_key_on_the_ledger_awaits_its_epoch(model, lo
         schedule.file(lost_office)
         await schedule.settle()
 
-    with patch("recoveries.scenario_of", lambda name: parse(SHORT_EPOCHS[name], "r")[0]):
+    with patch("tests.campaigns.recoveries.scenario_of", lambda name: parse(SHORT_EPOCHS[name], "r")[0]):
         simulate(0, incidents, model)
 
 

@@ -334,7 +334,7 @@ def test_the_fixtures_run_a_scenario_and_a_broker(tests, pytester):
 @pytest.mark.slow
 def test_the_scenarios_among_our_own_tests_are_material(tests, pytester):
     here = ROOT / "tests"
-    data = here / "scenario" / "data"
+    data = here / "scenario" / "inputs"
 
     def collected(reads_settings_from):
         usual = (f"-c{pytester.path / 'tox.ini'}", f"--rootdir={here}", "--collect-only", data)

@@ -32,7 +32,7 @@ def test_the_oracle_notices_what_a_report_leaves_out(monkeypatch, name, wrong):
 )
 def test_an_office_that_is_back_and_still_waits_for_its_peers_holds_a_second_ledger(monkeypatch, model, seed, run_seed):
     schedule = replace(draw_emergency_schedule(model, seed), seed=run_seed)
-    monkeypatch.setattr("emergencies.draw_emergency_schedule", lambda *_: schedule)
+    monkeypatch.setattr("tests.campaigns.emergencies.draw_emergency_schedule", lambda *_: schedule)
     facts, wrong = judged(model, seed)
 
     assert ("split" in facts, wrong) == (True, [])
