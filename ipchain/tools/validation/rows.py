@@ -1,6 +1,6 @@
 """The rows of a validation: a published value beside ours, with its tolerance and verdict.
 
-A measurement consists of such rows, and holds when all of them do. `report.validation` prints them.
+A measurement consists of such rows, and holds when all of them do. `tools.validation.report` prints them.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
