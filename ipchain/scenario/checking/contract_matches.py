@@ -5,7 +5,7 @@ The forecast is that of one ledger without faults, on which every office answers
 
 import dataclasses
 from collections.abc import Iterator
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -22,7 +22,9 @@ from ipchain.scenario.deadlines import StepMoments
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.recordal_times import needs_first_entry
 from ipchain.scenario.sections.steps import STEP_VERBS, Extend, Step
-from ipchain.scenario.standalone_registers import StandaloneRegisters
+
+if TYPE_CHECKING:
+    from ipchain.scenario.standalone_registers import StandaloneRegisters
 
 _VERBS_THAT_COUNT_ONCE: Final = frozenset({"assign", "license", "pledge", "pay"})
 
@@ -105,8 +107,10 @@ def _list_contract_keys(step: Step) -> Iterator[tuple[str, str | bytes]]:
         yield family, name
 
 
-def _execute_steps(scenario: Scenario) -> StandaloneRegisters:
+def _execute_steps(scenario: Scenario) -> "StandaloneRegisters":
     """Execute the steps in the order, and on the days, in which their offices would submit them."""
+    from ipchain.scenario.standalone_registers import StandaloneRegisters  # noqa: PLC0415 - few scenarios have a match
+
     ledger = StandaloneRegisters(scenario, [office.code for office in scenario.offices])
     _import_named_rights(scenario, ledger)
 
@@ -139,7 +143,7 @@ def _execute_steps(scenario: Scenario) -> StandaloneRegisters:
     return ledger
 
 
-def _import_named_rights(scenario: Scenario, ledger: StandaloneRegisters) -> None:
+def _import_named_rights(scenario: Scenario, ledger: "StandaloneRegisters") -> None:
     for holdings in scenario.holdings:
         for right in holdings.rights:
             if right.right not in holdings.named:
