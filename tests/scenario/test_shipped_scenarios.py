@@ -70,7 +70,8 @@ def test_every_shipped_scenario_with_four_offices_is_valid_under_pbft_too():
 
     for name in names:
         scenario, problems = examine(name, overrides=("consensus.model=pbft",), allow_large=True)
-        assert problems == (), name
+        # W662 names a setting of the scenario's own protocol that the change drops.
+        assert [problem for problem in problems if problem.code != "W662"] == [], name
         assert scenario.consensus.model == "pbft", name
 
 

@@ -24,16 +24,17 @@ def two_registers():
 
 
 @pytest.mark.slow
-def test_the_first_line_answers_the_question_and_the_folder_can_be_repeated_and_reported(tmp_path):
+def test_the_terminal_answers_the_question_and_the_folder_can_be_repeated_and_reported(tmp_path):
     code, said = command("run", "two-registers", cwd=tmp_path)
     folder = tmp_path / "runs" / "two-registers-1"
     summary = json.loads((folder / "summary.json").read_text(encoding="utf-8"))
 
     assert code == 0
-    _, question, answer, *_ = said.splitlines()
+    (block,) = (block for block in said.split("\n\n") if "JURISDICTION" in block)
+    question, _, answer, *_ = block.splitlines()
     assert mentions(question, "licence", "Volga", "Russia")
     assert question.endswith("?")
-    assert pattern("ask.yes").match(answer)
+    assert answer.split()[:2] == ["Russia", "yes"]
     notes = (folder / "summary.md").read_text(encoding="utf-8")
     accepted = wording("answer.crossed-entered", office="EUIPO", act="the licence")
     assert any(mentions(line, accepted, "Daintree", "refused:") for line in notes.splitlines())
