@@ -68,10 +68,12 @@ def ask(facts, kind, **slots):
     return reply_to(facts, Question(kind, **slots))
 
 
-def group_steps(steps):
+def group_steps(facts):
     """Group the written extensions, dealings and priority claims by transaction."""
     groups = []
-    for step in steps:
+    for step in facts.scenario.steps:
+        if facts.law.is_further_request(step.id):
+            continue
         if step.repeats or not (step.verb in {"extend", "assign", "license"} or getattr(step.act, "priority_of", None)):
             continue
         related = [group for group in groups if any(is_same_transaction(step, other) for other in group)]
@@ -148,9 +150,10 @@ def ask_for_results(history, step):
     if step.verb == "register":
         results = {step.office: ask_for_priority(history, step)}
     else:
-        results = ask_for_final_results(facts, step)
         first_facts = next(history.iter_facts_after(step))
-        for office in {*results, *(effect.office for effect in first_facts.law.effects.get(step.id, ()))}:
+        first_offices = [effect.office for effect in first_facts.law.effects.get(step.id, ())]
+        results = ask_for_final_results(facts, step, first_offices)
+        for office in {*results, *first_offices}:
             if result := ask_for_result_before_end(history, step, office):
                 results[office] = result
 
@@ -160,10 +163,10 @@ def ask_for_results(history, step):
     return {office: "ineffective" if result == "ended" else result for office, result in results.items()}
 
 
-def ask_for_final_results(facts, step):
+def ask_for_final_results(facts, step, first_offices):
     reply = ask(facts, "legal_effect", of=step.id)
     standings = dict(reply.value) if isinstance(reply.value, dict) else {}
-    for office in list_named_offices(facts, step, standings):
+    for office in list_named_offices(facts, step, standings, first_offices):
         value = ask(facts, "legal_effect", of=step.id, at_office=office).value
         standings |= value if isinstance(value, dict) else {office: "no-effect"}
     results = {office: RESULTS[standing] for office, standing in standings.items()}
@@ -275,13 +278,13 @@ def is_rightly_refused(facts, step):
     return reason not in {"priority-too-late", "route-closed", "licence-ended", "term-beyond-right"}
 
 
-def list_named_offices(facts, step, standings):
+def list_named_offices(facts, step, standings, first_offices):
     """List the offices that a step is meant for, although the general answer does not name them."""
     if step.verb == "extend":
         return [office for office in step.act.to if office not in standings]
 
     offices = [find_register(facts, step, state) for state in step.act.territory if state not in standings]
-    if not offices and not facts.law.effects.get(step.id):
+    if not offices and not first_offices and not facts.law.effects.get(step.id):
         right = facts.law.state.rights.get(step.right)
         day = facts.requests.find_day_of_entry(step.id) or facts.end_date
         parts = right.list_parts_on(facts.end_date) if right else ()
@@ -311,6 +314,12 @@ def list_offices_at_contract(facts, step):
             was_split_off = right.id.startswith(f"{step.right}/") and part.office in split_offices
             if (right.id == step.right or was_split_off) and part.was_live_on(signed_on):
                 offices.append(part.office)
+
+    # A new filing replaces an ended part, so the final state no longer has that.
+    for change in facts.law.state.changes.get(step.right, ()):
+        if change.entry.verb == "extend" and change.before:
+            ended_parts = (part for part in change.before.list_parts_on(change.day) if not part.is_live)
+            offices += [part.office for part in ended_parts if part.was_live_on(signed_on)]
     return offices
 
 
@@ -350,7 +359,7 @@ def ask_for_priority(history, step):
 def list_involved_offices(facts, group):
     """List the offices of a transaction's requests, and of a first filing."""
     ids = {step.id for step in group}
-    offices = {step.office for step in facts.steps.values() if step.id in ids or step.repeats in ids}
+    offices = {step.office for step in facts.steps.values() if facts.law.get_contract_step_id(step.id) in ids}
     first_filing = facts.names.filings.get((getattr(group[0].act, "priority_of", None) or "").partition("/")[0])
     if first_filing:
         offices.add(first_filing.at_office)
@@ -419,7 +428,7 @@ def list_expected_targets(facts):
     """List the verb, office, right and result of each target."""
     history = History(facts)
     targets = []
-    for group in group_steps(facts.scenario.steps):
+    for group in group_steps(facts):
         results = defaultdict(list)
         for step in group:
             step_results = ask_for_results(history, step)

@@ -25,6 +25,8 @@ class GrantorHistory:
         for request in requests:
             if request.step is None or request.verb not in {"assign", "license"} or request.outcome == "refused":
                 continue
+            if request.is_repetition and request.at_us is None:  # never sent, as after a refusal of the first request
+                continue
             is_further_request = request.is_repetition or request.first_request
             if is_further_request and registers == "one-title":  # it grants nothing of its own
                 continue

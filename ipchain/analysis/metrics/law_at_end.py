@@ -27,6 +27,7 @@ from ipchain.foundation.trace import (
     StepDecided,
 )
 from ipchain.rights import scope
+from ipchain.rights.actions import Extend
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Right
@@ -122,6 +123,28 @@ class LawAtEnd:
         """Find the part of a named right in this office's register."""
         right = self.find_right(right_id, office)
         return None if right is None else right.find_part(office, self.today)
+
+    def list_replaced_parts(self, right_id: str, office: OfficeId) -> Sequence[RegisterPart]:
+        """List the parts of a named right that had ended at this office when it was filed there again."""
+        right = self.find_right(right_id, office)
+        if right is None or all(part.office != office for part in right.former_parts):
+            return ()
+        return self._replaced_parts.get((right_id, office), ())
+
+    @cached_property
+    def _replaced_parts(self) -> Mapping[tuple[str, OfficeId], Sequence[RegisterPart]]:
+        """By right and office. The final state lacks their status history, so this takes a replay."""
+        parts: defaultdict[tuple[str, OfficeId], list[RegisterPart]] = defaultdict(list)
+        for ledger in self._ledgers:
+            replay = ledger.start_replay()
+            for entry in replay:
+                action = replay.parsed_entry.action if entry.verb == "extend" else None
+                if not isinstance(action, Extend) or not (right := replay.registers.right(action.right)):
+                    continue
+                for part in right.list_parts_on(max(replay.registers.today, replay.legal_date)):
+                    if part.office in action.to and not part.is_live:
+                        parts[right.id, part.office].append(part)
+        return parts
 
     def find_scope_limit(self, right_id: str, office: OfficeId) -> scope.ScopeLimit | None:
         """Find why a right is outside the scope of the law at this office. None if it is within it, or unknown."""
