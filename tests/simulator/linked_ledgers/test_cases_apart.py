@@ -29,7 +29,7 @@ SOLD_FOR_ANOTHER_OFFICE = {
 }
 """A sale for some offices needs them all on its ledger."""
 
-SOLD_AT_WIPO = {"madrid-assignee-corrected", "madrid-sale-spares-basic-mark"}
+SOLD_AT_WIPO = {"madrid-assignee-corrected", "madrid-buyer-designates-at-wipo", "madrid-sale-spares-basic-mark"}
 """The title stays on the ledger of the basic mark, so WIPO's ledger cannot enter the sale."""
 
 
@@ -43,6 +43,17 @@ def played(file, **more):
 def test_a_case_ends_as_on_one_ledger(name):
     file = yaml.load(FILES[name], yaml.BaseLoader)
     file = {key: value for key, value in file.items() if key not in {"expect", "ask", "answers"}}
+    offices = file["offices"] if isinstance(file["offices"], dict) else {code: {} for code in file["offices"]}
+    ledgers = {}
+    for code, office in offices.items():
+        seat = office["near"] if office.get("role") == "court" else code
+        ledgers.setdefault(f"at-{seat.lower()}", {"offices": []})["offices"].append(code)
+    links = [{"between": list(pair), "relayers": 1} for pair in combinations(ledgers, 2)]
+    if file.keys() & {"registers", "recordal"}:  # linked ledgers support neither
+        with pytest.raises(ScenarioError, match=r"needs 'registers: one-title'|'recordal' works with one ledger only"):
+            played(file, ledgers=ledgers, links=links)
+        return
+
     for number, step in enumerate(file["steps"]):
         step.pop("after", None)
         step["at"] = f"{2 + PAUSE_S * number} s"
@@ -50,12 +61,6 @@ def test_a_case_ends_as_on_one_ledger(name):
         "duration": f"{4 + PAUSE_S * len(file['steps'])} s",
         "consensus": {"model": "hub", "block_interval": "50 ms"},
     }
-    offices = file["offices"] if isinstance(file["offices"], dict) else {code: {} for code in file["offices"]}
-    ledgers = {}
-    for code, office in offices.items():
-        seat = office["near"] if office.get("role") == "court" else code
-        ledgers.setdefault(f"at-{seat.lower()}", {"offices": []})["offices"].append(code)
-    links = [{"between": list(pair), "relayers": 1} for pair in combinations(ledgers, 2)]
     if name in SOLD_FOR_ANOTHER_OFFICE:
         with pytest.raises(ScenarioError, match="E413"):
             played(file, ledgers=ledgers, links=links)

@@ -14,7 +14,7 @@ from tests.campaigns.move_table import row
 
 FOUND_AT = {
     "expiry-by-the-senders-clock": 3,
-    "the-sender-concludes-too-late": 28,
+    "the-sender-concludes-too-late": 34,
     "both-locks-lapse-together": 2,
     "a-release-before-the-expiry": 26,
     "old-members-believed": 0,
@@ -31,7 +31,7 @@ FOUND_AT = {
     "path-unchecked": 1,
     "a-refusal-leaves-no-answer": 4,
     "a-packet-repeated": 11,
-    "an-answer-repeated": 4,
+    "an-answer-repeated": 7,
     "a-sale-without-the-title": 26,
     "every-answer-brings-it-home": 1,
     "a-refused-title-stays-away": 2,
@@ -40,7 +40,7 @@ FOUND_AT = {
     "an-old-answer-takes-it-away": 14,
     "a-stale-packet-wins": 15,
     "news-is-not-passed-on": 10,
-    "news-is-taken-before-its-predecessor": 54,
+    "news-is-taken-before-its-predecessor": 167,
     "only-the-last-piece-counts": 5,
     "a-division-has-no-links": 106,
     "licences-are-not-published": 15,

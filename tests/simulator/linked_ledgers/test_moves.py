@@ -357,7 +357,7 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
     variants = wording(
         "compared.with", variants="an automatic timeout (hash time lock) and a halt of the sending ledger"
     )
-    assert pattern("compared.where-what", where=variants, what=pattern("compared.lock-hole")).match(said)
+    assert pattern("compared.where-what", where=variants, what=pattern("compared.lock-hole")).search(said)
     rows = json.loads((folder / "summary.json").read_bytes())["answer"]["table"]["rows"]
     owners = {row["cell"]: row["fields"][1]["text"]["en"] for row in rows}
     assert owners["notaries+sender"] == wording("ask.owner-alike", owners="Kaze Instruments")

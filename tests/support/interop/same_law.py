@@ -13,6 +13,7 @@ The twin leaves out what `LEGITIMATE` names.
 
 import random
 from collections import Counter
+from unittest import mock
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.api.play import asked_of
@@ -406,6 +407,14 @@ def relay_faults(dice, links):
     return faults
 
 
+def describe_in_twin(facts, name, verb):
+    """Return a step's line. The twin of a recognition is a further request, whose line would omit the effects."""
+    if verb != "recognise":
+        return str(describe_step(facts, facts.steps[name])[0])
+    with mock.patch.object(facts.law, "is_further_request", return_value=False):
+        return str(describe_step(facts, facts.steps[name])[0])
+
+
 def with_pauses(seed, seen=None):
     """What differs. `seen` counts legitimate differences, and the acts that took effect on a shared right."""
     seen = Counter() if seen is None else seen
@@ -415,13 +424,13 @@ def with_pauses(seed, seen=None):
     if found := first_difference(steps, got, wanted, seen):
         return [f"step: {found[0]} is {outcome(got, found[0])}, not {found[1]}"]
     faults = [*broken(got), *broken(wanted), *(f"crossed: {one}" for one in got.law.crossed_steps.values())]
-    # A recognised licence has the effect of its recognition, whose line is compared. The twin has two separate acts.
+    # A recognised licence has the effect of its recognition, whose line is compared.
     recognised = {act["entry_of"] for _, verb, act in steps if verb == "recognise"}
     for name, verb, _ in steps:
         if name in recognised:
             continue
         if name in wanted.steps and verb != "move" and outcome(got, name) == outcome(wanted, name):
-            several, one = (str(describe_step(facts, facts.steps[name])[0]) for facts in (got, wanted))
+            several, one = str(describe_step(got, got.steps[name])[0]), describe_in_twin(wanted, name, verb)
             faults += [f"line: {name} {several!r}, not {one!r}"] if several != one else []
     several, one = registers(got), registers(wanted)
     differing = (key for key in sorted({*one, *several}) if one.get(key) != several.get(key))
