@@ -388,6 +388,11 @@ faults: [{at: 1 s, for: 1 s, relay: {link: bridge, what: lying, signers: [QM, QN
 governance: {{emergency: {{signers: [EM, GB], after: 2 s}}}}
 steps: [{{at: 4 s, refound: {{at_office: EM, members: [EM, GB]}}}}]
 """,
+    f"""{_FOUR}
+steps:
+  - {{at: 2026-02-02, propose: {{at_office: EM, decision: upgrade, version: schema 2, in_force_from: 2026-06-01}}}}
+  - {{at: 2026-07-01, withdraw: {{office: US}}}}
+""",
     """offices: {EM: {recordal_time: 3 days}, GB: {}, JP: {}}
 parties: [ann]
 steps: [{at: 2026-02-02, register: {right: nova, kind: trade-mark, at_office: EM, owner: ann}}]
