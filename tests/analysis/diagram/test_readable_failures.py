@@ -156,16 +156,18 @@ def test_shrinking_keeps_a_rule_that_broke_before_an_exception(pre_vote_clears_t
 
 @pytest.mark.slow
 def test_a_smaller_scenario_that_breaks_another_rule_is_not_the_same_failure(skip_counts_votes):
-    small = scenario_of(TWO_LIARS)
+    text = TWO_LIARS.replace("seed: 3", "seed: 29")
+    small = scenario_of(text)
     first, other = (run_for_failure(one, "", "ideal") for one in (schedule_of("tendermint", 11, draw=3), small))
 
     assert "tendermint.round-needs-a-reason" in first.observed
+    assert "tendermint.nil-prevote-needs-a-reason" in other.observed
     assert first.check == other.check
     for one in (first, other):
         goal = ShrinkGoal(
             one.check, one.kind, to_scenario_text(small), "ideal", is_within_fault_bound=True, has_deadline=False
         )
-        assert bool(reproduce_failure(goal, TWO_LIARS)) == (one is other)
+        assert bool(reproduce_failure(goal, text)) == (one is other)
 
 
 def test_a_diagram_has_each_counted_vote_and_none_of_an_idle_round(skip_counts_votes):
