@@ -68,11 +68,13 @@ def ask(facts, kind, **slots):
     return reply_to(facts, Question(kind, **slots))
 
 
-def group_steps(steps):
+def group_steps(facts):
     """Group the written extensions, dealings and priority claims by transaction."""
     groups = []
-    for step in steps:
-        if step.repeats or not (step.verb in {"extend", "assign", "license"} or getattr(step.act, "priority_of", None)):
+    for step in facts.steps.values():
+        if facts.law.is_further_request(step.id):
+            continue
+        if not (step.verb in {"extend", "assign", "license"} or getattr(step.act, "priority_of", None)):
             continue
         related = [group for group in groups if any(is_same_transaction(step, other) for other in group)]
         groups = [group for group in groups if group not in related]
@@ -148,8 +150,8 @@ def ask_for_results(history, step):
     if step.verb == "register":
         results = {step.office: ask_for_priority(history, step)}
     else:
-        results = ask_for_final_results(facts, step)
         first_facts = next(history.iter_facts_after(step))
+        results = ask_for_final_results(facts, first_facts, step)
         for office in {*results, *(effect.office for effect in first_facts.law.effects.get(step.id, ()))}:
             if result := ask_for_result_before_end(history, step, office):
                 results[office] = result
@@ -160,10 +162,10 @@ def ask_for_results(history, step):
     return {office: "ineffective" if result == "ended" else result for office, result in results.items()}
 
 
-def ask_for_final_results(facts, step):
+def ask_for_final_results(facts, first_facts, step):
     reply = ask(facts, "legal_effect", of=step.id)
     standings = dict(reply.value) if isinstance(reply.value, dict) else {}
-    for office in list_named_offices(facts, step, standings):
+    for office in list_named_offices(facts, first_facts, step, standings):
         value = ask(facts, "legal_effect", of=step.id, at_office=office).value
         standings |= value if isinstance(value, dict) else {office: "no-effect"}
     results = {office: RESULTS[standing] for office, standing in standings.items()}
@@ -263,7 +265,7 @@ def is_rightly_refused(facts, step):
         offices = {office for other in filings for office in getattr(other.act, "to", (other.office,))}
         if offices.isdisjoint({step.office, *getattr(step.act, "territory", ())}):
             return True
-    earlier_steps = (other for other in steps[: steps.index(step)] if find_entry(facts, other))
+    earlier_steps = (other for other in steps if is_entered_before(find_entry(facts, other), request.entry))
     if any(facts.requests.find_day_of_entry(other.id) >= stated_day for other in earlier_steps):
         return False
 
@@ -275,13 +277,18 @@ def is_rightly_refused(facts, step):
     return reason not in {"priority-too-late", "route-closed", "licence-ended", "term-beyond-right"}
 
 
-def list_named_offices(facts, step, standings):
+def is_entered_before(entry, other):
+    return entry is not None and (entry.height, entry.index) < (other.height, other.index)
+
+
+def list_named_offices(facts, first_facts, step, standings):
     """List the offices that a step is meant for, although the general answer does not name them."""
     if step.verb == "extend":
         return [office for office in step.act.to if office not in standings]
 
     offices = [find_register(facts, step, state) for state in step.act.territory if state not in standings]
-    if not offices and not facts.law.effects.get(step.id):
+    has_answer = facts.law.effects.get(step.id) or first_facts.law.effects.get(step.id)
+    if not offices and not has_answer:
         right = facts.law.state.rights.get(step.right)
         day = facts.requests.find_day_of_entry(step.id) or facts.end_date
         parts = right.list_parts_on(facts.end_date) if right else ()
@@ -289,6 +296,7 @@ def list_named_offices(facts, step, standings):
         offices = [office for office in live_offices if not is_added_later(facts, step, office)]
     if step.verb == "assign" and not step.act.territory:
         offices += list_offices_at_contract(facts, step)
+        offices += list_offices_at_contract(first_facts, step)  # a new extension may have replaced a part since
     regions = standings if step.act.territory else ()
     member_states = {state for office in regions for state in facts.profiles[office].legal.member_states}
     return [office for office in offices if office not in standings and office not in member_states]
@@ -350,7 +358,8 @@ def ask_for_priority(history, step):
 def list_involved_offices(facts, group):
     """List the offices of a transaction's requests, and of a first filing."""
     ids = {step.id for step in group}
-    offices = {step.office for step in facts.steps.values() if step.id in ids or step.repeats in ids}
+    requests = (step for step in facts.steps.values() if ids & {step.repeats, facts.law.get_contract_step_id(step.id)})
+    offices = {step.office for step in requests}
     first_filing = facts.names.filings.get((getattr(group[0].act, "priority_of", None) or "").partition("/")[0])
     if first_filing:
         offices.add(first_filing.at_office)
@@ -398,9 +407,24 @@ def had_title(facts, step):
             is_disposal = other.verb == "assign" and other_grantor == grantor
             if is_disposal and is_concluded_by(step, facts.requests.find_day_of_entry(other.id)):
                 return True
+            if other_grantee == grantor and is_missing_from_register(facts, other, step):
+                return True
         elif other_grantee == grantor and is_concluded_by(other, concluded_on):
             return True
     return False
+
+
+def is_missing_from_register(facts, purchase, step):
+    """Return whether a step's office has its own title, and had not entered a purchase that preceded the contract."""
+    if facts.scenario.has_one_title:
+        return False
+    stated_day = step.act.signed or step.received_on
+    is_concluded_first = stated_day is None or facts.requests.find_day_of_entry(purchase.id) < stated_day
+    if not is_concluded_first and not is_concluded_by(purchase, stated_day):
+        return False
+    refusal = facts.requests.by_id[step.id].entry
+    recordals = (other for other in facts.law.list_contract_requests(purchase.id) if other.office == step.office)
+    return not any(is_entered_before(find_entry(facts, recordal), refusal) for recordal in recordals)
 
 
 def is_concluded_by(step, day):
@@ -419,7 +443,7 @@ def list_expected_targets(facts):
     """List the verb, office, right and result of each target."""
     history = History(facts)
     targets = []
-    for group in group_steps(facts.scenario.steps):
+    for group in group_steps(facts):
         results = defaultdict(list)
         for step in group:
             step_results = ask_for_results(history, step)

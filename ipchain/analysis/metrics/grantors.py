@@ -16,14 +16,20 @@ LACK_OF_TITLE: Final = frozenset({"not-owner", "goods-outside-right", "priority-
 
 
 class GrantorHistory:
-    """The assignments and licences of the steps, by right and party."""
+    """The assignments and licences of the steps, by right and party. `requests` are in order."""
 
     def __init__(self, requests: Iterable[Request], registers: RegisterMode = "one-title") -> None:
         self._registers = registers
         self._disposals: defaultdict[tuple[str, str], list[Request]] = defaultdict(list)
         self._acquisitions: defaultdict[tuple[str, str], list[Request]] = defaultdict(list)
+        refused_ids = set()
         for request in requests:
-            if request.step is None or request.verb not in {"assign", "license"} or request.outcome == "refused":
+            if request.step is None or request.verb not in {"assign", "license"}:
+                continue
+            if request.outcome == "refused":
+                refused_ids.add(request.id)
+                continue
+            if request.at_us is None and request.step.repeats in refused_ids:  # a refused dealing is not forwarded
                 continue
             is_further_request = request.is_repetition or request.first_request
             if is_further_request and registers == "one-title":  # it grants nothing of its own

@@ -16,6 +16,7 @@ from ipchain.analysis.metrics.final_effects import FinalEffects
 from ipchain.analysis.metrics.final_ledger import FinalLedger, Records
 from ipchain.analysis.metrics.flaws import apply_flaw, merge_flaws
 from ipchain.analysis.metrics.further_requests import map_further_entries
+from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.analysis.metrics.scope import merge_absences, withdraw_effect
 from ipchain.analysis.metrics.step_effects import find_request_id, find_sending_requests, merge_step_effects
 from ipchain.analysis.metrics.transactions import Request, collect_requests
@@ -27,6 +28,7 @@ from ipchain.foundation.trace import (
     StepDecided,
 )
 from ipchain.rights import scope
+from ipchain.rights.actions import Extend
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Right
@@ -122,6 +124,22 @@ class LawAtEnd:
         """Find the part of a named right in this office's register."""
         right = self.find_right(right_id, office)
         return None if right is None else right.find_part(office, self.today)
+
+    @cached_property
+    def replaced_parts(self) -> Mapping[tuple[str, OfficeId], Sequence[RegisterPart]]:
+        """The ended parts that a new extension has replaced, by right and office. This costs a replay."""
+        parts: defaultdict[tuple[str, OfficeId], list[RegisterPart]] = defaultdict(list)
+        for ledger in self._ledgers:
+            replay = ledger.start_replay()
+            for entry in replay:
+                is_extension = entry.verb == "extend" and entry.outcome in EFFECTIVE_OUTCOMES
+                action = replay.parsed_entry.action if is_extension else None
+                if not isinstance(action, Extend) or not (right := replay.registers.right(action.right)):
+                    continue
+                for part in right.list_parts_on(max(replay.registers.today, replay.legal_date)):
+                    if part.office in action.to and not part.is_live:
+                        parts[right.id, part.office].append(part)
+        return parts
 
     def find_scope_limit(self, right_id: str, office: OfficeId) -> scope.ScopeLimit | None:
         """Find why a right is outside the scope of the law at this office. None if it is within it, or unknown."""

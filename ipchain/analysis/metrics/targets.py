@@ -293,7 +293,7 @@ class RequestJudge:
     def _list_offices_at_contract(self, request: Request) -> list[OfficeId]:
         """List where a right was live on the day of a contract that was entered later, or never.
 
-        Those parts may since have ended, or have been split off.
+        Those parts may since have ended, or have been split off or replaced.
         """
         law = self._law
         contract_on, _ = request.concluded_at
@@ -311,7 +311,9 @@ class RequestJudge:
             right_ids = [request.right]
             if office in split_offices:
                 right_ids += self._iter_divisions(request.right, office)
-            parts = (law.find_part(right_id, office) for right_id in right_ids)
+            parts = [law.find_part(right_id, office) for right_id in right_ids]
+            if any(part and part.status_history[0].since > contract_on for part in parts):
+                parts += law.replaced_parts.get((request.right, office), ())
             if any(part and part.was_live_on(contract_on) for part in parts):
                 offices.append(office)
         return offices
