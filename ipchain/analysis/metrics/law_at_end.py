@@ -16,7 +16,6 @@ from ipchain.analysis.metrics.final_effects import FinalEffects
 from ipchain.analysis.metrics.final_ledger import FinalLedger, Records
 from ipchain.analysis.metrics.flaws import apply_flaw, merge_flaws
 from ipchain.analysis.metrics.further_requests import map_further_entries
-from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.analysis.metrics.scope import merge_absences, withdraw_effect
 from ipchain.analysis.metrics.step_effects import find_request_id, find_sending_requests, merge_step_effects
 from ipchain.analysis.metrics.transactions import Request, collect_requests
@@ -125,15 +124,21 @@ class LawAtEnd:
         right = self.find_right(right_id, office)
         return None if right is None else right.find_part(office, self.today)
 
+    def list_replaced_parts(self, right_id: str, office: OfficeId) -> Sequence[RegisterPart]:
+        """List the parts of a named right that had ended at this office when it was filed there again."""
+        right = self.find_right(right_id, office)
+        if right is None or all(part.office != office for part in right.former_parts):
+            return ()
+        return self._replaced_parts.get((right_id, office), ())
+
     @cached_property
-    def replaced_parts(self) -> Mapping[tuple[str, OfficeId], Sequence[RegisterPart]]:
-        """The ended parts that a new extension has replaced, by right and office. This costs a replay."""
+    def _replaced_parts(self) -> Mapping[tuple[str, OfficeId], Sequence[RegisterPart]]:
+        """By right and office. The final state lacks their status history, so this takes a replay."""
         parts: defaultdict[tuple[str, OfficeId], list[RegisterPart]] = defaultdict(list)
         for ledger in self._ledgers:
             replay = ledger.start_replay()
             for entry in replay:
-                is_extension = entry.verb == "extend" and entry.outcome in EFFECTIVE_OUTCOMES
-                action = replay.parsed_entry.action if is_extension else None
+                action = replay.parsed_entry.action if entry.verb == "extend" else None
                 if not isinstance(action, Extend) or not (right := replay.registers.right(action.right)):
                     continue
                 for part in right.list_parts_on(max(replay.registers.today, replay.legal_date)):
