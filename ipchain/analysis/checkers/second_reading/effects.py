@@ -340,9 +340,6 @@ def note_deal(act: acts.Assign | acts.Pledge, case: EntryContext) -> None:
 
     consenting = {grantor, grantee, *act.consent}
     pledges = (interest for interest in case.record.interests if interest.kind == "pledge")
-    shown_days = [deal.first_shown_day for deal in case.record.deals if deal.contract_key == case.contract_key]
-    if case.event.outcome != "refused":
-        shown_days.append(case.book.ledger_day)
     deal = Deal(
         reference=case.event.reference,
         office=case.office,
@@ -360,9 +357,20 @@ def note_deal(act: acts.Assign | acts.Pledge, case: EntryContext) -> None:
         territory=frozenset(act.territory if isinstance(act, acts.Assign) else ()),
         was_processed=case.was_processed,
         contract_key=case.contract_key,
-        first_shown_day=min(shown_days, default=NEVER),
+        first_shown_day=_find_first_shown_day(case),
     )
     case.record.deals.append(deal)
+
+
+def _find_first_shown_day(case: EntryContext) -> int:
+    """Find the day on which the ledger first accepted an entry of this contract; `NEVER` if it has accepted none."""
+    own_day = NEVER if case.event.outcome == "refused" else case.book.ledger_day
+    key = case.contract_key
+    if key == case.event.entry:  # the contract's first entry
+        return own_day
+    # The latest deal of a contract already has the minimum of those before it.
+    earlier_days = (deal.first_shown_day for deal in reversed(case.record.deals) if deal.contract_key == key)
+    return min(own_day, next(earlier_days, NEVER))
 
 
 def _find_recordal_day(case: EntryContext) -> int:
