@@ -44,11 +44,13 @@ def test_a_run_that_does_not_hold_raises_the_failed_check_first():
         r.assert_holds()
     lines = str(told.value).splitlines()
     broken = next(check for check in r.expectations if check["verdict"] == "does-not-hold")
-    assert lines[0] == f"{broken['id']} does not hold: {broken['observed']}"
+    values = next(verdict.values for verdict in r.verdicts if verdict.id == broken["id"])
+    assert lines[0].startswith(f"{broken['id']} does not hold: {values.subject.en}")
+    assert lines[0].endswith(values.observed.en)
     assert lines[1].startswith("healthy, seed 1: failed, " + wording("terminal.expectations-hold", count=6, total=7))
-    assert f"  failed  {broken['id']}" in lines
+    assert f"  failed  {broken['id']} · {values.subject.en}" in lines
     assert f"basics/healthy:{broken['line']} > " in str(told.value)
-    assert f"    required: {broken['required']}" in lines
+    assert f"    expected: {values.expected.en}" in lines
     assert lines[-1] == f"Reproduce: {r.reproduce}"
     assert "--set 'expect.sale-goes-through.within=1 ms'" in r.reproduce
     assert isinstance(told.value, AssertionError)

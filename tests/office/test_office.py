@@ -279,7 +279,7 @@ def test_an_acceptance_that_the_law_has_come_to_forbid_is_followed_by_a_refusal(
     harness = OfficeHarness(me=B)
     (timer,) = of_kind(extend_to_b(harness), SetTimer)
     acceptance = submitted(harness.office.timeout(90, timer.timer))
-    for module in ("filing", "register"):
+    for module in ("filing", "replica.designation_queries"):
         monkeypatch.setattr(f"ipchain.rights.{module}.obstacle", lambda *_: Refused("route-closed"))
     (timer,) = of_kind(harness.decide(batch(acceptance)), SetTimer)
     refusal = submitted(harness.office.timeout(95, timer.timer))
