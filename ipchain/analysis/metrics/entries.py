@@ -253,9 +253,10 @@ def _compute_commit_rate(
     if value is None or stat not in {"mean", "max"}:
         return value, seconds
 
+    window_ends = [until for _, until in sample_filter.clipped_windows]
     counts = []
     for index, (first, last) in enumerate(spans):
-        window_end = next(until for _, until in sample_filter.clipped_windows if until >= last)
+        window_end = window_ends[bisect_left(window_ends, last)]
         if window_end == last:
             counts.append(CommitCount(sum(count_per_window(moments, [(first, last)])), last - first, last))
             continue
