@@ -1207,6 +1207,10 @@ findings:
       support.
     decide: "Which decisions should need unanimity?"
     in_briefing: false
+    compares:
+      wide support: [voting.voters.*.support]
+      unanimity: [governance.constitution.default.quota, governance.constitution.default.more_than]
+      having no vote: [governance.model, governance.constitution.model]
     figure:
       kind: table
       title: Motions that end as a small office prefers
