@@ -97,7 +97,7 @@ def fault_of(advised):
     if "--help" in rest or all(word.startswith("-") for word in rest):
         return ""
     errors = []
-    for value in ("1", "2026-01-01", "offices", "event"):
+    for value in ("1", "2026-01-01", "offices", "event", "yes"):
         try:
             _parse_command(tuple(re.sub(rf"{HOLE}+|^(N|BLOCK)$", value, word) for word in words))
         except UsageError as error:

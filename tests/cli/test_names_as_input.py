@@ -65,10 +65,11 @@ def run_in(folder, text, *options):
     assert done.code == 0, done.out + done.err
     assert "W607" not in done.err
 
-    def drop_file_hash(data):
-        return {key: value for key, value in data.items() if key != "scenario_sha256"}
+    def drop_file_details(data):
+        # A longer spelling moves the column at which a warning points.
+        return {key: value for key, value in data.items() if key not in {"scenario_sha256", "column"}}
 
-    return json.loads((folder / "runs/latest/summary.json").read_text(), object_hook=drop_file_hash)
+    return json.loads((folder / "runs/latest/summary.json").read_text(), object_hook=drop_file_details)
 
 
 @pytest.mark.parametrize(

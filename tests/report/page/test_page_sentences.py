@@ -48,7 +48,7 @@ REPORT = Path(ipchain.report.__file__).parent
 TOOLS = REPORT.parent / "tools"
 NOT_OF_THE_PAGE = ("language.", "caption.", "required.", "observed.", "answer.", "terminal.", "terms.", "word-")
 NOT_OF_THE_PAGE += ("messages.", "reasons.", "vote-reasons.", "unread.", "request-reasons.", "metrics.")
-NOT_OF_THE_PAGE += ("link-reasons.", "scope.", "recordal.")
+NOT_OF_THE_PAGE += ("link-reasons.", "scope.", "recordal.", "registers.")
 NOT_OF_THE_PAGE += ("guarantees.", "breaches.", "behaviours.", "models.", "law.", "law-changes.", "left-out.")
 NOT_OF_THE_PAGE += ("assumed.", "harmonisation.", "territories.", "freshness.")
 NOT_OF_THE_PAGE += ("law-questions.", "law-statements.", "law-values.", "law-replies.")
@@ -83,6 +83,7 @@ LEAVES = (
     *("rank.unrecordable_binds", "rank.exclusive_licence_effect", "rank.succession_effect", "rank.sublicence_survives"),
     *("consent.assign.co_owners", "consent.assign.pledgees", "transfer.record_within_by_kind"),
     *("ledger.counts_as_recordal", "ledger.counts_as_notice", "rank.recordal_from"),
+    *("rank.licence_recordal_from", "rank.licence_knowledge_counts", "rank.non_exclusive_licence_remains"),
     *("registers.gi.transferable", "registers.gi.licensable", "consent.exclusive_license.valid_without_co_owners"),
     *("application.assign", "application.license", "application.exclusive_license", "application.pledge"),
 )
