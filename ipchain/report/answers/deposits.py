@@ -55,7 +55,8 @@ def describe_deposit(run: RunFacts, step: Step) -> TopicStatement | None:
 
     without_copy = [office for office in deposit.holders if office in checked_offices and office not in readers]
     if without_copy and not deposit.is_erased(run.end_date):
-        detail = join_clauses((detail, legal_clause("deposit-not-held", offices=run.names.offices(without_copy))))
+        not_held = legal_clause("deposit-not-held", contents=step.id, offices=run.names.offices(without_copy))
+        detail = join_clauses((detail, not_held))
 
     decided_us = run.requests.step_results[step.id].decided_us
     return TopicStatement("secret", summary, detail, f"EntryExecuted and ContentsTried {step.id}", step.id, decided_us)

@@ -482,6 +482,15 @@ def test_a_step_that_only_an_unverified_weekend_keeps_in_time_is_marked(day, is_
 
 
 @pytest.mark.slow
+def test_the_model_confirms_which_office_has_lost_its_copy_of_a_deposit():
+    deposit = filing(at_office="DE") | {"confidential": {"to": ["DE", "EM"], "text": "Drawings", "erasable": "yes"}}
+    store_loss = {"at": "20 s", "new-store": {"at_office": "DE"}}
+    result = played(story(deposit, store_loss, law="2027-05", ask={"confidential": "later"}))
+
+    assert wording("law.deposit-not-held", offices="DPMA") in all_of(answer_to(result))
+
+
+@pytest.mark.slow
 def test_a_refusal_says_whose_consent_is_missing():
     steps = act("loan", "pledge", from_="ann", to="cem"), licence(), act("end", "surrender")
     answer = answer_to(played(story(*steps)))
