@@ -256,7 +256,7 @@ def waited_for_refounding(run, said):
 @rule("overtaken")
 def overtaken(run, said):
     own, entry = run.asked[said["act"]], run.entry_of[said["act"]]
-    first = (run.asked.get(one.reference) for one in run.requests.entries if one.place < entry.place)
+    first = (run.asked.get(one.reference) for one in run.entries if one.place < entry.place)
     offices = [one.office for one in first if one and one.due > own.due]
     if own.office not in offices:
         yield {"office": own.office, "count": len(offices)}
@@ -315,7 +315,7 @@ def went_on(run, _said):
 
 @rule("refounded-no-loss")
 def no_loss(run, said):
-    if all({one.entry for one in run.requests.entries} <= run.held(office) for office in said["offices"]):
+    if all({one.entry for one in run.entries} <= run.held(office) for office in said["offices"]):
         yield {}
 
 
@@ -514,7 +514,7 @@ def late_refusal(run, said):
     since = next(run.day_of(one) for one in run.taken if (one.verb, one.right) == ("extend", right))
     marks = [run.steps[one.reference].act for one in run.filings.values() if one.place < run.filings[right].place]
     earlier = {one.at_office for one in marks if one.words == filing.words and one.owner != filing.owner}
-    for answer in run.requests.entries:
+    for answer in run.entries:
         if (answer.verb, answer.right, answer.outcome) == ("answer", right, "refused") and answer.signer in earlier:
             period = months(run.files[answer.signer].madrid.refusal_months.value)
             offices |= {answer.signer} if run.day_of(answer) > plus(since, period) else set()
