@@ -67,7 +67,11 @@ def ask_all_as_printed(run, cwd, *flags):
         program, *words = shlex.split(command)
         said = ipchain(*words, cwd=cwd)
         assert (program, said.code) == ("ipchain", 0), said.all
-        assert said.out.splitlines()[0] == question or len(words) == 3, command
+        heading = said.out.splitlines()[0]
+        if heading == wording("assumed.marked", what=question):
+            assert answer(shlex.join(words[1:]), cwd)["table"]["is_law_assumed"], command
+        else:
+            assert heading == question or len(words) == 3, command
         kinds.add(words[2])
     return kinds
 
