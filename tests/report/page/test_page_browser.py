@@ -158,12 +158,15 @@ STILL_ENGLISH = (
     """() => [...document.querySelectorAll('body [lang="en"]:not(.own):not(cite)')].map((at) => at.textContent)"""
 )
 
+IDENTIFIERS = {"holding": set(), "failing": {"commit_latency.p95", "availability"}, "untested": {"certificates-verify"}}
+"""The metrics and invariants that each page's checks name. They are spelt as in a scenario, in every language."""
 
-@pytest.mark.parametrize("name", ["holding", "failing", "untested"])
+
+@pytest.mark.parametrize("name", IDENTIFIERS)
 def test_the_chinese_page_has_no_untranslated_sentence(browser, files, name):
     with Reading(browser, files[name, "zh"]) as reading:
         assert reading.page.evaluate(UNTRANSLATED) == []
-        assert reading.page.evaluate(STILL_ENGLISH) == []
+        assert set(reading.page.evaluate(STILL_ENGLISH)) == IDENTIFIERS[name]
 
 
 def test_an_untranslated_sentence_would_be_found(browser, tmp_path):
