@@ -91,8 +91,8 @@ findings:
       Dated by entry, {by_entry} rights lapsed; dated by receipt, none did. A partition cost a priority claim in
       the same way. But dating by receipt let an office backdate a late claim by {backdated} days.
     limit: >-
-      The outages are placed on the deadline. The number of lapsed rights is not a rate: with another protocol and
-      moment of the crash nearly all lapsed, and a few did without any crash. The partition and the backdating were
+      The outages are placed on the deadline. The number of lapsed rights is not a rate: with another seed or
+      protocol nearly all can lapse, and a few did without any crash. The partition and the backdating were
       shown for ledgers only.
     decide: "Which date counts?"
     compares: {"the ledger's date counts": [offices.*.legal.dated_by.model]}
