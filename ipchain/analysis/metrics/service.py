@@ -192,10 +192,18 @@ class Service:
         waits: list[Window] = []
         commit_times: list[Micros] = []
         for office, requests in self._requests.items():
-            ends = [request.first_executed_at or request.decided_at or self._end for request in requests]
+            ends = [self._find_end_of_ledger_wait(request) for request in requests]
             waits += self._select_waits(requests, ends, self._select_representative(office))
-            commit_times += (request.first_executed_at for request in requests if request.first_executed_at)
+            commit_times += (request.first_executed_at for request in requests if request.first_executed_at is not None)
         return _split_at(merge_windows(waits), commit_times)
+
+    def _find_end_of_ledger_wait(self, request: RequestTimeline) -> Micros:
+        if request.first_executed_at is None:
+            return self._find_end_of_office_wait(request)
+        return request.first_executed_at
+
+    def _find_end_of_office_wait(self, request: RequestTimeline) -> Micros:
+        return self._end if request.decided_at is None else request.decided_at
 
     def _select_representative(self, office: OfficeId) -> list[Window]:
         """Select the time in which a wait at this office is one of the ledger: it is healthy, or leads the quorum."""
@@ -206,8 +214,9 @@ class Service:
     def _list_office_gaps(self, office: OfficeId) -> list[Window]:
         """List the periods in which requests waited at this office inside the quorum, and it committed none of them."""
         requests = self._requests.get(office, [])
-        ends = [request.decided_at or self._end for request in requests]
-        commit_times = (request.decided_at for request in requests if request.decided_at and request.first_executed_at)
+        ends = [self._find_end_of_office_wait(request) for request in requests]
+        executed_requests = (request for request in requests if request.first_executed_at is not None)
+        commit_times = (request.decided_at for request in executed_requests if request.decided_at is not None)
         return _split_at(self._select_waits(requests, ends, self._select_in_quorum(office)), commit_times)
 
     def _select_waits(
@@ -254,7 +263,8 @@ class Service:
             return None
 
         for requests in self._requests.values():
-            if any(request.submitted_at >= last_phase.since and request.first_executed_at for request in requests):
+            executed_requests = (request for request in requests if request.first_executed_at is not None)
+            if any(request.submitted_at >= last_phase.since for request in executed_requests):
                 return None
         return gaps[-1][0]
 

@@ -264,7 +264,7 @@ def _has_waiting_request(run: RunFacts, stopped_offices: set[OfficeId], start_us
     for request in run.requests.by_id.values():
         if request.office in stopped_offices and not have_all_stopped:
             continue
-        if request.due_us <= start_us and (request.decided_us or end_us) >= end_us:
+        if request.due_us <= start_us and (request.decided_us is None or request.decided_us >= end_us):
             return True
     return False
 

@@ -185,6 +185,16 @@ def test_a_request_at_a_crashed_office_is_no_downtime():
     assert result.metrics["downtime"].total == 0
 
 
+def test_a_request_that_is_committed_at_time_zero_does_not_wait():
+    consensus = {"protocol": "hub", "first_leader": "QM", "block_size": 1}
+    steps = [file_at("QM", "0 s")]
+    result = run(duration="15 s", consensus=consensus, network={"disk": "0 ms"}, parties=["Ann"], steps=steps)
+    downtime = result.metrics["downtime"]
+    assert result.metrics["time_to_final"].max == 0
+    assert (downtime.total, downtime.lower_bounds) == (0, ())
+    assert not downtime.detail.get("QM")
+
+
 def test_the_first_election_is_no_downtime():
     consensus = {"model": "raft", "election_timeout": ["6 s", "8 s"]}
     result = run(duration="12 s", consensus=consensus, parties=["Ann"], steps=[file_at("QM", "0 s")])
