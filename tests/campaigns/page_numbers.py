@@ -69,7 +69,9 @@ def agrees_on_time(metric, stat, value):
     if exact_us is None:
         return value == "not measured"
     if not exact_us and metric["name"] == "downtime":
-        return value in ({"not known"} if is_lower_bound else {"No downtime", "not observed"})
+        if not is_lower_bound:
+            return value == "No downtime"
+        return value == ("not known" if metric["unfinished"] else "not observed")
     return is_rounded_time(value, exact_us) and value.startswith("at least") == is_lower_bound
 
 

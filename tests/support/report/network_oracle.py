@@ -14,7 +14,6 @@ import msgspec
 
 from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.foundation.trace import (
-    TURN_OVER,
     BlockCommitted,
     DecisionEnacted,
     EntryExecuted,
@@ -28,10 +27,10 @@ from ipchain.foundation.trace import (
     OfficeStopped,
     Refounded,
     Requested,
-    RoundEntered,
     SteppedDown,
 )
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
+from tests.support.report.downtime_oracle import DowntimeOracle, iter_jumps, iter_leaders
 from tests.support.report.timeline_oracle import list_signs_at
 
 STATES = {"*": "leader", ".": "down", "z": "paused", "!": "byzantine", "x": "cut-off", "-": "not-a-member"}
@@ -39,7 +38,7 @@ STATE_EVENTS = (
     DecisionEnacted, FaultBegan, FaultEnded, LeaderChosen, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted,
     OfficeStopped, Refounded, SteppedDown,
 )  # fmt: skip
-UNITS_US = {"ms": 1e3, "s": 1e6, "min": 6e7, "h": 3.6e9}
+UNITS_US = {"ms": 1e3, "s": 1e6, "min": 6e7, "h": 3.6e9, "day": 8.64e10}
 
 # Tolerances, in pixels.
 ROUNDING = 0.21
@@ -67,7 +66,7 @@ def read_span(rect):
 
 
 def parse_duration(label):
-    amount, unit = re.search(r"([\d,.]+)\s(ms|s|min|h)\b", label).groups()
+    amount, unit = re.search(r"([\d,.]+)\s(ms|s|min|h|day)s?\b", label).groups()
     return float(amount.replace(",", "")) * UNITS_US[unit]
 
 
@@ -95,6 +94,9 @@ class Chart:
 
     def x(self, at_us):
         return self.left + (self.right - self.left) * at_us / self.end_us
+
+    def read_time(self, x):
+        return self.end_us * (x - self.left) / (self.right - self.left)
 
     def build_latency_scale(self):
         ticks = [
@@ -179,13 +181,7 @@ def _check_commits(chart, result):
 
 def _check_elections(chart, result, metrics):
     """No diamond marks a regular rotation, and the diamonds account for the summary's leader changes."""
-    is_rotation = {}
-    chosen = []
-    for at, event in result.trace.only(RoundEntered, LeaderChosen):
-        if isinstance(event, RoundEntered):
-            is_rotation[event.office] = event.why == TURN_OVER
-        else:
-            chosen.append((chart.x(at), event.office, is_rotation.get(event.office)))
+    chosen = [(chart.x(at), office, is_rotation) for at, office, is_rotation in iter_leaders(result)]
 
     marked_count = 0
     for offices, lane in chart.lanes.items():
@@ -227,7 +223,8 @@ def _check_requests(chart, result, metrics):
     committed = {}
     for at, event in result.trace.only(EntryExecuted):
         key = event.signer, event.reference
-        if event.office == event.signer and key in due and event.outcome in EFFECTIVE_OUTCOMES:
+        is_successful = event.outcome in EFFECTIVE_OUTCOMES or event.reason == "already-recorded"
+        if event.office == event.signer and key in due and is_successful:
             committed.setdefault(key, at)
     # An office that crashed before it reported a stored block has committed it when it restarts.
     restarts = [(at, event.office) for at, event in result.trace.only(OfficeStarted) if event.again]
@@ -271,19 +268,40 @@ def _check_downtime(chart, result, metrics):
     bars = [read_span(bar) for bar in find_all(chart.svg, "downtime")]
     period_count = downtime["samples"] if total_us else 0
     narrow_count = sum(right - left <= MIN_WIDTH + ROUNDING for left, right in bars) + period_count - len(bars)
-    excess = sum(right - left for left, right in bars) - (chart.x(total_us) - chart.left)
+    bars_width = sum(right - left for left, right in bars)
+    expected_widths = (chart.x(total_us - skipped_us) - chart.left for skipped_us in _sum_jumps(chart, result, bars))
+    excess = min((bars_width - width for width in expected_widths), key=abs)
     if not -ROUNDING * period_count <= excess <= MIN_WIDTH * narrow_count + ROUNDING * period_count:
         yield f"the bars of downtime are {excess} pixels longer than the summary's total"
 
-    first_commits = {}
-    for at, event in result.trace.only(EntryExecuted):
-        first_commits.setdefault(event.entry, chart.x(at))
-    inside = {x for x in first_commits.values() for left, right in bars if left + MIN_WIDTH < x < right - MIN_WIDTH}
-    if len(inside) > period_count - len(bars):
-        yield f"entries were committed during downtime, at {sorted(inside)}"
+    commit_times = list(_iter_unexplained_commits(chart, result, bars))
+    if len(commit_times) > period_count - len(bars):
+        yield f"entries were committed during downtime, at {commit_times} us"
 
     if bars:
         label = find_all(chart.svg, "wait-label")[0].text
-        labelled_us = sum(parse_duration(part) for part in re.findall(r"[\d,.]+\s\w+", label) if "day" not in part)
-        if "day" not in label and abs(labelled_us - downtime["stats"]["max"]) > 0.05 * labelled_us:
+        labelled_us = sum(parse_duration(part) for part in re.findall(r"[\d,.]+\s\w+", label))
+        if abs(labelled_us - downtime["stats"]["max"]) > 0.05 * labelled_us:
             yield f"the longest downtime is {downtime['stats']['max']}, and not '{label}'"
+
+
+def _sum_jumps(chart, result, bars):
+    """Return each possible sum of the calendar's jumps under the bars. A jump has no width, and not all count."""
+    sums_us = {0}
+    for at, length_us in iter_jumps(result):
+        if is_covered((chart.x(at), chart.x(at)), bars, ROUNDING):
+            sums_us |= {sum_us + length_us for sum_us in sums_us}
+    return sums_us
+
+
+def _iter_unexplained_commits(chart, result, bars):
+    """Yield the times of the commits inside a bar that lack a cause of downtime before or after them."""
+    oracle = DowntimeOracle(result)
+    for left, right in bars:
+        since, until = chart.read_time(left - ROUNDING), chart.read_time(right + ROUNDING)
+        edges = [since, *(at for at in oracle.commit_times if since < at < until), until]
+        for before, after in pairwise(pairwise(edges)):
+            at = before[1]
+            is_inside = left + MIN_WIDTH < chart.x(at) < right - MIN_WIDTH
+            if is_inside and not (oracle.has_cause(*before) and oracle.has_cause(*after)):
+                yield at
