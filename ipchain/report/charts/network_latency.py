@@ -6,7 +6,7 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.analysis.metrics.metric import Window, merge_windows
+from ipchain.analysis.metrics.metric import merge_windows
 from ipchain.foundation.names import MILLISECOND, Micros
 from ipchain.report.charts.formatting import floor_log10, format_duration_tick, format_latency
 from ipchain.report.charts.network_layout import MIN_FAULT_WIDTH, LabelPlacer, find_span, measure_label
@@ -65,7 +65,7 @@ def draw_latency_panel(
         label = words.say(key, stat=chart.limit.stat, amount=amount)
         parts.append(line(x_scale.to_coordinate(chart.limit.since_us), y, x_scale.stop, y, "latency-limit"))
         parts.append(labels.place(label, [(x_scale.stop, y - 9)], "alarm-label halo"))
-    parts += _draw_downtime(chart.downtime, x_scale, bottom, labels, words)
+    parts += _draw_downtime(chart, x_scale, bottom, labels, words)
     if len(points.due_us) <= _MAX_LARGE_DOTS:
         parts.append(_label_slowest(points, step_numbers, x_scale, y_scale, labels, words))
     return element("g", *parts, class_="latencies")
@@ -115,16 +115,22 @@ def _draw_requests(
 
 
 def _draw_downtime(
-    periods: Sequence[Window], scale: LinearScale, bottom: float, labels: LabelPlacer, words: Localizer
+    chart: NetworkChartData, scale: LinearScale, bottom: float, labels: LabelPlacer, words: Localizer
 ) -> Iterator[Markup]:
-    """Draw the periods on the time axis, and label the longest."""
+    """Draw the periods on the time axis, and label the longest. A length includes the days that were skipped."""
+    periods = chart.downtime
     for left, right in merge_windows(find_span(scale, since, until, MIN_FAULT_WIDTH) for since, until in periods):
         yield rect(left, bottom - 4, right - left, 4, "downtime")
 
-    longest_first = sorted(periods, key=lambda period: period[0] - period[1])
+    lengths_us = {}
+    for since, until in periods:
+        skipped_us = sum(length_us for at, length_us in chart.downtime_jumps if since <= at < until)
+        lengths_us[since, until] = until - since + skipped_us
+
+    longest_first = sorted(periods, key=lengths_us.__getitem__, reverse=True)
     for index, (since, until) in enumerate(longest_first[:_MAX_LABELLED_DOWNTIMES]):
         left, right = find_span(scale, since, until, MIN_FAULT_WIDTH)
-        length = format_latency(until - since, words)
+        length = format_latency(lengths_us[since, until], words)
         if until == scale.high:
             length = f"≥ {length}"  # the end of the run cut it off
         label = words.say("network-view.downtime", length=length)

@@ -94,10 +94,11 @@ class LatencyLimit(Struct, frozen=True):
     since_us: Micros = 0
 
 
-class NetworkChartData(Struct, frozen=True, kw_only=True):
+class NetworkChartData(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """What the network chart shows besides requests and steps.
 
-    `downtime` has the periods that the metric counts. `partitions` has the sizes of the groups, by the fault's id.
+    `downtime` has the periods that the metric counts, and `downtime_jumps` the time and length of each jump of the
+    calendar that it adds to them. `partitions` has the sizes of the groups, by the fault's id.
     """
 
     lanes: tuple[Lane, ...]
@@ -105,6 +106,7 @@ class NetworkChartData(Struct, frozen=True, kw_only=True):
     is_hub: bool
     has_rotation: bool
     downtime: tuple[Window, ...]
+    downtime_jumps: tuple[tuple[Micros, Micros], ...] = ()
     limit: LatencyLimit | None
     partitions: dict[str, tuple[int, ...]]
 
@@ -159,6 +161,7 @@ def _gather_chart(run: RunFacts) -> NetworkChartData:
         is_hub=run.scenario.consensus.model == "hub",
         has_rotation=any(tenure.cause == "rotation" for tenure in tenures),
         downtime=tuple(downtime),
+        downtime_jumps=tuple(run.faults.ledger_downtime.skipped),
         limit=_find_latency_limit(run),
         partitions={
             span.fault.id: tuple(map(len, span.fault.what.groups))

@@ -54,6 +54,15 @@ def test_the_chart_of_a_random_run_agrees_with_the_trace_and_the_summary(seed):
     assert check(*run_scenario(schedule, keep_messages=False)) == []
 
 
+def test_the_label_of_downtime_includes_the_days_that_the_calendar_skips():
+    faults = ("{at: 3 s, for: 1 s, crash: [EM, GB]}", "{at: 6 s, for: 3 s, crash: [EM, GB]}")
+    text = write_scenario(duration="12 s", steps=(FILING, "{at: 3.5 s, jump: 30 days}"), faults=faults)
+    result, summary, data = run_scenario(scenario_of(text), keep_messages=False)
+    chart = Chart(render_network_view(data, "en"), result.ended_at_us)
+    assert [label.text for label in find_all(chart.svg, "wait-label")] == ["downtime 30 days", "downtime 3 s"]
+    assert check(result, summary, data) == []
+
+
 def change_lanes(change):
     def plant(data):
         chart = replace(data.network.chart, lanes=tuple(map(change, data.network.chart.lanes)))
