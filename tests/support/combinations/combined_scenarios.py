@@ -145,7 +145,9 @@ def build_story(combination):
     surrender = {"surrender": at_home | {"consent": ["Cleo"]}}
     query = {"query": at_home}
     claim = build_filing(combination, "twin", "GB", "MOONBEAM") | {"priority_of": right}
-    motion = {"propose": {"at_office": "EM", "decision": "change-rules", "becomes": {"quota": "75 %"}}}
+    has_quota = combination["governance"] != "rotating-chair"
+    amendment = {"quota": "75 %"} if has_quota else {"voting_period": "3 min"}
+    motion = {"propose": {"at_office": "EM", "decision": "change-rules", "becomes": amendment}}
     deposit = {"deposit": {"at_office": HOME, "by": "Ann", "to": [HOME, "GB"], "text": f"Recipe {SECRET}"}}
     disclosure = {"disclose": {"contents_of": "act", "at_office": HOME, "to": ["GB"]}}
 
