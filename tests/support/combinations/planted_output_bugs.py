@@ -150,7 +150,18 @@ PLANTED_BUGS = {
         file_rules.check_archive, {"question": "confidential"}, replace_function("redact_file", lambda content: content)
     ),
     "the terminal omits rows without saying so": PlantedBug(
-        timeline_rules.check_shown_texts, {}, wrap_function("condense_timeline", shorten_silently)
+        timeline_rules.check_shown_texts, {"fault": "crash"}, wrap_function("condense_timeline", shorten_silently)
+    ),
+    "the terminal omits the facts": PlantedBug(
+        timeline_rules.check_shown_texts, {}, replace_function("format_facts", lambda *_, **__: [])
+    ),
+    "the terminal omits the ballots": PlantedBug(
+        timeline_rules.check_shown_texts,
+        {"question": "decision", "governance": "rotating-chair"},
+        replace_function("format_ballots", lambda *_, **__: []),
+    ),
+    "the answer omits a jurisdiction": PlantedBug(
+        timeline_rules.check_shown_texts, {}, replace_function("_merge_equal_rows", lambda rows: rows[:1])
     ),
     "a refused step is marked as done": PlantedBug(
         timeline_rules.check_step_outcomes, {}, wrap_function("build_timeline", mark_all_steps_as_done)

@@ -6,10 +6,12 @@ It reads plain text and JSON, so that the rules share no derivation with the pro
 import html
 import io
 import json
+import os
 import re
 from contextlib import redirect_stderr, redirect_stdout
 from functools import cached_property
 from typing import NamedTuple
+from unittest import mock
 
 import yaml
 
@@ -40,7 +42,8 @@ class Ledger(NamedTuple):
 
 def run_command(*words):
     stream = io.TextIOWrapper(io.BytesIO(), encoding="utf-8", write_through=True)
-    with redirect_stdout(stream), redirect_stderr(stream):
+    # Wrapping would interleave the cells of a table.
+    with mock.patch.dict(os.environ, COLUMNS="9999"), redirect_stdout(stream), redirect_stderr(stream):
         exit_code = int(main([str(word) for word in words]))
     return CommandResult(exit_code, stream.buffer.getvalue().decode())
 

@@ -5,6 +5,7 @@ from collections import Counter
 
 from tests.support.combinations.combined_scenarios import HOME, NEW_NAME, OFFICE_NAMES, WORDS, get_right_id
 from tests.support.combinations.run_outputs import list_texts
+from tests.support.combinations.terminal_lines import list_expected_lines
 from tests.support.wording.sentences import pattern
 
 OFFICE_NAME = f"(?:{'|'.join(OFFICE_NAMES.values())})"
@@ -23,14 +24,15 @@ def check_shown_texts(outputs):
     stored = outputs.summary["answer"]
     lists = {asked["answer"]["en"]: asked["parts"] for asked in stored["questions"] if asked["parts"]}
     answer = [lists.get(sentence["en"], sentence) for sentence in stored["sentences"]]
-    is_shortened = pattern("timeline.omitted", language).search(outputs.run.text)
-    steps = [] if is_shortened else [row["text"] for row in outputs.rows if row["kind"] == "step"]
+    page = remove_spaces(outputs.page)
+    for text in list_texts(answer, language):
+        if remove_spaces(text) not in page:
+            yield f"report.html lacks: {text}"
 
-    for output, expected in (("the terminal", [answer, steps]), ("report.html", answer)):
-        printed = remove_spaces(outputs.texts_by_output[output])
-        for text in list_texts(expected, language):
-            if remove_spaces(text) not in printed:
-                yield f"{output} lacks: {text}"
+    printed_lines = [remove_spaces(line) for line in outputs.run.text.splitlines()]
+    for texts in list_expected_lines(outputs):
+        if not any(all(remove_spaces(text) in line for text in texts) for line in printed_lines):
+            yield f"the terminal lacks: {' | '.join(texts)}"
 
 
 def remove_spaces(text):
