@@ -202,7 +202,7 @@ PLANTED_BUGS = {
     "a member that is down stalls the hub": PlantedBug(
         result_rules.check_stall,
         {"fault": "crash-for-good"},
-        put(stalls, "_are_only_faulty_offices_waiting", lambda *_: False),
+        replace_function("has_stalled", lambda run: bool(stalls.list_undecided_requests(run))),
     ),
     "the tolerance ignores weights": PlantedBug(
         result_rules.check_tolerance,
