@@ -30,7 +30,6 @@ TESTS_OF_THE_IMPORT_PATH = {
     "tests/cli/test_names_as_input.py",
     "tests/foundation/plugins/test_bridge.py",
     "tests/foundation/plugins/test_kinds_of_plugin.py",
-    "tests/tools/search/fuzz/test_guided_generator.py",
 }
 """They check what ipchain does with a user's import path."""
 

@@ -1,7 +1,6 @@
 """The second draw, guidance by coverage, and the comparison under other hash seeds."""
 
 import json
-import sys
 from collections import Counter
 from dataclasses import replace
 
@@ -15,7 +14,7 @@ from ipchain.office.mempool import Mempool
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
-from ipchain.tools.search.fuzz import command
+from ipchain.tools.search.fuzz import command, hash_seeds
 from ipchain.tools.search.fuzz.campaign import play, schedule_of, variant_of
 from ipchain.tools.search.fuzz.coverage import collect_state_event_pairs, list_unused_refusals
 from ipchain.tools.search.fuzz.guidance import Corpus
@@ -155,8 +154,7 @@ def test_a_decision_that_depends_on_the_order_of_a_set_is_found(tmp_path, monkey
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(command, "_REPEATED_ONE_IN", 2)
     words = ["fuzz", "hub", "--seeds", "0-1", "--jobs", "1"]
-    (tmp_path / "sitecustomize.py").write_text(ORDER_OF_A_SET, encoding="utf-8")
-    monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
+    monkeypatch.setattr(hash_seeds, "_WORKER_PROGRAM", ORDER_OF_A_SET + hash_seeds._WORKER_PROGRAM)
 
     assert main(words) == 1
     assert "seed 0: same-trace" in capsys.readouterr().out
