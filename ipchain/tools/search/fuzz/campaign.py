@@ -50,6 +50,7 @@ from ipchain.tools.search.fuzz.schedule import (
     maybe_draw_non_validator_schedule,
     maybe_draw_slow_link_schedule,
     maybe_with_pipeline_gap,
+    maybe_with_withdrawals,
 )
 from ipchain.tools.search.fuzz.settings import maybe_draw_settings_schedule
 from ipchain.tools.search.fuzz.tuning import ModelName
@@ -183,7 +184,11 @@ def _draw_for_model(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenari
     if not schedule and is_at_least(draw, 6) and not liars:
         schedule = maybe_draw_leader_change_schedule(model, seed, draw)
     schedule = schedule or draw_schedule(model, seed, liars=liars, draw=draw)
-    return maybe_with_pipeline_gap(schedule) if draw == "latest" else schedule
+    if draw != "latest":
+        return schedule
+
+    schedule = maybe_with_pipeline_gap(schedule)
+    return maybe_with_withdrawals(schedule)
 
 
 def variant_of(

@@ -26,7 +26,7 @@ A version of the generator is called a draw. A numbered draw never changes, so a
 - Draw 6 adds `leader_changes`, misplaced acts in the stories, and for every protocol of a user a storm that lasts
   several of its timeouts.
 - The default, `latest`, is not pinned: it has all of draw 6, under the newest law, and adds `late_messages`,
-  `slow_links`, `pipeline_gaps`, and the dealings of 2027-03 in the stories. One schedule in eight has
+  `slow_links`, `pipeline_gaps`, withdrawals, and the dealings of 2027-03 in the stories. One schedule in eight has
   `independent_execution`. The name of a user's protocol does not affect its schedules.
 
 `fault_kinds` draws the faults, and `tuning` the protocol settings.
@@ -102,6 +102,7 @@ from ipchain.tools.search.fuzz.votes import (
     with_changing_members,
     with_motions,
     with_non_validators,
+    with_withdrawals,
     without_expulsions,
 )
 
@@ -635,6 +636,12 @@ def maybe_draw_slow_link_schedule(model: ModelName, seed: int) -> Scenario | Non
     scenario = _with_healing(scenario, model, LATEST_DRAW, targets, rng.choose(offices))
     guarantees = ("honest-proofs-hold",) if model == "hub" else ("honest-proofs-hold", MESSAGES_KEEP_RULES)
     return replace(scenario, expect=(*scenario.expect, *map(_expect_always, guarantees)))
+
+
+def maybe_with_withdrawals(scenario: Scenario) -> Scenario:
+    """Let offices withdraw instead of being expelled, in one schedule of four (only in `latest`)."""
+    rng = _create_stream(scenario.consensus.model, scenario.seed, LATEST_DRAW, "withdrawals")
+    return with_withdrawals(scenario) if rng.happens(1, 4) else scenario
 
 
 def maybe_with_pipeline_gap(scenario: Scenario) -> Scenario:

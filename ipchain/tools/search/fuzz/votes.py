@@ -38,7 +38,7 @@ from ipchain.rights.clauses import NAMED_CHANGES
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.governance import Governance, add_observers_and_non_validators, explain_unused_quota
-from ipchain.scenario.sections.steps import Certify, Propose, Register, RotateKey, Step, Verify, Vote
+from ipchain.scenario.sections.steps import Certify, Propose, Register, RotateKey, Step, Verify, Vote, Withdraw
 
 _QUOTAS: Final = (Fraction(1, 3), Fraction(1, 2), Fraction(2, 3), Fraction(3, 4), Fraction(1))
 _MAX_MOTIONS: Final = 6
@@ -264,6 +264,20 @@ def without_expulsions(scenario: Scenario) -> Scenario:
         if step.id not in expulsions and not (isinstance(step.act, Vote) and step.act.proposal in expulsions)
     )
     return replace(scenario, steps=remaining_steps)
+
+
+def with_withdrawals(scenario: Scenario) -> Scenario:
+    """Replace each motion to expel an office by that office's notice of withdrawal.
+
+    No other office can leave, so the schedule's faults stay within what the remaining members tolerate.
+    """
+    expulsions = _find_expulsions(scenario)
+    notices = tuple(
+        Step(step.id, "withdraw", Withdraw(expulsions[step.id]), step.at_us, None, "final", "", "", 0)
+        for step in scenario.steps
+        if step.id in expulsions
+    )
+    return replace(scenario, steps=(*without_expulsions(scenario).steps, *notices))
 
 
 def _find_expulsions(scenario: Scenario) -> dict[str, OfficeId]:

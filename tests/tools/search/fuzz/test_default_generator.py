@@ -55,3 +55,15 @@ def test_a_schedule_has_the_same_steps_as_its_file(model, seed):
 
     assert written is not None, problems
     assert [step.act for step in written.steps] == [step.act for step in schedule.steps]
+
+
+@pytest.mark.slow
+def test_a_schedule_with_a_withdrawal_passes_and_repeats_from_its_file():
+    schedules = (schedule_of("raft", seed) for seed in range(100))
+    schedule = next(schedule for schedule in schedules if any(step.verb == "withdraw" for step in schedule.steps))
+    reloaded, problems = parse(dump_resolved_yaml(schedule), schedule.name)
+    result = play_for("raft", schedule, "ideal")
+
+    assert result.broken == ()
+    assert reloaded is not None, problems
+    assert play_for("raft", reloaded, "ideal").digest == result.digest

@@ -46,7 +46,9 @@ def test_a_story_that_showed_a_fault_holds(seed):
 @pytest.mark.slow
 def test_every_act_and_every_occasion_is_drawn():
     schedules = [schedule_of(model, seed, draw=5) for model in ("raft", "hotstuff") for seed in range(100)]
-    verbs = {step.verb for one in schedules for step in one.steps}
+    # A numbered generator never gains the acts of a later edition.
+    latest_schedules = [schedule_of(model, seed) for model in ("raft", "hotstuff") for seed in range(100)]
+    verbs = {step.verb for schedule in latest_schedules for step in schedule.steps}
     faults = Counter(fault.id for one in schedules for fault in one.faults)
     checks = Counter(check.id for one in schedules for check in one.expect)
 
