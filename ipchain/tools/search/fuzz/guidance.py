@@ -19,6 +19,7 @@ from ipchain.scenario.sections.faults import Fault
 from ipchain.tools.search.fuzz.coverage import Pair
 from ipchain.tools.search.fuzz.fault_kinds import FaultTargets, draw_storm
 from ipchain.tools.search.fuzz.histories import LOST_DISK
+from ipchain.tools.search.fuzz.inherited_entries import INHERITED_PREFIX
 from ipchain.tools.search.fuzz.pipeline_gaps import GAP_PREFIX
 from ipchain.tools.search.fuzz.schedule import OUTSIDE_CORE_PREFIX, STEADY_LEADER
 from ipchain.tools.search.fuzz.settings import NEW_LEDGER_WORKS
@@ -114,7 +115,7 @@ def draw_variant(schedule: Scenario, seed: int, prefix: str = "") -> Scenario:
 
 def _is_mutable(fault: Fault, prefix: str) -> bool:
     """Return whether a variant may change this fault."""
-    if not fault.id.startswith(prefix) or fault.id.startswith((OUTSIDE_CORE_PREFIX, GAP_PREFIX)):
+    if not fault.id.startswith(prefix) or fault.id.startswith((OUTSIDE_CORE_PREFIX, GAP_PREFIX, INHERITED_PREFIX)):
         return False
     return fault.after is None and fault.kind != "byzantine"
 

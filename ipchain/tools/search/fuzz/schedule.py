@@ -26,8 +26,8 @@ A version of the generator is called a draw. A numbered draw never changes, so a
 - Draw 6 adds `leader_changes`, misplaced acts in the stories, and for every protocol of a user a storm that lasts
   several of its timeouts.
 - The default, `latest`, is not pinned: it has all of draw 6, under the newest law, and adds `late_messages`,
-  `slow_links`, `pipeline_gaps`, withdrawals, and the dealings of 2027-03 in the stories. One schedule in eight has
-  `independent_execution`. The name of a user's protocol does not affect its schedules.
+  `slow_links`, `pipeline_gaps`, `inherited_entries`, withdrawals, and the dealings of 2027-03 in the stories. One
+  schedule in eight has `independent_execution`. The name of a user's protocol does not affect its schedules.
 
 `fault_kinds` draws the faults, and `tuning` the protocol settings.
 """
@@ -76,6 +76,7 @@ from ipchain.tools.search.fuzz import occasions, slow_links
 from ipchain.tools.search.fuzz.acts import add_random_acts
 from ipchain.tools.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_storm, draw_total_outages
 from ipchain.tools.search.fuzz.histories import History, list_histories, with_interrupted_changes, with_lost_disk
+from ipchain.tools.search.fuzz.inherited_entries import with_inherited_entries
 from ipchain.tools.search.fuzz.late_messages import with_late_messages
 from ipchain.tools.search.fuzz.leader_changes import with_leader_changes
 from ipchain.tools.search.fuzz.own_liars import with_behaviours, with_custom_protocol_attacks
@@ -650,14 +651,32 @@ def maybe_with_pipeline_gap(scenario: Scenario) -> Scenario:
     All offices must then agree on every accepted request. A schedule that tests a calm ending keeps it.
     """
     model = scenario.consensus.model
-    has_calm_ending = any(expectation.id in {STEADY_LEADER, _ALL_AGREE} for expectation in scenario.expect)
-    if model not in get_args(ModelName) or has_calm_ending:
+    if model not in get_args(ModelName) or _has_calm_ending(scenario):
         return scenario
     rng = _create_stream(model, scenario.seed, LATEST_DRAW, "pipeline-gap")
     if model != "pbft" and not rng.happens(1, 8):
         return scenario
 
-    scenario = with_pipeline_gap(scenario, rng)
+    return _with_final_agreement(with_pipeline_gap(scenario, rng))
+
+
+def maybe_with_inherited_entries(scenario: Scenario) -> Scenario:
+    """Append `inherited_entries` where Raft sends one entry per message, unless the schedule has a calm ending.
+
+    A larger message would carry the new leader's own entry along with the inherited ones.
+    """
+    settings = scenario.consensus.settings
+    if not isinstance(settings, RaftSettings) or settings.max_append_bytes > 1 or _has_calm_ending(scenario):
+        return scenario
+    rng = _create_stream(scenario.consensus.model, scenario.seed, LATEST_DRAW, "inherited-entries")
+    return _with_final_agreement(with_inherited_entries(scenario, rng))
+
+
+def _has_calm_ending(scenario: Scenario) -> bool:
+    return any(expectation.id in {STEADY_LEADER, _ALL_AGREE} for expectation in scenario.expect)
+
+
+def _with_final_agreement(scenario: Scenario) -> Scenario:
     expectations = (*scenario.expect, _expect_agreement(AGREEMENT_US))
     return replace(scenario, duration_us=scenario.duration_us + AGREEMENT_US, expect=expectations)
 

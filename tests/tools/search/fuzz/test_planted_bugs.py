@@ -73,6 +73,15 @@ def test_a_commit_counted_from_an_old_term_is_caught(monkeypatch):
     assert all("no-final-without-quorum" in broken for broken in caught)
 
 
+@pytest.mark.slow
+def test_a_commit_counted_from_an_old_term_is_caught_within_the_usual_bound(monkeypatch):
+    BY_ID["m06"].plant(monkeypatch)
+    caught = first_caught("raft")
+
+    assert caught is not None
+    assert "no-final-without-quorum" in caught
+
+
 def test_a_pbft_quorum_of_2f_is_caught(monkeypatch):
     BY_ID["m33"].plant(monkeypatch)
     caught = first_caught("pbft")
