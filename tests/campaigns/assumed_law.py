@@ -17,7 +17,7 @@ from functools import cache
 
 from msgspec import structs
 
-from ipchain.foundation.trace import EffectShown, LifeShown
+from ipchain.foundation.trace import EffectShown, ItemsShown, LifeShown
 from ipchain.problems import Position, Source
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.dealing_law import find_rule
@@ -101,9 +101,7 @@ def with_partial_law(scenario, rng):
     except InvalidLaw:  # a fact has lost another that it needs
         return scenario
     non_members = {path: fact for path, fact in office.legal.facts.items() if path.endswith(".non_members")}
-    profile = structs.replace(
-        profile, facts={**profile.facts, **non_members}, closed=office.legal.closed, dated_by=office.legal.dated_by
-    )
+    profile = structs.replace(profile, facts={**profile.facts, **non_members}).with_settings_of(office.legal)
     offices = tuple(replace(office, legal=profile) if other is office else other for other in scenario.offices)
     return replace(scenario, offices=offices)
 
@@ -111,6 +109,10 @@ def with_partial_law(scenario, rng):
 def strip_sources(event):
     if isinstance(event, EffectShown):
         return structs.replace(event, grounds=tuple(value for _, value, *_ in event.grounds))
+    if isinstance(event, ItemsShown):
+        # A general fact that was restated for one kind is named by that kind's path.
+        facts = tuple((*offices, path.partition("_by_kind.")[0]) for *offices, path in event.missing_for_owners)
+        return structs.replace(event, missing_for_owners=facts)
     return structs.replace(event, source="", confidence="") if isinstance(event, LifeShown) else event
 
 
