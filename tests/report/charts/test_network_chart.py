@@ -3,6 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
+from ipchain.analysis.metrics.service import Service
 from ipchain.consensus.catalogue import MODELS
 from ipchain.report.charts import network_latency
 from ipchain.report.charts.network_layout import spread_positions
@@ -10,7 +11,7 @@ from ipchain.report.data import network
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.network_view import render_network_view
 from ipchain.tools.search.fuzz.campaign import schedule_of
-from tests.support.report.network_cases import FILING, SALE, TEXTS, run_case, run_scenario, write_scenario
+from tests.support.report.network_cases import FILING, LOAD, SALE, TEXTS, run_case, run_scenario, write_scenario
 from tests.support.report.network_oracle import Chart, find_all, find_disagreements, read_span
 from tests.support.report.page_reader import scenario_of
 
@@ -61,6 +62,29 @@ def test_the_label_of_downtime_includes_the_days_that_the_calendar_skips():
     chart = Chart(render_network_view(data, "en"), result.ended_at_us)
     assert [label.text for label in find_all(chart.svg, "wait-label")] == ["downtime 30 days", "downtime 3 s"]
     assert check(result, summary, data) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("protocol", "offices", "followers"),
+    [
+        ("raft", "[EM, GB, JP]", "GB"),
+        ("raft", "[EM, GB, JP, US, KR]", "[GB, US]"),
+        ("hub", "[EM, GB, JP]", "[GB, JP]"),
+        ("pbft", "[EM, GB, JP, US]", "GB"),
+    ],
+)
+def test_a_tolerated_crash_that_is_counted_as_downtime_is_found(protocol, offices, followers, monkeypatch):
+    build_account = Service._build_account
+    periods = [(6 * SECOND, 10 * SECOND)]
+    monkeypatch.setattr(Service, "_build_account", lambda *args: build_account(*args)._replace(periods=periods))
+    consensus = f"{{protocol: {protocol}, first_leader: EM}}"
+    crash = f"{{at: 6 s, for: 4 s, crash: {followers}}}"
+    text = write_scenario(consensus, offices, "18 s", faults=(crash,), more=LOAD % "4 / s")
+
+    (disagreement,) = check(*run_scenario(scenario_of(text), keep_messages=False))
+
+    assert disagreement.startswith("entries were committed during downtime")
 
 
 def change_lanes(change):

@@ -5,6 +5,7 @@ begin with it. The time on each side of such a commit needs a cause of its own.
 """
 
 from datetime import date, timedelta
+from fractions import Fraction
 
 from ipchain.foundation.names import DAY, SECOND
 from ipchain.foundation.trace import (
@@ -20,6 +21,10 @@ from ipchain.foundation.trace import (
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 
 MIN_ORDINARY_LATENCY_US = SECOND
+
+BFT_BLOCKING_SHARE = Fraction(1, 3)
+BLOCKING_SHARES = {"raft": Fraction(1, 2), "authority": Fraction(1, 2), "hub": 1}
+"""The least share of the offices whose outage stops a protocol although its leader runs."""
 
 
 def iter_jumps(result):
@@ -77,9 +82,11 @@ class DowntimeOracle:
         return is_waiting and until - since > max_wait_us
 
     def _may_lack_quorum_or_leader(self, faults, since, until):
-        """Return whether the faults remove the leader, or a third of the offices: any quorum can spare fewer."""
+        """Return whether the faults remove the leader, or more offices than the protocol can spare."""
         outage_ids = {fault.id for fault in self.scenario.faults if fault.effect in {"stops", "pauses", "cuts-off"}}
         removed = {office for fault in faults if fault.fault in outage_ids for office in fault.targets}
         leaders = [office for at, office, _ in self.leaders if at < since][-1:]
         leaders += [office for at, office, _ in self.leaders if since <= at <= until]
-        return 3 * len(removed) >= len(self.scenario.consensus.members) or not removed.isdisjoint(leaders)
+        consensus = self.scenario.consensus
+        blocking_share = BLOCKING_SHARES.get(consensus.model, BFT_BLOCKING_SHARE)
+        return len(removed) >= blocking_share * len(consensus.members) or not removed.isdisjoint(leaders)
