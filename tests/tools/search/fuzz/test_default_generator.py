@@ -6,10 +6,12 @@ from dataclasses import replace
 import pytest
 
 from ipchain.cli.app import main
+from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights.clauses import EDITION_2026, NEWEST_EDITION
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run_without_metrics
 from ipchain.tools.search.fuzz import command
 from ipchain.tools.search.fuzz.campaign import Breach, play_for, schedule_of
 from ipchain.tools.search.fuzz.schedule import draw_history_schedule, draw_schedule
@@ -57,10 +59,17 @@ def test_a_schedule_has_the_same_steps_as_its_file(model, seed):
     assert [step.act for step in written.steps] == [step.act for step in schedule.steps]
 
 
+def has_effective_withdrawal(schedule):
+    if not any(step.verb == "withdraw" for step in schedule.steps):
+        return False
+    entries = run_without_metrics(schedule, signatures="ideal").trace.only(EntryExecuted)
+    return any((entry.verb, entry.outcome) == ("withdraw", "final") for _, entry in entries)
+
+
 @pytest.mark.slow
 def test_a_schedule_with_a_withdrawal_passes_and_repeats_from_its_file():
     schedules = (schedule_of("raft", seed) for seed in range(100))
-    schedule = next(schedule for schedule in schedules if any(step.verb == "withdraw" for step in schedule.steps))
+    schedule = next(filter(has_effective_withdrawal, schedules))
     reloaded, problems = parse(dump_resolved_yaml(schedule), schedule.name)
     result = play_for("raft", schedule, "ideal")
 
