@@ -48,12 +48,15 @@ def _hide_logged_tracebacks() -> Iterator[None]:
     def has_no_traceback(record: logging.LogRecord) -> bool:
         return not record.exc_info
 
-    logger = logging.getLogger("distributed.client")
-    logger.addFilter(has_no_traceback)
+    # The client's event loop logs the loss if a result was being fetched.
+    loggers = [logging.getLogger("distributed.client"), logging.getLogger("tornado.application")]
+    for logger in loggers:
+        logger.addFilter(has_no_traceback)
     try:
         yield
     finally:
-        logger.removeFilter(has_no_traceback)
+        for logger in loggers:
+            logger.removeFilter(has_no_traceback)
 
 
 def _connect(address: str) -> Any:

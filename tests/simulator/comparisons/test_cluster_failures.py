@@ -91,6 +91,26 @@ def test_a_comparison_resumes_after_the_loss_of_a_machine(machine, reason, start
 
 
 @pytest.mark.broad
+def test_a_scheduler_that_dies_while_a_result_is_fetched_leaves_no_traceback(start, monkeypatch, caplog):
+    from distributed import Client
+
+    scheduler, address = start()
+    start(address)
+    fetch_results = Client._gather_remote
+
+    async def kill_and_fetch(*arguments):
+        scheduler.kill()
+        scheduler.wait()
+        return await fetch_results(*arguments)
+
+    monkeypatch.setattr(Client, "_gather_remote", kill_and_fetch)
+
+    with pytest.raises(ComputerError, match="connection to the scheduler was lost"):
+        compare(small(), where=WorkerPool(scheduler=address))
+    assert "Traceback" not in caplog.text
+
+
+@pytest.mark.broad
 def test_a_task_that_kills_its_workers_is_reported(start):
     _, address = start()
     start(address)
