@@ -133,7 +133,8 @@ def test_a_shipped_scenario_answers_its_question_in_both_languages(name):
     assert told.answer.en.startswith(ANSWERS[name])
     assert (told.question.en[-1], told.question.zh[-1]) == ("?", "\N{FULLWIDTH QUESTION MARK}")
     assert told.answer.zh != told.answer.en
-    assert told.because
+    # A metric is answered by its value. Only `but_for` or `--why` finds its cause.
+    assert told.because or (question.kind == "metric" and told.brief)
 
 
 @pytest.mark.parametrize(

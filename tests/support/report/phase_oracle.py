@@ -89,7 +89,7 @@ def is_rounded_from(label, exact_us):
     for whole, decimals, unit in AMOUNT.findall(label):
         total_us += float(f"{whole.replace(',', '')}.{decimals or 0}") * UNITS_US[unit]
         precision_us = UNITS_US[unit] / 10 ** len(decimals)
-        if unit == "ms" and len(whole) == 3:
+        if unit in {"us", "ms"} and len(whole) == 3:
             precision_us *= 10  # a caption has two significant digits
     return abs(total_us - exact_us) <= precision_us * (0.501 if exact_us < UNITS_US["min"] else 1)
 
