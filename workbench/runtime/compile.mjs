@@ -12,7 +12,13 @@ from importlib.util import MAGIC_NUMBER
 from pathlib import Path
 
 # These stay source, which is smaller: a simulation in the browser seldom imports them, if ever.
-RARE = re.compile("networkx|_pydecimal|_pydatetime|_pyio|encodings/(cp|mac_|iso)|ipchain/(node|simulator/live)")
+RARE = re.compile(
+    "networkx|_pydecimal|_pydatetime|_pyio|encodings/(cp|mac_|iso)"
+    "|argparse|concurrent/interpreters|configparser|ctypes|email/(_header_value_parser|headerregistry|mime)|http/"
+    "|multiprocessing/(dummy|forkserver|heap|managers|pool|popen|resource|shared)|socketserver|tarfile|urllib/request"
+    "|ipchain/(api/plots|consensus/audit|node|rights/register_files|simulator/live|tools/archive)"
+    "|ipchain/report/(comparison/terminal|live|terminal)/"
+)
 # A report describes a built-in plugin by its docstring, so the modules that define one stay whole.
 PLUGINS = re.compile("ipchain/(consensus/[a-z]+/core|governance/voting_rules|scenario/driver/(load|network|voters))[.]py")
 # PEP 552: bytecode with a hash that is never checked.
