@@ -16,8 +16,10 @@ RARE = re.compile(
     "networkx|_pydecimal|_pydatetime|_pyio|encodings/(cp|mac_|iso)"
     "|argparse|concurrent/interpreters|configparser|ctypes|email/(_header_value_parser|headerregistry|mime)|http/"
     "|multiprocessing/(dummy|forkserver|heap|managers|pool|popen|resource|shared)|socketserver|tarfile|urllib/request"
-    "|ipchain/(api/plots|consensus/audit|node|rights/register_files|simulator/live|tools/archive)"
-    "|ipchain/report/(comparison/terminal|live|terminal)/"
+    "|ipchain/(api/plots|consensus/audit|node|simulator/live|tools/archive)"
+    "|ipchain/report/(comparison/)?terminal/"
+    # The first register file waits for its readers to compile. The exceptions are imported at every start.
+    "|ipchain/rights/register_files/(?!(__init__|csv_lines|delimited|records)[.]py)"
 )
 # A report describes a built-in plugin by its docstring, so the modules that define one stay whole.
 PLUGINS = re.compile("ipchain/(consensus/[a-z]+/core|governance/voting_rules|scenario/driver/(load|network|voters))[.]py")

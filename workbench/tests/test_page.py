@@ -27,8 +27,8 @@ SHIPPED = find_scenario("cable-cut").raw.decode()
 SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"
 ENDLESS = SMALL.replace("20 s", "20 h") + "load: [{register: {kind: trade-mark}, rate: 1 / s}]\n"
 MAX_ZIP_BYTES = 20_000_000
-MAX_GALLERY_BYTES = 8_150_000
-GALLERY_PATHS = ("workbench/pages/", "workbench/stories/", "workbench/site.js")
+BYTES_PER_QUESTION = 96_000
+"""The mean that each question outside CI's sample adds to the zip."""
 
 
 def saved(user, button):
@@ -100,23 +100,20 @@ def test_the_policy_keeps_the_page_from_another_origin(page, watched, address):
     watched[1].clear()
 
 
-def test_the_folder_is_small_enough_and_has_the_licences_of_what_it_holds():
+def test_the_folder_has_the_licences_of_what_it_holds():
     wheels = re.findall(r"^([\w-]+)==", (ROOT / "workbench/runtime/wheels.txt").read_text(), re.MULTILINE)
     licences = " ".join(file.name.lower().replace("_", "-") for file in (SITE / "licences").iterdir())
 
-    assert SITE.with_suffix(".zip").stat().st_size <= MAX_ZIP_BYTES
     assert [name for name in (*wheels, "preact", "yaml", "libsodium", "python.txt") if name not in licences] == []
 
 
-def test_the_zip_leaves_room_for_the_whole_gallery():
-    """CI builds only a sample of the gallery, so the zip's own size would hide the growth of the code."""
-    zip_file = SITE.with_suffix(".zip")
-    with zipfile.ZipFile(zip_file) as archive:
-        gallery_entries = [entry for entry in archive.infolist() if entry.filename.startswith(GALLERY_PATHS)]
-    gallery_bytes = sum(entry.compress_size for entry in gallery_entries)
+def test_the_zip_is_small_enough_with_the_whole_gallery():
+    """CI builds only a sample of the gallery, so the size of the rest is estimated."""
+    shipped_count = len([*list_shipped_scenarios(), *list_shipped_needs()])
+    built_count = len(list((SITE / "stories").iterdir()))
+    unbuilt_bytes = (shipped_count - built_count) * BYTES_PER_QUESTION
 
-    assert gallery_bytes <= MAX_GALLERY_BYTES
-    assert zip_file.stat().st_size - gallery_bytes <= MAX_ZIP_BYTES - MAX_GALLERY_BYTES
+    assert SITE.with_suffix(".zip").stat().st_size + unbuilt_bytes <= MAX_ZIP_BYTES
 
 
 # ---- editor -------------------------------------------------------------------------------------
