@@ -11,7 +11,7 @@ from typing import Final, assert_never
 
 from msgspec import Struct
 
-from ipchain.foundation.names import SECOND, Micros, OfficeId
+from ipchain.foundation.names import DAY, SECOND, Micros, OfficeId
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.foundation.trace import (
     Event,
@@ -60,6 +60,7 @@ class ActiveLinkFault(Struct):
     details: LinkFault
     links: AffectedLinks
     began_at: Micros
+    ends_at: Micros
     clog_intervals: dict[OfficeId, tuple[Micros, Micros]] = {}
     """The interval in which the links of each office are clogged (`Clog.in_turns`)."""
     hit_count: int = 0
@@ -124,7 +125,7 @@ class LinkFaults:
     def begin(self, now: Micros, fault: Fault, details: LinkFault, targets: tuple[OfficeId, ...]) -> None:
         """Apply a fault."""
         active_fault = self._active[fault.id] = ActiveLinkFault(
-            fault, details, find_affected_links(details, targets, self._topology), now
+            fault, details, find_affected_links(details, targets, self._topology), now, self._find_end(now, fault)
         )
         if isinstance(details, Clog) and details.in_turns:
             self._stagger(now, active_fault, targets)
@@ -167,6 +168,13 @@ class LinkFaults:
                 )
 
     # ---- faults that change over time ------------------------------------------------------------
+
+    def _find_end(self, now: Micros, fault: Fault) -> Micros:
+        """Return when a fault that begins now ends. A permanent one outlasts the extension of a late live run."""
+        is_live = self._world.fault_injector is None
+        if is_live and fault.is_permanent(self._world.scenario.duration_us):
+            return now + fault.for_us + DAY
+        return now + fault.for_us
 
     def _flap(self, now: Micros, active_fault: ActiveLinkFault, every_us: Micros) -> None:
         """Toggle a flapping partition and schedule the next toggle."""
@@ -282,9 +290,8 @@ def _apply_fault(now: Micros, links: Iterable[DirectedLink], active_fault: Activ
             else:
                 link.extra_delay_us += details.plus_us
     elif isinstance(details, Clog) and not details.in_turns:
-        until = active_fault.began_at + active_fault.fault.for_us
         for link in links:
-            link.held_until = max(link.held_until, until)
+            link.held_until = max(link.held_until, active_fault.ends_at)
     elif isinstance(details, Clog):
         for link in links:
             ends = (link.sender, link.receiver)

@@ -360,7 +360,8 @@ class Ecosystem(ABC, Generic[World_co]):
         for relayer, active_faults in faulty_relayers:
             relayer.set_fault(fault.id, relay_fault)
             active_faults[fault.id] = relay_fault
-        self.at(now + fault.for_us, end_fault)
+        if not fault.is_permanent(self.scenario.duration_us):
+            self.at(now + fault.for_us, end_fault)
 
     # ---- what the ledgers record -----------------------------------------------------------------
 
