@@ -145,7 +145,7 @@ class Faults:
             fault = replace(fault, what=replace(fault.what, office=self._resolver.resolve_byzantine(fault.what)))
         targets = self._resolver.resolve(fault.target)
         self._world.record(now, FaultBegan(fault.id, fault.kind, targets))
-        if not fault.is_permanent(self._world.scenario.duration_us):
+        if not fault.is_permanent(self._world.scenario.duration_us, now):
             self._world.at(now + fault.for_us, partial(self._end, fault=fault, targets=targets))
         # `client_retries` and `office_keys` react to the event instead, and the relayers belong to no ledger.
         if isinstance(fault.what, OfficeFault):

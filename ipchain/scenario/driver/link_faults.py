@@ -32,6 +32,8 @@ from ipchain.scenario.sections.faults import Broker, Clog, Fault, LinkFault, Mes
 
 SLOW_BROKER_DELAY_US: Final[Micros] = SECOND
 
+_LONGER_THAN_ANY_LAG_US: Final[Micros] = DAY
+
 _OUTAGE: Final = Broker("down")
 
 _FORWARDING_EVENTS: Final = (OfficeStopped, OfficeStarted, StoreOpened, OfficePaused, OfficeResumed, FaultEnded)
@@ -172,8 +174,8 @@ class LinkFaults:
     def _find_end(self, now: Micros, fault: Fault) -> Micros:
         """Return when a fault that begins now ends. A permanent one outlasts the extension of a late live run."""
         is_live = self._world.fault_injector is None
-        if is_live and fault.is_permanent(self._world.scenario.duration_us):
-            return now + fault.for_us + DAY
+        if is_live and fault.is_permanent(self._world.scenario.duration_us, now):
+            return now + fault.for_us + _LONGER_THAN_ANY_LAG_US
         return now + fault.for_us
 
     def _flap(self, now: Micros, active_fault: ActiveLinkFault, every_us: Micros) -> None:

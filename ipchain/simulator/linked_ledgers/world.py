@@ -360,7 +360,7 @@ class Ecosystem(ABC, Generic[World_co]):
         for relayer, active_faults in faulty_relayers:
             relayer.set_fault(fault.id, relay_fault)
             active_faults[fault.id] = relay_fault
-        if not fault.is_permanent(self.scenario.duration_us):
+        if not fault.is_permanent(self.scenario.duration_us, now):
             self.at(now + fault.for_us, end_fault)
 
     # ---- what the ledgers record -----------------------------------------------------------------

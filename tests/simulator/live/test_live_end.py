@@ -40,8 +40,8 @@ def run_late(monkeypatch):
     return partial(run, transport="memory", speed="max")
 
 
-def load_outage(fault):
-    scenario, problems = parse(OUTAGE % fault, "outage")
+def load_outage(fault, *changes):
+    scenario, problems = parse(OUTAGE % fault, "outage", overrides=changes)
     assert scenario is not None, problems
     return scenario
 
@@ -83,6 +83,14 @@ def test_the_ledger_recovers_in_the_extension_from_a_fault_that_ends(run_late, f
     event_types = list_event_types(run_late(load_outage(f"until: 7999 ms, {fault}")))
 
     assert event_types.index(FaultEnded) < event_types.index(StepDecided)
+
+
+def test_a_fault_that_follows_a_step_and_reaches_past_the_end_lasts_through_the_extension(run_late):
+    scenario = load_outage("crash: GB", "faults=[{after: filing, for: 3 s, crash: GB}]")
+    event_types = list_event_types(run_late(scenario))
+
+    assert FaultBegan in event_types
+    assert FaultEnded not in event_types
 
 
 def test_a_permanent_fault_of_relayers_lasts_through_the_extension(run_late):
