@@ -64,6 +64,9 @@ def build_entry_event(
         receipt.status_after,
         receipt.owners,
         receipt.changed_registers,
+        receipt.rights,
+        receipt.slices,
+        receipt.holdings,
     )
 
 

@@ -24,7 +24,7 @@ The events of a packet between ledgers share further fields:
 - `epoch` numbers the membership of the ledger whose offices attest it.
 """
 
-from typing import Final, Literal
+from typing import Final, Literal, NamedTuple
 
 from msgspec import Struct
 
@@ -170,7 +170,30 @@ class BlockCommitted(Event, frozen=True, tag=True):
     certified_by: tuple[OfficeId, ...]
 
 
-class EntryExecuted(Event, frozen=True, tag=True):
+class JudgedSlice(NamedTuple):
+    """What a dealing amounts to in one division. Empty `offices` or `classes` stand for all that the division has.
+
+    The other fields are as in `EntryExecuted`.
+    """
+
+    right: str
+    offices: tuple[OfficeId, ...]
+    classes: tuple[int, ...]
+    status_before: str
+    status_after: str
+    owners: tuple[tuple[str, int, int], ...]
+
+
+class WrittenHolding(NamedTuple):
+    """The live classes of one division at one office after an entry, with their owners of record there."""
+
+    right: str
+    office: OfficeId
+    classes: tuple[int, ...]
+    owners: tuple[tuple[str, int, int], ...]
+
+
+class EntryExecuted(Event, frozen=True, tag=True, omit_defaults=True):
     """An office executed one entry of a committed block.
 
     `office` is the replica, `signer` the office that submitted the entry, `signature` its signature over
@@ -199,6 +222,15 @@ class EntryExecuted(Event, frozen=True, tag=True):
     status_after: str
     owners: tuple[tuple[str, int, int], ...]
     changed: tuple[OfficeId, ...]
+    rights: tuple[str, ...] = ()
+    """Every division that the entry wrote, `right` first. Empty if it wrote no other than `right`."""
+    slices: tuple[JudgedSlice, ...] = ()
+    """For a dealing in a divided right: each division on which it was judged, or the one on which it was refused.
+
+    Each is (right, offices, classes, status before, status after, owners). No offices or classes stand for all.
+    """
+    holdings: tuple[WrittenHolding, ...] = ()
+    """From the edition 2027-06, what the written divisions have afterwards, as (right, office, classes, owners)."""
 
     @property
     def register(self) -> OfficeId:

@@ -5,10 +5,13 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId, RightId
+from ipchain.foundation.trace.events import JudgedSlice, WrittenHolding
 from ipchain.ledger.interned import interned
 from ipchain.rights import clauses, periods
+from ipchain.rights.actions import Action
 from ipchain.rights.entry_reader import ParsedEntry
 from ipchain.rights.grounds import Grounds
+from ipchain.rights.holdings import NO_CLASS, list_holdings
 from ipchain.rights.reasons import CLAUSE_BY_REASON
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.replica.draft import Draft
@@ -31,12 +34,16 @@ def enter_ruling(
         receipt = replace(receipt, grounds=grounds, lacking_consent=ruling.non_consenting_parties)
         if office != parsed.signer and (right := draft.find_right(parsed.right)):
             receipt = replace(receipt, owners=right.get_title_at(office).list_owners())
+        if ruling.slices:
+            states = [_find_state(draft, action.right, parsed.signer) for action in ruling.slices]
+            receipt = replace(receipt, slices=_report_slices(draft, ruling.slices, states, office, parsed.signer))
     elif isinstance(ruling, AcceptedWithoutRight):
         written_rights = ruling.rights
         draft.put_rights(written_rights)
         receipt = build_receipt(draft, parsed, "final", "", "", written_rights[:1], office)
     else:
         status_before = find_status(draft, parsed, office)
+        states = [_find_state(draft, action.right, office) for action in ruling.slices]
         written_rights = (ruling.right,) if ruling.divided_right is None else (ruling.right, ruling.divided_right)
         if not draft.law.has_one_title:  # else two rights can depend on each other until the last is written
             draft.drop_ended_dependence(ruling.released_rights)
@@ -48,7 +55,45 @@ def enter_ruling(
         if ruling.released_rights:
             draft.put_rights(ruling.released_rights, reference or parsed.reference)
             written_rights = (*written_rights, *ruling.released_rights)
+        if ruling.slices:
+            receipt = replace(receipt, slices=_report_slices(draft, ruling.slices, states, office, office))
+        if ruling.slices or len(written_rights) > 1:
+            receipt = _add_written_rights(draft, receipt, written_rights)
     return receipt, written_rights
+
+
+def _report_slices(
+    draft: Draft, actions: Sequence[Action], states_before: Sequence[str], office: OfficeId, register: OfficeId
+) -> tuple[JudgedSlice, ...]:
+    """Report each slice with its owners at `office` and its states in `register`, as a receipt reports one right."""
+    return tuple(
+        JudgedSlice(
+            action.right,
+            getattr(action, "territory", ()),
+            getattr(action, "part_of", ()),
+            state_before,
+            _find_state(draft, action.right, register),
+            draft.get_right(action.right).get_title_at(office).list_owners(),
+        )
+        for action, state_before in zip(actions, states_before, strict=True)
+    )
+
+
+def _add_written_rights(draft: Draft, receipt: Receipt, written_rights: Sequence[Right]) -> Receipt:
+    names = tuple(dict.fromkeys(right.id for right in written_rights))
+    if len(names) > 1:
+        receipt = replace(receipt, rights=names)
+    if not draft.law.has(clauses.RESOLVED_SCOPE):
+        return receipt
+
+    rights = filter(None, (_find_right_on_day(draft, name) for name in names))
+    holdings = tuple(
+        WrittenHolding(
+            holding.right.id, holding.office, tuple(sorted(holding.classes - {NO_CLASS})), holding.title.list_owners()
+        )
+        for holding in list_holdings(rights, draft.effective_on)
+    )
+    return replace(receipt, holdings=holdings)
 
 
 def build_receipt(
@@ -81,10 +126,14 @@ def build_receipt(
 
 def find_status(draft: Draft, parsed: ParsedEntry, office: OfficeId | None = None) -> str:
     """Return the state of the entry's right at this office, by default the signer. It is "" without a part."""
-    right = _find_right_on_day(draft, parsed.right)
+    return _find_state(draft, parsed.right, office or parsed.signer)
+
+
+def _find_state(draft: Draft, name: RightId, office: OfficeId) -> str:
+    right = _find_right_on_day(draft, name)
     if right is None:
         return ""
-    part = right.find_part(office or parsed.signer, draft.effective_on)
+    part = right.find_part(office, draft.effective_on)
     return part.state.value if part is not None else ""
 
 
