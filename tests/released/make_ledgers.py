@@ -1,11 +1,13 @@
 """Write `ledgers.tar.xz` of a release, with its code.
 
-    PYTHONPATH=CHECKOUT python -P tests/support/other_checkout.py tests.released.make_ledgers COMMIT
+    PYTHONPATH=CHECKOUT python -P tests/support/other_checkout.py tests.released.make_ledgers COMMIT [STORIES]
 
 Run this once, after `make.py`. It imports only what every release has, and `stored_ledgers.py` describes the format.
+STORIES is a folder of further scenarios, for what the edition added. They are stored with their ledgers, as `stories/`.
 """
 
 import re
+import shutil
 import sys
 from importlib import import_module
 from pathlib import Path
@@ -79,9 +81,11 @@ def names_older_edition(file, release):
     return match is not None and match[1] < LAWS[release]
 
 
-def write_ledgers(release, scenarios, output):
+def write_ledgers(release, scenarios, output, stories=None):
     unpack_scenarios(release, scenarios)
     write_schedules(release, output / "drawn")
+    if stories:
+        shutil.copytree(stories, output / "stories")
     for name, file in (find_scenarios(scenarios) | find_scenarios(output)).items():
         if not name.startswith("scenarios/large/") and not names_older_edition(file, release):
             target = output / f"{name}.ledgers"
@@ -94,4 +98,4 @@ def write_ledgers(release, scenarios, output):
 
 if __name__ == "__main__":
     with TemporaryDirectory() as scenarios, TemporaryDirectory() as output:
-        write_ledgers(sys.argv[1], Path(scenarios), Path(output))
+        write_ledgers(sys.argv[1], Path(scenarios), Path(output), *sys.argv[2:])

@@ -25,6 +25,17 @@ def test_stored_ledgers_replay_to_their_state_roots(scenarios_of, release, every
     assert list(find_divergences(scenarios)) == []
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("subject", ["amendments", "divisions", "misjudged", "registers"])
+def test_the_stories_of_2027_05_replay(scenarios_of, subject):
+    """Those under `misjudged` have rulings that are wrong in law, and that their edition must keep."""
+    scenarios = scenarios_of("11b76aa3")
+    stories = {name: released for name, released in scenarios.items() if name.startswith(f"stories/{subject}/")}
+
+    assert stories
+    assert list(find_divergences(stories)) == []
+
+
 def test_a_ledger_with_processed_recordals_replays(scenarios_of):
     released = scenarios_of("7d862bf3")["clauses/processed"]
 

@@ -10,8 +10,8 @@ import pytest
 from tests.support.released.outcomes import REWRITE, describe_outcome, read_snapshot, write_snapshot
 from tests.support.released.releases import LAWS, NEWEST
 
-NOT_RUN = ("drawn/", "scenarios/large/")
-"""Generated schedules belong to the stored ledgers, and a large scenario takes minutes."""
+NOT_RUN = ("drawn/", "stories/", "scenarios/large/")
+"""Generated schedules and stories belong to the stored ledgers, and a large scenario takes minutes."""
 
 QUICK = [(release, 40) for release in LAWS]
 SLOW = [pytest.param(release, 1 if release == NEWEST else 5, marks=pytest.mark.slow) for release in LAWS]

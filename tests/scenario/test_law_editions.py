@@ -58,6 +58,7 @@ def test_the_rows_of_a_frozen_edition_never_change():
         "db8cc02e2974cbe8",
         "d295e9b5199892a5",
         "7709b616d94d7e98",
+        "1f343e0a2ad3c66e",
     ]
 
 

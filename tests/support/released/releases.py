@@ -17,6 +17,7 @@ LAWS = {
     "a5fcb29b": "2027-02",
     "48a63052": "2027-03",
     "7d862bf3": "2027-04",
+    "11b76aa3": "2027-05",
 }
 """The releases, oldest first, each with the edition that it gave to a file without `law`."""
 
