@@ -44,6 +44,11 @@ def list_descendants(record: RightState, book: RecordBook) -> list[RightState]:
     return records
 
 
+def list_named_family(name: str, case: EntryContext) -> list[RightState]:
+    """List the right that a request names, and all that were split off it."""
+    return list_descendants(case.book.records.get(name, case.record), case.book)
+
+
 def note_entry(case: EntryContext, *, is_named: bool) -> None:
     """Note an entry before it is applied, so that a division inherits it. `is_named`: a step names its right."""
     act = case.act
@@ -59,7 +64,9 @@ def note_entry(case: EntryContext, *, is_named: bool) -> None:
         if request and is_followed and (is_identifiable or isinstance(request, acts.License | acts.Pledge)):
             _note_recordal(request, case)
         if isinstance(act, acts.Assign) and is_followed:
-            _ensure_history(record).sales.append(Sale(case.event.entry, act.assignor, act.assignee, {case.office}))
+            day = act.signed_on or case.request_day or case.day
+            sale = Sale(case.event.entry, act.assignor, act.assignee, {case.office}, contract_day=day)
+            _ensure_history(record).sales.append(sale)
         elif isinstance(act, acts.EndLicence | acts.Discharge):
             _note_end(act, case)
         elif record.contracts:
@@ -81,6 +88,13 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     identity = case.identity
     history = _ensure_history(case.record)
     contract = case.reading.contract
+    if case.slice and contract is None:
+        history.owners_at_grant[event.entry] = (case.record.owners, len(history.sales))
+    if case.first_slice:  # which has noted the contract and its recordal
+        history.keys.add(contract.key if contract else event.entry)
+        history.recordals.add(event.entry)
+        return
+
     if contract is None:
         digest = identity.extract_of or digest_terms(act)
         contract = Contract(event.entry, _get_contract_name(case), (), digest, getattr(act, "signed_on", 0) or case.day)
@@ -105,7 +119,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
 
 def _note_end(act: acts.EndLicence | acts.Discharge, case: EntryContext) -> None:
     grant_type, grantee = (acts.License, act.licensee) if isinstance(act, acts.EndLicence) else (acts.Pledge, act.by)
-    family = list_descendants(case.book.records.get(act.right, case.record), case.book)
+    family = list_named_family(act.right, case)
     for contract in list_contracts(case):
         if not contract.terms or not case.reading.can_end(contract.key):
             continue
@@ -138,15 +152,16 @@ def _note_change_of_register(history: ContractHistory, case: EntryContext) -> No
         for contract in list_contracts(case):
             if contract.key in history.keys:
                 contract.owners = ()
+        history.owners_at_grant.clear()
 
 
 def divide_history(case: EntryContext, division: RightState, *, is_territorial: bool) -> None:
-    """Let a new division inherit the contracts. After a sale of classes, other offices record it on the parent."""
+    """Let a new division inherit the contracts. Up to 2027-05, a sale of classes is recorded on the parent."""
     history = case.record.contracts
     division.contracts = deepcopy(history)
     if history and history.sales and history.sales[-1].entry == case.event.entry:
         history.sales[-1].is_split_off = True
-        if is_territorial:
+        if is_territorial or case.resolves_scope:
             history.sales.pop()
 
 
@@ -221,4 +236,4 @@ def _note_published_sale(item: DealingItem, record: RightState, book: RecordBook
         return
     sales = _ensure_history(book.get_or_create_record(item.divided_right) if item.divided_right else record).sales
     if all(sale.entry != item.entry.hex() for sale in sales):
-        sales.append(Sale(item.entry.hex(), act.assignor, act.assignee, {item.register}))
+        sales.append(Sale(item.entry.hex(), act.assignor, act.assignee, {item.register}, contract_day=act.signed_on))

@@ -67,14 +67,15 @@ class ContractOnce(TrackedGuarantee):
 
         self.tally.evaluation_count += 1
         if case.reading.change:
-            self._check_own_assignment(now, case.reading.change, case)
+            if not case.first_slice:
+                self._check_own_assignment(now, case.reading.change, case)
             return
-        earlier_key = self._note_request(act, case)
+        earlier_key = "" if case.first_slice else self._note_request(act, case)
         contract = case.reading.contract
         if earlier_key and contract is None:
             contract = next((contract for contract in list_contracts(case) if contract.key == earlier_key), None)
 
-        if isinstance(act, License) and act.royalty:
+        if isinstance(act, License) and act.royalty and not case.first_slice:
             is_owed_already = bool(contract.whole_recordals if contract else earlier_key)
             self._royalties[case.office, event.reference] = ((now, event), is_owed_already)
         if not (contract or earlier_key):

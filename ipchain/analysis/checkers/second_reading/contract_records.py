@@ -68,6 +68,7 @@ class Sale(Struct):
     assignee: str
     recorded_at: set[OfficeId]
     is_split_off: bool = False
+    contract_day: int = 0
 
 
 class ChangeRequest(NamedTuple):
@@ -122,6 +123,8 @@ class ContractHistory(Struct):
     sales: list[Sale] = []
     sale_counts: dict[RequestId, int] = {}
     """The length of `sales` after each request for an assignment."""
+    owners_at_grant: dict[str, tuple[Owners, int]] = {}
+    """For a contract in several divisions, this one's values of `Contract.owners` and `Contract.sale_count`."""
 
 
 class ContractReading(Struct, frozen=True):

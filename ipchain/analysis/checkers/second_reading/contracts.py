@@ -9,7 +9,12 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading import owner_changes
-from ipchain.analysis.checkers.second_reading.contract_history import get_history, list_contracts, list_descendants
+from ipchain.analysis.checkers.second_reading.contract_history import (
+    get_history,
+    list_contracts,
+    list_descendants,
+    list_named_family,
+)
 from ipchain.analysis.checkers.second_reading.contract_records import (
     Contract,
     ContractReading,
@@ -42,7 +47,7 @@ def prepare_entry(case: EntryContext) -> None:
     elif isinstance(act, EndLicence | Discharge):
         reading = ContractReading(ending_contracts=_find_ending_contracts(act, main_case))
     elif isinstance(act, Record) and has_one_title:
-        reading = _read_forwarded_recordal(main_case)
+        reading = read_forwarded_recordal(main_case)
     else:
         return
     for context in (case, *case.variants):
@@ -52,6 +57,8 @@ def prepare_entry(case: EntryContext) -> None:
 
 def _read_own_assignment(act: Assign, case: EntryContext) -> ContractReading:
     """Read an assignment at an office with its own title, which judges it anew unless it has the contract."""
+    if case.first_slice:
+        return replace(case.first_slice.reading, barring_owners=())
     contract = _find_contract(act, case)
     if contract is not None and case.identity.contract and _has_other_terms(act, contract, case):
         return ContractReading(act, reasons=(("contract-differs", True),), change=OwnerChange("", act))
@@ -66,7 +73,7 @@ def _read_own_assignment(act: Assign, case: EntryContext) -> ContractReading:
 def _read_dealing(
     act: Dealing, case: EntryContext, variants: list[EntryContext]
 ) -> tuple[Dealing | Record, ContractReading]:
-    contract = _find_contract(act, case)
+    contract = case.first_slice.reading.contract if case.first_slice else _find_contract(act, case)
     if contract is None:
         return act, ContractReading(act)
     if _differs(act, contract, case):
@@ -142,7 +149,12 @@ def _names_its_object(act: Assign | License | Pledge) -> bool:
 
 def _has_same_object(act: Assign | License | Pledge, contract: Contract, case: EntryContext) -> bool:
     """Return whether both can concern the same thing. The whole of one division is not the whole of another."""
-    return _names_its_object(act) or contract.key in get_history(case.record).keys
+    return _names_its_object(act) or any(contract.key in get_history(record).keys for record in _list_meant(act, case))
+
+
+def _list_meant(act: Assign | License | Pledge, case: EntryContext) -> list[RightState]:
+    """List the rights that a request without classes or offices can mean."""
+    return list_named_family(act.right, case) if case.resolves_scope else [case.record]
 
 
 def _has_other_terms(act: Dealing, contract: Contract, case: EntryContext) -> bool:
@@ -157,12 +169,17 @@ def _differs(act: Dealing, contract: Contract, case: EntryContext) -> bool:
 
 
 def _was_sold_back(act: Assign, contract: Contract, case: EntryContext) -> bool:
-    """Return whether a chain of later assignments leads from the buyer to the seller."""
-    records = list_descendants(case.original_record, case.book) if _names_its_object(act) else [case.record]
+    """Return whether a chain of later assignments leads from the buyer to the seller.
+
+    From 2027-06, only those count that were signed on the contract's day: after a later one, that day is past.
+    """
+    records = list_descendants(case.original_record, case.book) if _names_its_object(act) else _list_meant(act, case)
     for record in records:
         acquirers: set[str] = set()
         for sale in get_history(record).sales:
-            if not sale.is_split_off and (sale.entry == contract.key or sale.assignor in acquirers):
+            is_in_time = not case.book.resolves_scope or sale.contract_day == contract.stated_day
+            is_resale = is_in_time and sale.assignor in acquirers
+            if not sale.is_split_off and (sale.entry == contract.key or is_resale):
                 acquirers.add(sale.assignee)
         if act.assignor in acquirers:
             return True
@@ -272,15 +289,20 @@ def _find_ending_contracts(act: EndLicence | Discharge, case: EntryContext) -> f
 def _check_further_assignment(act: Assign, contract: Contract, case: EntryContext) -> Reasons:
     yield "not-a-court", act.ordered and not case.is_signed_by_court
     yield "office-not-concerned", bool(act.territory) and case.office not in {*act.territory, WIPO}
-    yield "already-recorded", any(recordal.office == case.office for recordal in contract.recordals)
+    yield "already-recorded", _is_recorded_here(contract, case)
     yield "already-recorded", all(sale.entry != contract.key for sale in _list_unrecorded_sales(case))
+
+
+def _is_recorded_here(contract: Contract, case: EntryContext) -> bool:
+    """Return whether an earlier entry has recorded the contract in this register."""
+    return any(recordal.office == case.office and recordal.entry != case.event.entry for recordal in contract.recordals)
 
 
 def _list_unrecorded_sales(case: EntryContext) -> list[Sale]:
     return [sale for sale in get_history(case.record).sales if case.office not in sale.recorded_at]
 
 
-def _read_forwarded_recordal(case: EntryContext) -> ContractReading:
+def read_forwarded_recordal(case: EntryContext) -> ContractReading:
     """Limit a forwarded recordal to the changes of owner up to the assignment that it follows."""
     history = get_history(case.record)
     sale_count = history.sale_counts.get(case.first_request)
@@ -293,7 +315,7 @@ def _read_forwarded_recordal(case: EntryContext) -> ContractReading:
 def _check_further_grant(
     act: License | Pledge, contract: Contract, case: EntryContext, variants: list[EntryContext]
 ) -> Reasons:
-    yield "already-recorded", any(recordal.office == case.office for recordal in contract.recordals)
+    yield "already-recorded", _is_recorded_here(contract, case)
     yield "contract-ended", has_ended(act, contract, case, case.book.ledger_day)
     if isinstance(act, Pledge) or not variants:
         return
@@ -325,7 +347,9 @@ def _check_further_grant(
 def _find_former_owners(act: License | Pledge, contract: Contract, case: EntryContext) -> Owners:
     """Find the owners at the time of the contract. Empty if this office has recorded a change of owner since."""
     record = case.record
-    if not case.book.has_one_title or are_same_owners(contract.owners, record.owners):
+    history = get_history(record)
+    owners, sale_count = history.owners_at_grant.get(contract.key, (contract.owners, contract.sale_count))
+    if not case.book.has_one_title or are_same_owners(owners, record.owners):
         return ()
     if record.contents_untracked_reason:
         # What this office has recorded is unknown, so either outcome is lawful.
@@ -333,11 +357,10 @@ def _find_former_owners(act: License | Pledge, contract: Contract, case: EntryCo
         holders = record.owner_names | {licence.act.licensee for licence in case.licences_in_force}
         return () if grantor in holders or case.event.reason == "not-owner" else ((grantor, 1, 1),)
 
-    history = get_history(record)
     if contract.key not in history.keys or record.has_upheld_title_claim:
         return ()
     if record.pending_recordals.get(case.office, False) is False:
         return ()
-    later_sales = history.sales[contract.sale_count :]
+    later_sales = history.sales[sale_count:]
     has_recorded_sale = any(case.office in sale.recorded_at and not sale.is_split_off for sale in later_sales)
-    return () if has_recorded_sale else contract.owners
+    return () if has_recorded_sale else owners

@@ -9,6 +9,7 @@ An act's `part_of` lists the Nice classes that it concerns, and is empty for all
 from collections.abc import Callable, Collection
 from fractions import Fraction
 
+from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
 from ipchain.analysis.checkers.second_reading.designations import is_route_closed_to
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER
 from ipchain.analysis.checkers.second_reading.licences import GrantedLicence, build_licence, classes_overlap
@@ -90,14 +91,15 @@ def check_assignment(act: acts.Assign, case: EntryContext) -> Reasons:
     assigns_own_right = case.office in assigned_offices - case.designated_offices
     changes_own_title = case.kept_offices is None or not assigned_offices.isdisjoint(case.kept_offices)
     is_competent = case.office == WIPO or (act.ordered and changes_own_title) or assigns_own_right
-    yield "only-at-wipo", case.is_register_at_wipo and assigns_designations and not is_competent
+    if not case.first_slice:
+        yield "only-at-wipo", case.is_register_at_wipo and assigns_designations and not is_competent
 
     dividing_offices: tuple[OfficeId, ...] = ()  # those that must divide their part by classes
     if case.kept_offices is not None:
         own_parts = list_own_parts(goods, offices, case)
         if goods and any(record.find_remaining_classes(office) - goods for office in own_parts):
             dividing_offices = tuple(own_parts) if is_territorial_assignment(act, case) else (case.office,)
-    elif is_territorial_assignment(act, case):
+    elif splits_each_part(act, case):
         if goods and any(record.find_remaining_classes(office) - goods for office in offices):
             dividing_offices = tuple(offices)
         yield "goods-outside-right", any(goods - record.find_remaining_classes(office) for office in dividing_offices)
@@ -149,6 +151,12 @@ def is_territorial_assignment(act: acts.Assign, case: EntryContext) -> bool:
     return bool(remaining_offices or case.record.pending_designations)
 
 
+def splits_each_part(act: acts.Assign, case: EntryContext) -> bool:
+    """Return whether the entry itself splits each office's part, and does not leave that to the office's answer."""
+    cannot_ask_offices = case.first_slice is not None or case.is_slice_abroad
+    return is_territorial_assignment(act, case) or (bool(act.part_of) and cannot_ask_offices)
+
+
 def _check_identical_marks(
     case: EntryContext, goods: set[int], is_left_behind: Callable[[RightState], bool]
 ) -> Reasons:
@@ -189,6 +197,8 @@ def is_register_closed(verb: str, case: EntryContext) -> bool | None:
     limit = case.get_fact(f"records_until.{verb}") if case.law.has(RECORDAL_PERIOD) else None
     if limit is None or case.state_before in PENDING_STATES:
         return False
+    if case.is_slice_abroad:
+        return None  # the part of another division decides
     if limit == "grant" or case.get_fact("opposition.mode") is not OppositionMode.POST:
         return True
     if case.state_before in CONTESTED_STATES:
@@ -247,7 +257,7 @@ def check_licence(act: acts.License, case: EntryContext) -> Reasons:
     goods = set(act.part_of)
     yield "goods-outside-right", bool(goods - record.nice_classes)
     intact_offices = set(offices)
-    for office in sorted(offices):
+    for office in () if case.slice else sorted(offices):  # another division may have a slice's classes there
         classes = record.find_remaining_classes(office)
         if goods - classes or (record.nice_classes and not classes):
             intact_offices.remove(office)
@@ -357,6 +367,8 @@ def check_pledge(act: acts.Pledge, case: EntryContext) -> Reasons:
     yield from _check_recordal_period("pledge", case)
     # Where an application cannot be pledged, a pledge from before the grant does not stand in the way of a later one.
     is_repeated = _is_already_entered(case, "pledge", holder=act.to, debtor=act.by, goods=act.part_of)
+    if case.identity.contract and case.book.resolves_scope:
+        return  # two names are two pledges
     may_be_cured = case.get_fact("application.pledge") not in {None, "allowed"}
     yield "already-entered", None if is_repeated and may_be_cured else is_repeated
 
@@ -408,16 +420,8 @@ def _check_orders_and_consents(
     owners = case.owner_names
     yield "frozen", _is_frozen(act, case, offices)
 
-    licensees = (
-        licence.act.licensee for licence in case.record.licences if licence.start_day <= case.day < licence.end_day
-    )
-    interest_holders = (interest.holder for interest in case.standing_interests)
-    entitled_to_consent = {*owners, *parties, *licensees, *interest_holders}
-    if case.kept_offices is not None:
-        entitled_to_consent.update(
-            interest.holder for interest in case.record.interests if interest.kind == "insolvency"
-        )
-    yield "consent-by-stranger", case.looks_abroad and not entitled_to_consent.issuperset(act.consent)
+    if case.looks_abroad and not case.first_slice:
+        yield "consent-by-stranger", _has_stranger(set(act.consent).difference(parties), case)
 
     consenting = {*act.consent, *(parties or owners)}
     acting_owners = set(parties[:1] or owners)
@@ -439,8 +443,10 @@ def _check_orders_and_consents(
             continue
 
         groups_without_consent = []
-        # For an assignment, only the register that enters it decides whether the co-owners must consent.
-        asks_co_owners = not act.ordered and (verb != "assign" or office == case.office)
+        # For an assignment, only the register that enters it decides whether the co-owners must consent. In a
+        # division without a part there, the laws of its own offices do.
+        is_abroad = case.is_slice_abroad and case.book.has_one_title
+        asks_co_owners = not act.ordered and (verb != "assign" or office == case.office or is_abroad)
         if asks_co_owners and owners - consenting:
             groups_without_consent.append("co_owners")
 
@@ -462,6 +468,32 @@ def _check_orders_and_consents(
 
         fact_paths = (f"consent.{rule}.{group}" for rule in consent_rules for group in groups_without_consent)
         yield "consent-missing", any(case.get_fact(path, office) for path in fact_paths)
+
+
+def _has_stranger(parties: set[str], case: EntryContext) -> bool | None:
+    """Return whether one of these parties has no part in the right. For a slice, a part in any division counts."""
+    record = case.record
+    strangers = parties - case.owner_names - {interest.holder for interest in case.standing_interests}
+    strangers -= {
+        licence.act.licensee for licence in record.licences if licence.start_day <= case.day < licence.end_day
+    }
+    if case.kept_offices is not None:
+        strangers -= {interest.holder for interest in record.interests if interest.kind == "insolvency"}
+    if not strangers or case.slice is None:
+        return bool(strangers)
+
+    former_parties: set[str] = set()  # or those whose claim this register may not see
+    for division in list_descendants(case.original_record, case.book):
+        if division.contents_untracked_reason:
+            return None
+        if case.book.has_one_title or case.office in division.titles:
+            strangers -= division.get_owner_names_at(case.office)
+        former_parties.update(*map(division.get_owner_names_at, division.titles))
+        former_parties.update(licence.act.licensee for licence in division.licences)
+        former_parties.update(interest.holder for interest in division.interests)
+    if strangers - former_parties:
+        return True
+    return None if strangers else False
 
 
 # ---- seizures, insolvencies, hand-overs and freezes ---------------------------------------------

@@ -1,6 +1,7 @@
 """Checks that an entry was judged on the division that it concerns.
 
-The event says which right the register chose. The other rules then judge the entry on that right.
+The event says which right the register chose. The other rules then judge the entry on that right. An entry that was
+judged on several is checked in `coverage`.
 """
 
 from collections.abc import Iterator
@@ -11,6 +12,7 @@ from ipchain.analysis.checkers.second_reading.holders import list_divisions
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER
 from ipchain.analysis.checkers.second_reading.owner_changes import is_within
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, RecordBook, RightState
+from ipchain.analysis.checkers.second_reading.scope_table import get_grantor
 from ipchain.rights import actions as acts
 from ipchain.rights.clauses import DIVISIONS
 
@@ -38,6 +40,8 @@ def _walk(record: RightState, book: RecordBook) -> Iterator[RightState]:
 
 def is_misdirected(act: acts.Action, case: EntryContext) -> bool:
     """Return whether the entry left a right that it fits, or was refused although one other division fits it."""
+    if case.slice:
+        return False
     if not case.book.has_one_title:
         return _is_misdirected_in_own_register(act, case)
     is_redirected = case.event.right != act.right
@@ -64,7 +68,7 @@ def is_misdirected(act: acts.Action, case: EntryContext) -> bool:
         return False
     if not claims_several and (fitting[0] is case.record or case.event.reason not in _REASONS_OF_SCOPE):
         return False
-    grantor = _get_grantor(act)
+    grantor = get_grantor(act)
     return not grantor or grantor in fitting[0].owner_names
 
 
@@ -90,16 +94,10 @@ def _is_misdirected_in_own_register(act: acts.Action, case: EntryContext) -> boo
         return case.event.right != act.right
     if len(fitting) != 1 or fitting[0] is case.record:
         return False
-    grantor = _get_grantor(act)
+    grantor = get_grantor(act)
     return case.event.reason in _REASONS_OF_SCOPE and (
         not grantor or grantor in fitting[0].get_owner_names_at(case.office)
     )
-
-
-def _get_grantor(act: acts.Action) -> str:
-    if isinstance(act, acts.Pledge | acts.Surrender):
-        return act.by
-    return getattr(act, "assignor", "") or getattr(act, "licensor", "")
 
 
 def _has_scope(act: acts.Action, record: RightState, case: EntryContext) -> bool:

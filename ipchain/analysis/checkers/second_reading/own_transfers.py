@@ -18,6 +18,7 @@ from ipchain.analysis.checkers.second_reading import (
     owner_changes,
     periods,
     refusals,
+    scope_table,
 )
 from ipchain.analysis.checkers.second_reading.contract_records import ChangeRequest, ContractReading, OwnerChange
 from ipchain.analysis.checkers.second_reading.dealing_refusals import is_territorial_assignment, list_own_parts
@@ -50,8 +51,36 @@ def note_request(act: acts.Assign, case: EntryContext) -> None:
     is_followed = case.record.titles or case.identity != acts.NO_IDENTITY or case.stated_signing_day
     if not case.record.contents_untracked_reason and case.office not in change.recorded_at:
         effects.note_deal(act, case)
-    if is_followed:
-        _note_change(change, owner_changes.state_scope(act, case), case)
+    if is_followed and not case.first_slice:
+        _note_change(change, _state_contract(act, change, case), case)
+
+
+def _state_contract(act: acts.Assign, change: OwnerChange, case: EntryContext) -> acts.Assign:
+    """State a request's scope for the other registers. In a divided right, its first entry fixes the offices."""
+    request = case.reading.request
+    if case.slice is None or not isinstance(request, acts.Assign):
+        return owner_changes.state_scope(act, case)
+
+    named_case = replace(case, record=case.book.get_or_create_record(request.right))
+    if not request.territory:
+        territory = change.act.territory if change.entries else _find_sellers_offices(request, case)
+        request = replace(request, territory=territory)
+    return owner_changes.state_scope(request, named_case)
+
+
+def _find_sellers_offices(act: acts.Assign, case: EntryContext) -> tuple[OfficeId, ...]:
+    """Find the offices at which the seller has some of these classes on the ledger. Empty if it has at all."""
+    table = scope_table.build_table(contract_history.list_named_family(act.right, case), case)
+    cells = scope_table.select_cells(table, (), act.part_of)
+    offices = {cell.office for cell in cells if act.assignor in find_owners_on_ledger(cell, case)}
+    return () if offices == {cell.office for cell in table} else tuple(sorted(offices))
+
+
+def find_owners_on_ledger(cell: scope_table.Cell, case: EntryContext) -> set[str]:
+    """Find the owners of a cell after the changes that its register has yet to record."""
+    changes = owner_changes.list_unrecorded_changes(owner_changes.list_changes(case), cell.office)
+    own_changes = (change for change in changes if cell.nice_class in (change.act.part_of or (cell.nice_class,)))
+    return {party for party, _, _ in owner_changes.apply_changes(cell.record.get_owners_at(cell.office), own_changes)}
 
 
 def _note_change(change: OwnerChange, scoped_act: acts.Assign, case: EntryContext) -> None:

@@ -18,6 +18,7 @@ from ipchain.analysis.checkers.second_reading import (
     payments,
     restoration,
 )
+from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
 from ipchain.analysis.checkers.second_reading.designations import is_for_international_register
 from ipchain.analysis.checkers.second_reading.duties import as_renewal
 from ipchain.analysis.checkers.second_reading.record import LIVE_STATES, WIPO, EntryContext, Reasons
@@ -125,6 +126,8 @@ def list_refusal_reasons(act: acts.Action, case: EntryContext) -> Reasons:
     needs_part = not isinstance(act, acts.Register | acts.Answer)
     if is_for_international_register(act, case) and _has_undesignated_register(case):
         yield from _check_international_register(act, case)
+    elif case.is_slice_abroad and not isinstance(act, acts.Record):
+        yield "no-part-here", _lacks_live_part(case.first_slice or case)
     elif needs_part:
         # The office that keeps an international registration renews and extends it even without a live part of its own.
         may_be_international = bool(case.record.treaty_route) and isinstance(act, acts.Renew | acts.Extend)
@@ -156,6 +159,19 @@ def list_refusal_reasons(act: acts.Action, case: EntryContext) -> Reasons:
         yield f"not-{permission}", is_forbidden
 
     yield from _RULES[type(act)](act, case)
+
+
+def _lacks_live_part(case: EntryContext) -> bool | None:
+    """Return whether no division of the right is live in the entry's register."""
+    if case.state_before in LIVE_STATES:
+        return False
+    family = list_descendants(case.original_record, case.book)
+    if case.office == WIPO and any(member.treaty_route for member in family):
+        return False
+    liveness = {case.book.is_live_on(member, case.office, case.day) for member in family}
+    if True in liveness:
+        return False
+    return None if None in liveness or any(member.contents_untracked_reason for member in family) else True
 
 
 def _has_undesignated_register(case: EntryContext) -> bool:

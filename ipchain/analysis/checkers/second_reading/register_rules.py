@@ -3,6 +3,7 @@
 It compares the registers with an independent implementation of the law:
 
 - `refusals` predicts which entries must be refused, and why;
+- `coverage` checks which divisions, offices and classes a dealing reaches;
 - `effects` predicts what an accepted entry changes;
 - `shown` predicts what the offices must report at the end of the run.
 
@@ -10,10 +11,12 @@ If it is unknown where a right is still live, an entry has a variant for each po
 only if it is one in every variant.
 """
 
+from collections.abc import Sequence
 from datetime import date
+from itertools import chain
 from typing import Final
 
-from ipchain.analysis.checkers.second_reading import divisions, payments, shown
+from ipchain.analysis.checkers.second_reading import coverage, divisions, payments, shown
 from ipchain.analysis.checkers.second_reading.deposits import DepositRules, Violations
 from ipchain.analysis.checkers.second_reading.record import UNSEEN, EntryContext, RightState
 from ipchain.analysis.checkers.second_reading.refusals import (
@@ -180,9 +183,7 @@ class RegisterRules(TrackedGuarantee):
         if case.variants:
             self.tally.evaluation_count += 1
             self.judged_entry_count += 1
-            self._check_outcome(now, act, case.variants)
-            if divisions.is_misdirected(act, case.variants[0]):
-                self._report_violation(now, event, "register-rules.other-division", case.variants[0].office)
+            self._check_entry(now, act, case.variants)
         elif not case.is_accepted:
             gap = explain_missing_variants(act, case)
             if gap:
@@ -194,10 +195,25 @@ class RegisterRules(TrackedGuarantee):
 
     def check_after_entry(self, now: Micros, case: EntryContext) -> None:
         """Report an entry whose event shows a different effect from the predicted one."""
-        if case.effect_violation and not self._has_forked:
-            self._report_violation(now, case.event, case.effect_violation, case.office)
+        violation = case.effect_violation
+        if case.variants and case.is_last_slice and not self.tally.first_violation:
+            violation = violation or coverage.compare_holdings(case)
+        if violation and not self._has_forked:
+            self._report_violation(now, case.event, violation, case.office)
 
-    def _check_outcome(self, now: Micros, act: Action, variants: list[EntryContext]) -> None:
+    def _check_entry(self, now: Micros, act: Action, variants: list[EntryContext]) -> None:
+        """Check the divisions on which an entry was judged, and its outcome. The first slice stands for the scope."""
+        case = variants[0]
+        scope = None if case.first_slice else coverage.find_scope(case)
+        self._check_outcome(now, act, variants, tuple(coverage.list_scope_reasons(scope, case)) if scope else ())
+        if divisions.is_misdirected(act, case):
+            self._report_violation(now, case.event, "register-rules.other-division", case.office)
+        elif scope and (violation := coverage.check_scope(scope, case)):
+            self._report_violation(now, case.event, violation, case.office, reason=case.event.reason)
+
+    def _check_outcome(
+        self, now: Micros, act: Action, variants: list[EntryContext], shared_reasons: Sequence[tuple[str, bool | None]]
+    ) -> None:
         """Report an accepted entry that every variant must refuse, or a refusal that no variant allows."""
         event = variants[0].event
         register = variants[0].office
@@ -208,7 +224,7 @@ class RegisterRules(TrackedGuarantee):
         mandatory_reasons = []  # the first of each variant that has one
         for variant in variants:
             first_mandatory_reason = ""
-            for reason, applies in list_refusal_reasons(act, variant):
+            for reason, applies in chain(list_refusal_reasons(act, variant), shared_reasons):
                 if reason == event.reason and applies is not False:
                     is_stated_reason_possible = True
                 if applies and not first_mandatory_reason and reason not in excused_reasons:

@@ -1,0 +1,166 @@
+"""The table of a divided right by office and class, and the cells of it that a request covers.
+
+The table is read off the checkers' own records. The rules are those of docs/reference/contracts.md, from the edition
+2027-06: a stated territory or class limits the scope, and an unstated one means all in which the grantor has a share.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Sequence
+from typing import Final, NamedTuple
+
+from ipchain.analysis.checkers.second_reading.designations import accept_tacitly
+from ipchain.analysis.checkers.second_reading.licences import classes_overlap, list_licences_in_force
+from ipchain.analysis.checkers.second_reading.periods import TREATY_TERMS
+from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, RightState
+from ipchain.foundation.names import OfficeId
+from ipchain.rights import actions as acts
+
+NO_CLASS: Final = 0
+"""Stands for the whole of a right that has no classes."""
+
+Disposal = acts.Assign | acts.License | acts.Pledge | acts.Surrender
+
+
+class Cell(NamedTuple):
+    """One class at one office, with the division that has it. It is not `is_certain` if it may have ended."""
+
+    record: RightState
+    office: OfficeId
+    nice_class: int
+    is_certain: bool = True
+
+    @property
+    def key(self) -> tuple[str, OfficeId, int]:
+        """The division's name, the office and the class."""
+        return self.record.name, self.office, self.nice_class
+
+    @property
+    def owner_names(self) -> set[str]:
+        """The owners of record."""
+        return self.record.get_owner_names_at(self.office)
+
+
+class Scope(NamedTuple):
+    """The cells that a request covers. `is_held`: whether its grantor has all that it states; None if unknown."""
+
+    cells: Sequence[Cell]
+    is_held: bool | None = True
+
+
+def build_table(family: Iterable[RightState], case: EntryContext) -> list[Cell]:
+    """List the cells of these divisions that are live on the entry's day, or await their office's answer."""
+    book = case.book
+    table = []
+    for record in family:
+        accept_tacitly(record, book)
+        for office in {**record.parts, **record.pending_designations}.keys() - {WIPO}:
+            is_live = book.is_live_on(record, office, case.day)
+            if office in record.pending_designations and is_live is not True:
+                classes = record.nice_classes
+                is_certain = office not in record.parts
+            elif is_live is not False:
+                classes = record.find_remaining_classes(office)
+                is_certain = is_live is True
+            else:
+                continue
+            numbers = sorted(classes) if record.nice_classes else [NO_CLASS]
+            table += (Cell(record, office, number, is_certain) for number in numbers)
+    return sorted(table, key=lambda cell: cell.key)
+
+
+def select_cells(cells: Iterable[Cell], offices: Collection[OfficeId], classes: Collection[int]) -> list[Cell]:
+    """Select the cells at these offices and in these classes. None of either stands for all."""
+    return [
+        cell
+        for cell in cells
+        if (not offices or cell.office in offices) and (not classes or cell.nice_class in classes)
+    ]
+
+
+def select_own_cells(cells: Iterable[Cell], office: OfficeId) -> list[Cell]:
+    """Select the cells for which this office records dealings: its own, or at WIPO those of the designations."""
+    if office != WIPO:
+        return [cell for cell in cells if cell.office == office]
+
+    own_cells = []
+    for cell in cells:
+        record = cell.record
+        designation = record.pending_designations.get(cell.office)
+        if designation and designation.is_inherited and record.treaty_route:
+            own_cells.append(cell._replace(is_certain=False))  # its route is that of the parent's part
+        elif (designation or record.parts[cell.office]).route in TREATY_TERMS:
+            own_cells.append(cell)
+    return own_cells
+
+
+def keep_cells(cells: Iterable[Cell], is_kept: Callable[[Cell], bool | None]) -> list[Cell]:
+    """Keep the cells that pass a test. One for which it returns None is no longer certain."""
+    results = ((cell, is_kept(cell)) for cell in cells)
+    return [cell if result else cell._replace(is_certain=False) for cell, result in results if result is not False]
+
+
+def get_grantor(act: acts.Action) -> str:
+    """Return the party that disposes of the right. Empty if the act names none."""
+    if isinstance(act, acts.Pledge | acts.Surrender):
+        return act.by
+    return getattr(act, "assignor", "") or getattr(act, "licensor", "")
+
+
+def resolve_scope(act: Disposal, table: Sequence[Cell], case: EntryContext) -> Scope:
+    """Find the cells that a new dealing covers. An office with its own title resolves only its own."""
+    offices = find_stated_offices(act, table, case)
+    if isinstance(act, acts.Pledge | acts.Surrender) or not case.book.has_one_title:
+        table = select_own_cells(table, case.office)
+        offices = offices.intersection(cell.office for cell in table) if offices else offices
+        if not offices and getattr(act, "territory", ()):
+            return Scope((), is_held=False)
+
+    named_cells = select_cells(table, offices, act.part_of)
+    cells = keep_cells(named_cells, lambda cell: has_share(act, cell, case))
+    is_held = _has_all_stated(act, offices, named_cells, cells)
+    if isinstance(act, acts.Assign) and not act.territory:
+        # A seller who has nothing left at this office is selling a second time.
+        own_cells = select_own_cells(table, case.office)
+        is_held &= any(act.assignor in cell.owner_names for cell in own_cells)
+    is_known = all(cell.is_certain for cell in (*table, *cells))
+    return Scope(cells, is_held if is_known else None)
+
+
+def find_stated_offices(act: Disposal, table: Sequence[Cell], case: EntryContext) -> set[OfficeId]:
+    """Find the offices of the stated territory. In a licence, a member state may stand for its regional office."""
+    territory = set(getattr(act, "territory", ()))
+    if not isinstance(act, acts.License):
+        return territory
+
+    live_offices = {cell.office for cell in table}
+    offices = set()
+    for code in territory:
+        regions = {office for office in live_offices if code in case.book.member_states.get(office, ())}
+        offices |= {code, *(regions & {case.office})} if code in live_offices else regions or {code}
+    return offices
+
+
+def has_share(act: Disposal, cell: Cell, case: EntryContext) -> bool | None:
+    """Return whether the grantor can deal in this cell: as an owner or, for a sub-licence, as a licensee."""
+    grantor = get_grantor(act)
+    if isinstance(act, acts.Surrender) and not grantor:
+        return True if act.part_of else None
+    if grantor in cell.owner_names:
+        return True
+    if not isinstance(act, acts.License):
+        return False
+
+    licences = list_licences_in_force(cell.record.licences, case.day)
+    heads = [head for head in licences if head.act.licensee == grantor and cell.office in head.offices]
+    if any(case.has_recorded(head) and classes_overlap(head.act.part_of, (cell.nice_class,)) for head in heads):
+        return True
+    return None if heads else False  # a sub-licence that names no classes has only those of its head licence
+
+
+def _has_all_stated(act: Disposal, offices: set[OfficeId], named_cells: list[Cell], cells: list[Cell]) -> bool:
+    if not cells or offices - {cell.office for cell in cells} or set(act.part_of) - {cell.nice_class for cell in cells}:
+        return False
+    if not offices or not act.part_of:
+        return True
+    if isinstance(act, acts.License):
+        return len(cells) == len(offices) * len(set(act.part_of))
+    return len(cells) == len(named_cells)
