@@ -3,6 +3,8 @@
 An assignment of some classes or offices splits off a division, such as `nova/2`. A later request may still name `nova`.
 It goes to the division that has its subject, such as the challenge that it decides, or else its classes and offices.
 Only the named right and what was split off it are searched; together they are called the *family* here.
+
+Under the clause `resolved-scope`, a disposal comes here only if `across_divisions` cannot resolve it.
 """
 
 from collections.abc import Sequence
@@ -10,9 +12,17 @@ from datetime import date
 from typing import Final
 
 from ipchain.foundation.names import OfficeId, PartyId, RightId
-from ipchain.rights import actions
+from ipchain.rights import actions, clauses
 from ipchain.rights.actions import Action
-from ipchain.rights.family import RightLookup, find_encumbered_classes, has_designations_kept_by, is_at, walk_family
+from ipchain.rights.contract_terms import list_recordals_of_entry
+from ipchain.rights.family import (
+    RightLookup,
+    find_encumbered_classes,
+    has_designations_kept_by,
+    is_at,
+    list_family,
+    walk_family,
+)
 from ipchain.rights.items import RENEWAL_FEE, ROYALTY
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import LegalProfile
@@ -42,6 +52,8 @@ def find_division(action: Action, law: LegalProfile, find_right: RightLookup, to
     """Find the right on which the office with this law judges an act: the named one, unless one division is meant."""
     office = law.office
     family = list(walk_family(action.right, find_right))
+    if isinstance(action, actions.Pay) and action.duty == ROYALTY:
+        return _find_royalty(action, law, family, find_right, today)
     if len(family) < 2 or isinstance(action, ACTS_ON_NAMED_RIGHT):
         return action.right
     if _concerns_international_registration(action, office, family[0]):
@@ -50,8 +62,6 @@ def find_division(action: Action, law: LegalProfile, find_right: RightLookup, to
         return registrations[0].id if len(registrations) == 1 and not has_own_part else action.right
     if isinstance(action, actions.Extend):
         return action.right
-    if isinstance(action, actions.Pay) and action.duty == ROYALTY:
-        return _find_royalty(action, law, find_right, today)
     if isinstance(action, actions.Record) and not action.is_change_of_name:
         for member in family:
             if office in member.unrecorded_at:
@@ -199,12 +209,22 @@ def _names_classes(
     return not release.part_of or not find_encumbered_classes(goods, offices, right, today).isdisjoint(release.part_of)
 
 
-def _find_royalty(payment: actions.Pay, law: LegalProfile, find_right: RightLookup, today: date) -> RightId:
+def _find_royalty(
+    payment: actions.Pay, law: LegalProfile, family: Sequence[Right], find_right: RightLookup, today: date
+) -> RightId:
     """Find the right whose royalty is paid: the first with arrears, else the first on which one still runs."""
+    names = {member.id for member in family}
+    entries = {recordal.entry for member in family for recordal in member.recordals}
+    if family and law.has(clauses.RESOLVED_SCOPE):  # a licence of several divisions has its account in one
+        family = list_family(family[0], find_right)
+
     candidates = []
-    for member in walk_family(payment.right, find_right):
+    for member in family if len(family) > 1 else ():
         for duty in member.items.duties:
             if duty.royalty is None or law.office not in map_paying_offices(duty, member):
+                continue
+            recordals = list_recordals_of_entry(member.recordals, duty.royalty.licence)
+            if member.id not in names and entries.isdisjoint(recordal.entry for recordal in recordals):
                 continue
             account = compute_royalty_balance(duty, member, today, law, find_right)
             if account is None:

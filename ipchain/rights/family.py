@@ -34,6 +34,11 @@ def list_family(right: Right, find_right: RightLookup) -> list[Right]:
     return list(family.values())
 
 
+def is_within(name: str, ancestor: str) -> bool:
+    """Return whether a right is this other one, or was split off it."""
+    return f"{name}/".startswith(f"{ancestor}/")
+
+
 def list_relatives(name: RightId, find_right: RightLookup) -> list[RightId]:
     """List the stored rights that are shared together with this one: its parent, its basis and its divisions."""
     right = find_right(name)

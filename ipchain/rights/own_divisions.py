@@ -32,7 +32,7 @@ def find_own_division(action: Action, case: RuleContext) -> RightId:
     if len(family) == 1:
         return action.right
 
-    if not isinstance(action, Extend) and _awaits_division(named_right, family, case):
+    if not isinstance(action, Extend) and awaits_division(named_right, family, case):
         action = replace(action, right=family[0].id)
         if named_right.nice_classes != family[0].nice_classes and isinstance(action, Dealing | Challenge):
             action = replace(action, part_of=action.part_of or named_right.nice_classes)
@@ -70,7 +70,7 @@ def state_scope(dealing: _DealingT, named_right: RightId, case: RuleContext) -> 
     return dealing
 
 
-def _awaits_division(division: Right, family: list[Right], case: RuleContext) -> bool:
+def awaits_division(division: Right, family: list[Right], case: RuleContext) -> bool:
     """Return whether the right was split off for this office too, but only other registers have done so."""
     if not division.divided_from:
         return False

@@ -1,0 +1,124 @@
+"""Resolves a disposal in one office's own register (`own_register`), under the clause `resolved-scope`.
+
+The office cuts only its own holdings into slices, by its own titles. The other registers read the contract as it was
+written, with its territory fixed by the first entry.
+"""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import TypeVar
+
+from msgspec.structs import replace
+
+from ipchain.rights.actions import Assign, License, Pledge
+from ipchain.rights.divisions import get_grantor
+from ipchain.rights.holdings import (
+    Holding,
+    collect_classes,
+    collect_offices,
+    collect_owners,
+    list_holdings,
+    list_kept_holdings,
+)
+from ipchain.rights.interests import Disposal, check_consent
+from ipchain.rights.own_divisions import Dealing
+from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.resolved_scope import cut_sale, list_named_holdings, map_territory, resolve_licence, resolve_scope
+from ipchain.rights.right import Right
+from ipchain.rights.ruling import Refused, RuleContext, SliceContext
+from ipchain.rights.slices import collect_parties
+from ipchain.rights.title import Title
+from ipchain.rights.unrecorded_changes import apply_changes, find_bar, get_changed_goods, list_unrecorded_changes
+
+_DealingT = TypeVar("_DealingT", bound=Dealing)
+
+
+def resolve_own_scope(act: Dealing, holdings: Sequence[Holding], case: RuleContext) -> list[Holding]:
+    """Find what a dealing covers in this register. An office records the assigned classes that it still protects."""
+    own_holdings = list_kept_holdings(holdings, case.office)
+    if isinstance(act, License):
+        return resolve_licence(act, own_holdings, case)
+    if isinstance(act, Pledge):
+        return resolve_scope(act, own_holdings, (), case)
+
+    named = list_named_holdings(act, own_holdings, case)
+    known_classes = {nice_class for holding in holdings for nice_class in holding.right.nice_classes}
+    if not named or not known_classes.issuperset(act.part_of):
+        return []
+    protected_act = replace(act, part_of=tuple(collect_classes(named).intersection(act.part_of)))
+    return resolve_scope(protected_act, named, collect_offices(own_holdings).intersection(act.territory), case)
+
+
+def cut_own_sale(act: Assign, scope: Sequence[Holding], case: RuleContext) -> list[Assign]:
+    """Cut a sale into slices that name its other offices too, so that a division is split only if some of it stays."""
+    rights = {holding.right.id: holding.right for holding in scope}
+    slices = []
+    for action in cut_sale(act, scope, case):
+        holdings = list_holdings((rights[action.right],), case.today)
+        offices = collect_offices(holdings)
+        other_offices = offices - collect_offices(list_kept_holdings(holdings, case.office))
+        named_offices = {*(action.territory or offices), *other_offices.intersection(act.territory or offices)}
+        slices.append(replace(action, territory=() if named_offices == offices else tuple(sorted(named_offices))))
+    return slices
+
+
+def state_classes(act: _DealingT, scope: Sequence[Holding], named_right: Right, filed_right: Right) -> _DealingT:
+    """State the classes that a dealing leaves implicit by naming a division, for other registers to read."""
+    if act.part_of or named_right.nice_classes == filed_right.nice_classes:
+        return act
+    return replace(act, part_of=tuple(sorted(collect_classes(scope))))
+
+
+def list_holdings_on_ledger(family: Sequence[Right], dealings: Sequence[RecordedAct], on: date) -> list[Holding]:
+    """List the holdings with the titles that each register would have if it followed the changes that it lacks."""
+    recorded_holdings = list_holdings(family, on)
+    changes = {office: list_unrecorded_changes(dealings, office) for office in collect_offices(recorded_holdings)}
+    holdings = []
+    for holding in recorded_holdings:
+        classes_by_title: dict[Title, set[int]] = {}
+        for nice_class in sorted(holding.classes):
+            own_changes = (change for change in changes[holding.office] if _concerns_class(change, nice_class))
+            classes_by_title.setdefault(apply_changes(holding.title, own_changes), set()).add(nice_class)
+        for title, classes in classes_by_title.items():
+            holdings.append(holding._replace(classes=frozenset(classes), title=title))
+    return holdings
+
+
+def _concerns_class(change: RecordedAct, nice_class: int) -> bool:
+    goods = get_changed_goods(change)
+    return not goods or nice_class in goods
+
+
+def lacks_territory_abroad(act: License, holdings: Sequence[Holding], case: RuleContext) -> bool:
+    """Return whether an owner licenses another office's part in which it has no share, by any entry on the ledger."""
+    named = list_named_holdings(act, holdings, case)
+    own_holdings = [holding for holding in named if holding.title.share_of(act.licensor)]
+    if not list_kept_holdings(own_holdings, case.office):
+        return False  # a sub-licence is judged by its head licence in this register
+    return not all(map_territory(act, own_holdings, case).values())
+
+
+def check_other_registers(
+    act: Assign | License, holdings: Sequence[Holding], case: RuleContext, *, checks_consent: bool
+) -> Refused | None:
+    """Refuse a dealing that an order or a missing consent forbids in another office's register, in any division."""
+    family = {holding.right.id: holding.right for holding in holdings}.values()
+    parties = collect_parties(act, case, family) | collect_owners(holdings)
+    case = replace(case, slice=SliceContext(stand_in=None, territory=(), parties=parties))
+    if isinstance(act, Assign):
+        disposal = Disposal("assign", (act.assignor, act.assignee), ())
+    else:
+        disposal = Disposal("exclusive_license" if act.exclusive else "license", (act.licensor, act.licensee), ())
+
+    for holding in list_named_holdings(act, holdings, case):
+        if list_kept_holdings((holding,), case.office) or not holding.title.share_of(get_grantor(act)):
+            continue
+        if bar := find_bar(act, holding.right, holding.office, case.today):
+            return Refused(bar)
+        if checks_consent:
+            action = replace(act, part_of=tuple(sorted(collect_classes((holding,)))))
+            right = replace(holding.right, title=holding.title)
+            consent = check_consent(action, replace(disposal, offices=(holding.office,)), case, right)
+            if isinstance(consent, Refused):
+                return consent
+    return None
