@@ -37,6 +37,24 @@ def list_claims_to_division(
             yield replace(act, action=claim, refusal="not-owner", owners=division.title.list_owners(), divided_right="")
 
 
+def drop_resolved_sales(
+    later_acts: Iterable[RecordedAct], dividing_act: RecordedAct, own_acts: Iterable[RecordedAct]
+) -> list[RecordedAct]:
+    """Drop the parent's dealings whose resolved scope shows that they do not compete for the division.
+
+    Such a sale has passed its share of the division too, or another register has resolved it after the dividing sale.
+    """
+    own_entries = {act.entry for act in own_acts if not act.refusal}
+    return [act for act in later_acts if act.entry not in own_entries and not _was_resolved_after(act, dividing_act)]
+
+
+def _was_resolved_after(act: RecordedAct, dividing_act: RecordedAct) -> bool:
+    if act.ledger_order is None or dividing_act.ledger_order is None or getattr(act.action, "part_of", ()):
+        return False
+    first_place, own_place = act.ledger_order
+    return dividing_act.ledger_order[0] < first_place < own_place and dividing_act.contract_on <= act.contract_on
+
+
 def limit_by_lost_classes(
     division: Right, acts: Sequence[RecordedAct], deals: Iterable[RankedDeal]
 ) -> Iterator[tuple[str, LegalEffect]]:

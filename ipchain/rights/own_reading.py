@@ -20,6 +20,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.foundation.names import Digest, RightId
+from ipchain.rights import clauses
 from ipchain.rights.actions import OWNER_FIELD, Answer, Assign, Challenge, Correct, Extend, License, Pledge
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.deal_history import build_shares
@@ -35,6 +36,7 @@ from ipchain.rights.shared_notice import add_publication_days
 from ipchain.rights.shared_recordal import accepts_shared_entries
 from ipchain.rights.unrecorded_changes import correct_assignee, settles_title
 from ipchain.rights.unrecorded_contracts import add_unrecorded_licences, judge_unrecorded, mark_as_unrecorded
+from ipchain.rights.view import Owners
 
 
 class OwnReading(Struct, frozen=True):
@@ -76,6 +78,7 @@ class _Reader:
         self._family = family
         self._profile = profile
         self._office = profile.office
+        self._spans_divisions = profile.has(clauses.RESOLVED_SCOPE)
         self._is_designation = any(not right.is_national_at(profile.office) for right in family.values())
 
         self._places = {act.entry: place for place, act in enumerate(acts)}
@@ -114,7 +117,7 @@ class _Reader:
         stored_names = {local: stored for stored, local in self._local_names.items()}
         rights = {local: self._build_right(local, self._family[stored]) for local, stored in stored_names.items()}
         contracts = [self._localise(act, self._find_holder(act)) for act in self._unrecorded.values()]
-        unrecorded = judge_unrecorded(contracts, self._entries, rights)
+        unrecorded = judge_unrecorded(contracts, self._entries, rights, spans_divisions=self._spans_divisions)
         acts = [*self._entries, *unrecorded]
         rights = {
             name: add_unrecorded_licences(right, acts, self._acts, self._family.values(), self._profile)
@@ -267,7 +270,38 @@ class _Reader:
         if act.refusal:
             self._refused_keys.add(key)
         name = self._local_names.get(act.action.right) or self._find_holder(act)
-        self._entries.append(self._localise(self._date_by_contract(act, place, is_copy=True), name))
+        entry = self._date_by_contract(act, place, is_copy=True)
+        self._entries.append(self._localise(entry, name))
+        for stored_name in self._list_further_divisions(place, act):
+            if self._local_names[stored_name] != name:
+                owners = self._find_owners_at(place, stored_name)
+                self._entries.append(self._localise(replace(entry, owners=owners), self._local_names[stored_name]))
+
+    def _list_further_divisions(self, place: int, act: RecordedAct) -> list[RightId]:
+        """List the rights in which this register has entered a licence or pledge, or in which a claim competes."""
+        if not self._spans_divisions or len(self._local_names) < 2:
+            return []
+        if not act.refusal:
+            rights = (self._family[name] for name in self._local_names)
+            key = (act.register, act.entry)
+            return [right.id for right in rights if any(key == (item.office, item.entry) for item in right.recordals)]
+        if act.refusal != "not-owner":
+            return []
+
+        for earlier in reversed(self._acts[:place]):
+            transfers = self._list_own_transfers(earlier)
+            if transfers and get_grantor(earlier.action) == get_grantor(act.action):
+                names = (RightId(transfer.division or transfer.right) for transfer in transfers)
+                return [name for name in names if name in self._local_names] if len(transfers) > 1 else []
+        return []
+
+    def _find_owners_at(self, place: int, name: RightId) -> Owners:
+        """Find the owners of a right in this register at this place in the ledger: those before its next transfer."""
+        for act in self._acts[place + 1 :]:
+            for transfer in self._list_own_transfers(act):
+                if transfer.right == name:
+                    return transfer.owners
+        return self._family[name].get_title_at(self._office).list_owners()
 
     def _is_misdirected(self, act: RecordedAct) -> bool:
         """Return whether an assignment of a designation was submitted to this office, and also to WIPO."""

@@ -11,7 +11,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.foundation.names import PartyId, RightId
-from ipchain.rights.actions import Assign, License
+from ipchain.rights.actions import Assign, License, Pledge
 from ipchain.rights.deal_history import Shares, build_shares
 from ipchain.rights.divisions import get_grantor
 from ipchain.rights.legal_profile import LegalProfile, collect_regions
@@ -61,9 +61,16 @@ def mark_as_unrecorded(act: RecordedAct, ledger_order: tuple[int, int], *, is_ow
 
 
 def judge_unrecorded(
-    contracts: Iterable[RecordedAct], entries: Sequence[RecordedAct], rights: Mapping[RightId, Right]
+    contracts: Iterable[RecordedAct],
+    entries: Sequence[RecordedAct],
+    rights: Mapping[RightId, Right],
+    *,
+    spans_divisions: bool,
 ) -> list[RecordedAct]:
-    """Follow the title through the unrecorded contracts, in order of request, after the office's `entries`."""
+    """Follow the title through the unrecorded contracts, in order of request, after the office's `entries`.
+
+    With `spans_divisions`, a contract reaches each of the rights in which its grantor has some of its classes by then.
+    """
     shares = {
         (right.id, nice_class): build_shares(right.title.list_owners())
         for right in rights.values()
@@ -86,7 +93,10 @@ def judge_unrecorded(
             licensees.add(act.action.licensee)
 
     judged_acts = []
-    for act in sorted(contracts, key=lambda act: (not act.pending_on, act.all_days.received_on, act.ledger_order)):
+    contracts = sorted(contracts, key=lambda act: (not act.pending_on, act.all_days.received_on, act.ledger_order))
+    # The generator is lazy, so that each contract is resolved by the shares that the earlier ones have left.
+    slices = (act for contract in contracts for act in _cut_contract(contract, rights, shares))
+    for act in slices if spans_divisions else contracts:
         action = act.action
         grantor = get_grantor(action)
         act_shares = list_shares(act)
@@ -112,6 +122,26 @@ def judge_unrecorded(
             replace(act, refusal=refusal, owners=act_owners, pending_on=act.pending_on or act.executed_on)
         )
     return judged_acts
+
+
+def _cut_contract(
+    act: RecordedAct, rights: Mapping[RightId, Right], shares: Mapping[tuple[RightId, int], Shares]
+) -> list[RecordedAct]:
+    """Cut a contract into a slice for each right that it covers. One whose grantor lacks its classes stays whole."""
+    action = act.action
+    assert isinstance(action, Assign | License | Pledge), act
+    grantor = get_grantor(action)
+    classes_by_right: dict[RightId, list[int]] = {}
+    for (name, nice_class), class_shares in shares.items():
+        is_covered = nice_class in action.part_of if action.part_of else class_shares.get(grantor)
+        if is_covered:
+            classes_by_right.setdefault(name, []).append(nice_class)
+
+    slices = []
+    for name, classes in classes_by_right.items():
+        is_whole = not action.part_of and set(classes) >= set(rights[name].nice_classes)
+        slices.append(replace(act, action=replace(action, right=name, part_of=() if is_whole else tuple(classes))))
+    return slices or [act]
 
 
 def _get_share(act: RecordedAct) -> Fraction:
