@@ -13,13 +13,14 @@ Rights get *local names*, because only a division of this office's classes is a 
 Not here: the title of unrecorded contracts (`unrecorded_contracts`), and the views built from it (`own_views`).
 """
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
 
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.foundation.names import Digest, RightId
+from ipchain.foundation.names import Digest, PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import OWNER_FIELD, Answer, Assign, Challenge, Correct, Extend, License, Pledge
 from ipchain.rights.calendar import LAST_DAY
@@ -29,6 +30,7 @@ from ipchain.rights.family import RightLookup, walk_family
 from ipchain.rights.items import Challenge as ChallengeItem
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import LegalProfile
+from ipchain.rights.licences import goods_overlap
 from ipchain.rights.own_divisions import Dealing
 from ipchain.rights.recorded_act import RecordedAct, Transfer
 from ipchain.rights.right import Right
@@ -85,10 +87,12 @@ class _Reader:
         self._requests: dict[str, list[RecordedAct]] = {}
         self._recorded_at: dict[str, int] = {}
         """For each contract that this register has entered, the place of that entry."""
+        self._former_owners: defaultdict[RightId, list[tuple[int, Owners]]] = defaultdict(list)
         for place, act in enumerate(acts):
             self._requests.setdefault(act.contract_key, []).append(act)
             for transfer in self._list_own_transfers(act):
                 self._recorded_at.setdefault(self._find_source(transfer, act).contract_key, place)
+                self._former_owners[transfer.right].append((place, transfer.owners))
             if isinstance(act.action, License | Pledge) and not act.refusal and self._is_own_request(act):
                 self._recorded_at.setdefault(act.contract_key, place)
         self._requested_keys = {act.contract_key for act in acts if self._is_own_request(act)}
@@ -105,6 +109,8 @@ class _Reader:
         self._read_keys: set[str] = set()
         self._refused_keys: set[str] = set()
         self._undone_keys: set[str] = set()
+        self._last_sales: dict[PartyId, list[Transfer]] = {}
+        """By seller, the transfers of its last sale in this register."""
         self._adopted_awards: dict[Digest, Digest] = {}
         self._recorded_rights: dict[Digest, set[str]] = {}
         """For each change that a `record` entered, the rights that it reached and their later divisions."""
@@ -175,6 +181,8 @@ class _Reader:
         elif transfers := self._list_own_transfers(act):
             for transfer in transfers:
                 self._read_transfer(place, act, transfer)
+                seller = get_grantor(self._find_source(transfer, act).action)
+                self._last_sales[seller] = [other for other in transfers if other.source == transfer.source]
         elif isinstance(action, Correct):
             self._unrecorded = {key: correct_assignee(sale, action) for key, sale in self._unrecorded.items()}
         elif self._is_own_request(act):
@@ -272,36 +280,32 @@ class _Reader:
         name = self._local_names.get(act.action.right) or self._find_holder(act)
         entry = self._date_by_contract(act, place, is_copy=True)
         self._entries.append(self._localise(entry, name))
-        for stored_name in self._list_further_divisions(place, act):
+        for stored_name in self._list_further_divisions(act):
             if self._local_names[stored_name] != name:
                 owners = self._find_owners_at(place, stored_name)
                 self._entries.append(self._localise(replace(entry, owners=owners), self._local_names[stored_name]))
 
-    def _list_further_divisions(self, place: int, act: RecordedAct) -> list[RightId]:
+    def _list_further_divisions(self, act: RecordedAct) -> list[RightId]:
         """List the rights in which this register has entered a licence or pledge, or in which a claim competes."""
         if not self._spans_divisions or len(self._local_names) < 2:
             return []
         if not act.refusal:
-            rights = (self._family[name] for name in self._local_names)
-            key = (act.register, act.entry)
-            return [right.id for right in rights if any(key == (item.office, item.entry) for item in right.recordals)]
-        if act.refusal != "not-owner":
-            return []
+            return [name for name in self._local_names if self._is_encumbered_by(act, name)]
+        transfers = self._last_sales.get(get_grantor(act.action), ()) if act.refusal == "not-owner" else ()
+        names = (RightId(transfer.division or transfer.right) for transfer in transfers if len(transfers) > 1)
+        return [name for name in names if name in self._local_names]
 
-        for earlier in reversed(self._acts[:place]):
-            transfers = self._list_own_transfers(earlier)
-            if transfers and get_grantor(earlier.action) == get_grantor(act.action):
-                names = (RightId(transfer.division or transfer.right) for transfer in transfers)
-                return [name for name in names if name in self._local_names] if len(transfers) > 1 else []
-        return []
+    def _is_encumbered_by(self, act: RecordedAct, name: RightId) -> bool:
+        right = self._family[name]
+        scopes = [licence.goods for licence in right.licences if licence.entry == act.entry]
+        request = (act.register, act.reference)
+        scopes += (item.goods for item in right.items.interests if (item.office, item.reference) == request)
+        return any(goods_overlap(goods, tuple(self._classes[self._local_names[name]])) for goods in scopes)
 
     def _find_owners_at(self, place: int, name: RightId) -> Owners:
         """Find the owners of a right in this register at this place in the ledger: those before its next transfer."""
-        for act in self._acts[place + 1 :]:
-            for transfer in self._list_own_transfers(act):
-                if transfer.right == name:
-                    return transfer.owners
-        return self._family[name].get_title_at(self._office).list_owners()
+        later_owners = (owners for later_place, owners in self._former_owners[name] if later_place > place)
+        return next(later_owners, self._family[name].get_title_at(self._office).list_owners())
 
     def _is_misdirected(self, act: RecordedAct) -> bool:
         """Return whether an assignment of a designation was submitted to this office, and also to WIPO."""
