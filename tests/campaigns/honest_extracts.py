@@ -1,8 +1,10 @@
 """Certify every right after every entry of a run, and check that no verifier calls the extract contradictory.
 
-    python -m tests.campaigns.honest_extracts [STORIES] [--seed SEED] [--files PATH ...]
+    python -m tests.campaigns.honest_extracts [STORIES] [--seed SEED] [--divided] [--files PATH ...]
 
-Each seed gives two random scenarios. Only the rules on the extract are checked, so no real signatures are needed.
+Each seed gives two random scenarios. With `--divided`, it gives one story about a divided mark under each value of
+`registers`. Every office issues certificates. Only the rules on the extract are checked, so no real signatures are
+needed.
 """
 
 import argparse
@@ -25,15 +27,26 @@ from ipchain.simulator.transports import build_worlds
 from tests.campaigns.damaged_certificates import example
 from tests.support.answers.dealing_stories import draw_dealing_story
 from tests.support.answers.drawn_stories import story_of
+from tests.support.rights.owner_stories import FAMILIES, MODES, Story
 
 DELAYS = (timedelta(0), timedelta(days=400), timedelta(days=4_000))
 
 
 def draw_scenarios(seed):
     for story in (draw_dealing_story(seed), story_of(seed, with_faults=False)):
-        scenario, problems = parse(json.dumps({"ipchain": 1, **story}, indent=1), f"seed-{seed}.ipchain.yaml")
-        assert scenario is not None, problems
-        yield scenario
+        yield parse_story(story, f"seed-{seed}")
+
+
+def draw_divided_scenarios(seed):
+    family = list(FAMILIES)[seed % len(FAMILIES)]
+    for mode in MODES:
+        yield parse_story(Story(family, seed).build_scenario(mode), f"{family}-{seed}-{mode}")
+
+
+def parse_story(story, name):
+    scenario, problems = parse(json.dumps({"ipchain": 1, **story}, indent=1), f"{name}.ipchain.yaml")
+    assert scenario is not None, problems
+    return scenario
 
 
 def find_reason_of_example(file, *, of_a_run):
@@ -68,9 +81,9 @@ def check_extracts(scenario):
 
     def check(ledger, now, event):
         office = worlds[ledger].get_ledger_copies().get(event.office)
-        if office is None or office.height <= checked_heights[ledger]:
+        if office is None or office.height <= checked_heights[ledger, event.office]:
             return
-        checked_heights[ledger] = office.height
+        checked_heights[ledger, event.office] = office.height
         today = worlds[ledger].driver.calendar.legal_date(now)
         for right in office.registers.list_right_ids()[-20:]:
             certificate = office.certify(right, today)
@@ -91,11 +104,13 @@ def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("stories", nargs="?", type=int, default=200)
     parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--divided", action="store_true")
     parser.add_argument("--files", nargs="*", type=Path, default=[])
     arguments = parser.parse_args()
 
     seeds = range(arguments.seed, arguments.seed + arguments.stories)
-    scenarios = [*map(load, arguments.files), *(scenario for seed in seeds for scenario in draw_scenarios(seed))]
+    draw = draw_divided_scenarios if arguments.divided else draw_scenarios
+    scenarios = [*map(load, arguments.files), *(scenario for seed in seeds for scenario in draw(seed))]
     totals = Counter()
     refused_count = 0
     for scenario in scenarios:
