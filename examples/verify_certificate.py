@@ -134,12 +134,16 @@ EXTRACT_FIELDS = {
     "frozen_at": many(STR),
     "title_here": BOOL,
 }
+CHANGED_NAMES = many(row(STR, STR, STR))
 EXTRACT = record(470, **EXTRACT_FIELDS)
-EXTRACT_WITH_NAMES = record(469, **EXTRACT_FIELDS, changed_names=many(row(STR, STR, STR)))
+EXTRACT_WITH_NAMES = record(469, **EXTRACT_FIELDS, changed_names=CHANGED_NAMES)
+EXTRACT_ACROSS_DIVISIONS = record(468, **EXTRACT_FIELDS, changed_names=CHANGED_NAMES, other_division=STR)
 
 
 def any_extract(value):
-    """An extract of either form, as its tag says."""
+    """An extract of any form, as its tag says."""
+    if ARRAY(value)[:1] == [468]:
+        return EXTRACT_ACROSS_DIVISIONS(value)
     return (EXTRACT_WITH_NAMES if ARRAY(value)[:1] == [469] else EXTRACT)(value)
 
 
@@ -462,6 +466,7 @@ DAY = 24 * HOUR
 HOLDING = "right kind number state owners words"
 ON_NAMED_RIGHT = {"register", "answer", "correct", "deposit", "hand-out", "publish", "erase"}
 DIVISION = "(/[2-9]|/[1-9][0-9]+)"
+EU_STATES = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK"
 
 
 def named(items, fields):
@@ -483,8 +488,16 @@ def open_envelopes(body):
     return envelopes, tag, items
 
 
-def act_in(body, right):
-    """The entry's act, or its holding in an import. It must be about this right."""
+def is_through_named_division(extract, verb, act):
+    """True if the extract says that the act was judged on a relative of the division that it names."""
+    if extract.tag != 468 or verb in {*ON_NAMED_RIGHT, "import"}:
+        return False
+    return act.right == extract.other_division and not extract.right.startswith(f"{act.right}/")
+
+
+def act_in(body, extract, *, of_a_run):
+    """The entry's act, or its holding in an import. It must be about the extract's right."""
+    right = extract.right
     _, tag, items = open_envelopes(body)
     need(tag == TAGS.get(body.verb), OTHER_RIGHT)
     act = named(items, FIELDS.get(body.verb, "right"))
@@ -492,6 +505,8 @@ def act_in(body, right):
         holdings = [named(one, HOLDING) for one in act.holdings if one[0] == right]
         need(holdings, OTHER_RIGHT)
         return holdings[0]
+    if of_a_run and is_through_named_division(extract, body.verb, act):
+        return act
     divisions = "" if body.verb in ON_NAMED_RIGHT else f"{DIVISION}*"
     need(act.right and re.fullmatch(re.escape(act.right) + divisions, right), OTHER_RIGHT)
     return act
@@ -542,7 +557,7 @@ def fits_owners(extract, body, act):
         case "import" if len(extract.statuses) < 2:
             return shares == {party: Fraction(count, len(act.owners)) for party, count in Counter(act.owners).items()}
         case "assign":
-            may_be_remainder = act.part_of or act.territory
+            may_be_remainder = act.part_of or act.territory or is_through_named_division(extract, body.verb, act)
             parties = [act.assignee, act.assignor] if may_be_remainder else [act.assignee]
             return extract.title_here and any(holds_assigned_share(extract, party, act) for party in parties)
         case "pledge" | "surrender" if act.by:
@@ -558,9 +573,25 @@ def fits_owners(extract, body, act):
     return True
 
 
+def may_be_reached(offices, verb, act):
+    """True if the act can reach a division with these offices, although it was filed at another."""
+    if verb == "assign":
+        return not act.ordered and not act.territory
+    if verb != "license" or act.ordered:
+        return False
+    covers_eu_mark = "EM" in offices and any(code in EU_STATES.split() for code in act.territory)
+    return covers_eu_mark or any(code in offices for code in act.territory)
+
+
 def fits_statuses(extract, body, act):
     """True if the statuses are possible after this act."""
     offices = [office for office, _ in extract.statuses]
+    if is_through_named_division(extract, body.verb, act):
+        if body.office not in offices:
+            return False
+    elif extract.tag == 468:
+        return body.office not in offices and may_be_reached(offices, body.verb, act)
+
     is_live_here = body.office in list_live_offices(extract)
     match body.verb:
         case "register":
@@ -629,7 +660,7 @@ def check_extract(extract, certificate, body, *, of_a_run):
     if of_a_run and body.verb in LINK_VERBS:
         return
     try:
-        act = act_in(body, extract.right)
+        act = act_in(body, extract, of_a_run=of_a_run)
         payload = unpackb(body.payload)
         received_on = payload[3] if payload[0] == 351 else 0
         last_stated_day = max(received_on, getattr(act, "signed_on", 0) or 0, getattr(act, "day", 0) or 0)
@@ -671,6 +702,14 @@ STATES = {kind: {*live.split(), *ended.split()} for kinds, live, ended in LIFE_C
 ENDED = {state for _, _, ended in LIFE_CYCLES for state in ended.split()}
 
 
+def without_endings(right):
+    """The segments of a right's name, without those that divisions have added."""
+    segments = right.split("/")
+    while len(segments) > 1 and re.fullmatch(DIVISION, f"/{segments[-1]}"):
+        segments.pop()
+    return segments
+
+
 def check_extract_itself(extract, *, of_a_run):
     """A register must be able to contain the extract."""
     reason = "extract-contradicts-itself"
@@ -692,7 +731,10 @@ def check_extract_itself(extract, *, of_a_run):
     need({kind for kind, _ in extract.interests} <= {"pledge", "seizure", "insolvency"}, reason)
     need(states - ENDED or not (extract.interests or (extract.licensees and not of_a_run)), reason)
     need(set(offices) >= {*extract.frozen_at, *(office for office, _ in renamed)}, reason)
-    need(set(owners) >= {party for _, party in renamed} and (renamed or extract.tag == 470), reason)
+    need(set(owners) >= {party for _, party in renamed} and (renamed or extract.tag != 469), reason)
+    if extract.tag == 468:
+        need(extract.other_division != extract.right, reason)
+        need(without_endings(extract.other_division) == without_endings(extract.right), reason)
 
 
 # ---- The checks ---------------------------------------------------------------------------------
@@ -814,12 +856,15 @@ def main(arguments):
     owners = ", ".join(f"{party!r} ({part}/{whole})" for party, part, whole in extract.owners)
     print(f"{verdict}: {'anybody can forge with these keys' if verdict == 'demonstration' else 'all signatures fit'}")
     print(f"The entry: {body.verb!r}, signed by {body.office}.")
-    right = None if body.verb in LINK_VERBS else act_in(body, extract.right).right
+    right = None if body.verb in LINK_VERBS else act_in(body, extract, of_a_run=verdict == "demonstration").right
     if right not in {None, extract.right}:
-        print(f"Not proven: that {extract.right!r} was divided from {right!r}, which the entry is about.")
+        relation = "was divided from" if extract.right.startswith(f"{right}/") else "had the classes of"
+        print(f"Not proven: that {extract.right!r} {relation} {right!r}, which the entry is about.")
     print(f"Only the issuer's word: on {date.fromordinal(extract.day)}, {extract.right!r} was owned by {owners}.")
     for office, party, name in getattr(extract, "changed_names", ()):
         print(f"At {office!r}, {party!r} stood under the new name {name!r}.")
+    if extract.tag == 468:
+        print(f"The entry reached it through {extract.other_division!r}.")
     if "--strict" in arguments and right != extract.right:
         return EXIT_CODES["not-proven"]
     return EXIT_CODES[verdict]

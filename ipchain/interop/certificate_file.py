@@ -84,6 +84,15 @@ class ExtractWithNames(CertificateExtract, frozen=True, tag=469):
     changed_names: tuple[tuple[OfficeId, str, str], ...]
 
 
+class ExtractAcrossDivisions(ExtractWithNames, frozen=True, tag=468):
+    """The extract of a right that its entry reached through `other_division`, a right of the same family.
+
+    `rights.certificates.find_other_division` says when. `changed_names` may be empty.
+    """
+
+    other_division: str
+
+
 class CertificateFile(Struct, frozen=True):
     """The contents of a certificate file. `signature` is the issuer's, over `statement`."""
 
@@ -108,7 +117,7 @@ class _FileBody(Struct, frozen=True, array_like=True, tag=471, forbid_unknown_fi
     network: str
     proof: str
     certificate: bytes
-    extract: CertificateExtract | ExtractWithNames
+    extract: CertificateExtract | ExtractWithNames | ExtractAcrossDivisions
     signature: bytes
 
 
@@ -117,12 +126,12 @@ _PROOF_TYPES: Final = {"": type(None)} | {
 }
 
 
-def attach_extract(
-    network: str, certificate: Certificate, view: RightView, height: Height, on: date, signer: Signer
-) -> CertificateFile:
-    """Combine the certificate with an extract from this view of the right, and sign both as the issuer."""
+def build_extract(
+    view: RightView, issuer: OfficeId, height: Height, on: date, other_division: str = ""
+) -> CertificateExtract:
+    """Build the issuer's extract from this view of the right, in the oldest form that can hold it."""
     interests = tuple((interest.sort, interest.holder) for interest, _ in view.interests)
-    owners = dict(view.owners_by_register).get(certificate.issuer, view.owners)
+    owners = dict(view.owners_by_register).get(issuer, view.owners)
     extract = CertificateExtract(
         height=height,
         day=on.toordinal(),
@@ -137,8 +146,23 @@ def attach_extract(
         is_title_here=view.title == "here",
     )
     parties = {party for party, _, _ in owners}
-    if changed_names := tuple((office, party, name) for office, party, name in view.changed_names if party in parties):
-        extract = ExtractWithNames(**asdict(extract), changed_names=changed_names)
+    changed_names = tuple((office, party, name) for office, party, name in view.changed_names if party in parties)
+    if other_division:
+        return ExtractAcrossDivisions(**asdict(extract), changed_names=changed_names, other_division=other_division)
+    return ExtractWithNames(**asdict(extract), changed_names=changed_names) if changed_names else extract
+
+
+def attach_extract(
+    network: str,
+    certificate: Certificate,
+    view: RightView,
+    height: Height,
+    on: date,
+    signer: Signer,
+    other_division: str = "",
+) -> CertificateFile:
+    """Combine the certificate with an extract from this view of the right, and sign both as the issuer."""
+    extract = build_extract(view, certificate.issuer, height, on, other_division)
     unsigned = CertificateFile(network, certificate, extract, b"")
     return replace(unsigned, signature=signer.sign(PURPOSE, unsigned.statement))
 

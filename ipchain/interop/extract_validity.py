@@ -4,18 +4,22 @@ The rules hold under every edition of the law; docs/reference/certificate-format
 `extract_check` compares the extract with its entry.
 """
 
+import re
 from collections.abc import Hashable, Sequence
 from functools import cache
 from typing import Final, get_args
 
 from ipchain.foundation.names import OfficeId
-from ipchain.interop.certificate_file import CertificateExtract, ExtractWithNames
+from ipchain.interop.certificate_file import CertificateExtract, ExtractAcrossDivisions, ExtractWithNames
 from ipchain.rights.items import InterestSort
 from ipchain.rights.law import LIFE_CYCLE_TABLES, get_import_table
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.unknown_law import build_unknown_law_cycle
 from ipchain.rights.view import Owners
+
+DIVISION_SUFFIX: Final = "(/[2-9]|/[1-9][0-9]+)"
+"""The pattern of the suffix that a division appends to the identifier of a right."""
 
 _KINDS: Final = {kind.value: kind for kind in Kind}
 ENDED_STATES: Final = frozenset(state.value for state, phase in PHASE.items() if phase is Phase.ENDED)
@@ -29,6 +33,7 @@ def is_possible_extract(extract: CertificateExtract, *, of_a_run: bool) -> bool:
         and _has_valid_statuses(extract)
         and _has_valid_encumbrances(extract, of_a_run=of_a_run)
         and (not isinstance(extract, ExtractWithNames) or _has_valid_name_changes(extract))
+        and (not isinstance(extract, ExtractAcrossDivisions) or _are_relatives(extract.right, extract.other_division))
     )
 
 
@@ -95,9 +100,23 @@ def _has_valid_name_changes(extract: ExtractWithNames) -> bool:
     offices = {office for office, _ in extract.statuses}
     owners = {party for party, _, _ in extract.owners}
     changes = extract.changed_names
-    if not changes or not _are_distinct([(office, party) for office, party, _ in changes]):
+    if not changes:
+        return isinstance(extract, ExtractAcrossDivisions)
+    if not _are_distinct([(office, party) for office, party, _ in changes]):
         return False
     return all(office in offices and party in owners and name for office, party, name in changes)
+
+
+def _are_relatives(right: str, other_right: str) -> bool:
+    """Return whether these are two rights of one family: their names differ only in the suffixes of divisions."""
+    return right != other_right and _strip_suffixes(right) == _strip_suffixes(other_right)
+
+
+def _strip_suffixes(right: str) -> list[str]:
+    segments = right.split("/")
+    while len(segments) > 1 and re.fullmatch(DIVISION_SUFFIX, f"/{segments[-1]}"):
+        segments.pop()
+    return segments
 
 
 def _are_distinct(values: Sequence[Hashable]) -> bool:

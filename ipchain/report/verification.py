@@ -27,6 +27,7 @@ from ipchain.interop.certificate_file import (
     MAX_FILE_BYTES,
     CertificateExtract,
     CertificateFile,
+    ExtractAcrossDivisions,
     ExtractWithNames,
     UnreadableCertificate,
     read_certificate,
@@ -42,7 +43,7 @@ from ipchain.interop.consortium_keys import (
     list_valid_vouchers,
     parse_keys_file,
 )
-from ipchain.interop.extract_check import decode_right_action, find_act_about_right
+from ipchain.interop.extract_check import decode_right_action, find_act_of_extract
 from ipchain.node.keys.cards import fingerprint
 from ipchain.node.keys.consortium import parse_consortium
 from ipchain.problems import ScenarioError, truncate
@@ -169,8 +170,8 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
 
     content = file.certificate.entry.content
     action = decode_right_action(content)
-    act = action and find_act_about_right(action, file.extract.right)
     is_demonstration = trusted_keys.is_simulated
+    act = action and find_act_of_extract(action, file.extract, of_a_run=is_demonstration)
     sections = (
         (say("would-show" if is_demonstration else "shows"), tuple(_describe_proven_facts(file, trusted_keys, act))),
         (say("word", issuer=file.certificate.issuer), tuple(_describe_extract(file.extract))),
@@ -181,10 +182,12 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
     verdict = "demonstration" if is_demonstration else "genuine"
     entry_date = format_date(_to_date(content.legal_date))
     headline = say(verdict, office=content.office, day=entry_date)
-    if act and act.right != file.extract.right:  # the extract is of a right that was divided from the entry's
+    if act and act.right != file.extract.right:
         rights = {"right": _quote(act.right), "division": _quote(file.extract.right)}
         entry_sentence = headline if is_demonstration else say("only-entry", office=content.office, day=entry_date)
-        headline = say("of-division", entry=entry_sentence, issuer=file.certificate.issuer, **rights)
+        is_descendant = file.extract.right.startswith(f"{act.right}/")
+        sentence_key = "of-division" if is_descendant else "of-relative"
+        headline = say(sentence_key, entry=entry_sentence, issuer=file.certificate.issuer, **rights)
     if is_demonstration and ASSUMED_LAW_WARNING in trusted_keys.warning:
         headline = Section("assumed")("certificate", headline=headline)
     return Verification(verdict, "", headline, sections, _build_json_facts(file, trusted_keys, act, keys_fingerprint))
@@ -299,6 +302,8 @@ def _describe_extract(extract: CertificateExtract) -> Iterator[Sentence]:
     for key, items in lists.items():
         if listed_items := _truncate_list(items):
             yield say(key, items=listed_items)
+    if isinstance(extract, ExtractAcrossDivisions):
+        yield say("other-division", right=right, division=_quote(extract.other_division))
     if not extract.is_title_here:
         yield say("title-elsewhere")
 

@@ -1,10 +1,10 @@
-"""Rules for certificates for goods, and the test of whether a certificate is still true of its right.
+"""Rules for certificates for goods, the choice of the entry to certify, and whether a certificate is still true.
 
 A certificate for goods is an entry that names a batch and its holder. A further such entry hands the batch on.
 Whether a certificate is genuine is checked in `ipchain.interop.certificate`.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Final
 
@@ -12,7 +12,10 @@ from msgspec.structs import replace
 
 from ipchain.foundation.names import Digest, OfficeId
 from ipchain.rights import clauses
-from ipchain.rights.actions import Action, HandOver
+from ipchain.rights.actions import Action, Assign, HandOver, Holding, License
+from ipchain.rights.divisions import ACTS_ON_NAMED_RIGHT
+from ipchain.rights.family import RightLookup, has_designations_kept_by, list_family
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.recorded_act import RecordedAct
 from ipchain.rights.right import GoodsBatch, Right
@@ -52,23 +55,77 @@ def find_entry_to_certify(right: Right) -> EntryAt:
     return next(position for position in reversed(right.history) if position.entry not in further_entries)
 
 
-def find_own_entry_to_certify(right: Right, issuer: OfficeId, acts: Sequence[RecordedAct]) -> EntryAt:
-    """Find the newest entry that agrees with the issuer's own title. `acts` are the dealings in the right's family.
+def list_own_entries_to_certify(
+    right: Right, issuer: OfficeId, acts: Sequence[RecordedAct], on: date, find_right: RightLookup
+) -> Iterator[EntryAt]:
+    """Yield the entries that can stand for the issuer's own title, newest first. `acts` are the family's dealings.
 
-    An entry in a register with other owners would contradict the issuer's extract.
+    A division's history has entries that were made on its parent. So it is not enough that an entry is in it.
     """
-    registers = right.list_registers()
-    office = issuer if issuer in registers else registers[0]
-    owners = right.get_title_at(office).list_owners()
-    transfers_by_entry = {act.entry: act.transfers for act in acts if act.transfers}
-    further_entries = _find_further_entries(right)
+    owners = right.get_title_at(_find_attested_register(right, issuer)).list_owners()
+    own_transfers = collect_own_transfers(right, issuer, acts)
+    other_entries = _find_further_entries(right).union(act.entry for act in acts if act.transfers)
     for position in reversed(right.history):
-        if transfers := transfers_by_entry.get(position.entry):
-            if any(office in transfer.offices for transfer in transfers):
-                return position
-        elif position.entry not in further_entries and right.get_title_at(position.office).list_owners() == owners:
-            return position
-    return right.history[0]
+        if position.entry in own_transfers:
+            yield position
+        elif position.entry not in other_entries:
+            has_same_owners = right.get_title_at(position.office).list_owners() == owners
+            if has_same_owners and not _find_division_at(position.office, right, on, find_right):
+                yield position
+
+
+def collect_own_transfers(right: Right, issuer: OfficeId, acts: Sequence[RecordedAct]) -> set[Digest]:
+    """Collect the entries that changed this right's owners or goods in the register that the issuer attests."""
+    office = _find_attested_register(right, issuer)
+    return {
+        act.entry
+        for act in acts
+        for transfer in act.transfers
+        if office in transfer.offices and right.id in {transfer.right, transfer.division}
+    }
+
+
+def _find_attested_register(right: Right, issuer: OfficeId) -> OfficeId:
+    """Find the register whose owners the issuer's extract shows: its own, or else the one that has `Right.title`."""
+    if issuer == INTERNATIONAL_BUREAU:
+        has_own_title = has_designations_kept_by(issuer, right)
+    else:
+        has_own_title = any(part.office == issuer for part in right.parts)
+    if has_own_title:
+        return issuer
+    registers = right.list_registers()
+    return right.origin if right.origin in registers else registers[0]
+
+
+def find_other_division(right: Right, office: OfficeId, act: Action | None, on: date, find_right: RightLookup) -> str:
+    """Find the relative through which an act at this office reached the right. Empty if it needs no explaining.
+
+    That is the one with a part at the office. Or it is the one that the act names: with a title for each register, an
+    office judges a request for a division that it has not split off on the right that has these classes there.
+    """
+    if act is None or isinstance(act, ACTS_ON_NAMED_RIGHT):
+        return ""
+    if not f"{right.id}/".startswith(f"{act.right}/"):
+        return act.right
+    return _find_division_at(office, right, on, find_right) if may_reach_other_offices(act) else ""
+
+
+def may_reach_other_offices(act: Action | Holding) -> bool:
+    """Return whether a verifier expects a status at the act's office, but the act can reach divisions without one."""
+    match act:
+        case Assign():
+            return not act.ordered and not act.territory
+        case License():
+            return not act.ordered
+        case _:
+            return False
+
+
+def _find_division_at(office: OfficeId, right: Right, on: date, find_right: RightLookup) -> str:
+    """Find a right of the same family with a part at this office. Empty if there is none, or this right has one."""
+    if right.find_part(office, on):
+        return ""
+    return next((member.id for member in list_family(right, find_right) if member.find_part(office, on)), "")
 
 
 def _find_further_entries(right: Right) -> set[Digest]:

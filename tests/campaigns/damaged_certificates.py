@@ -1,9 +1,10 @@
 """The example verifier and `ipchain verify` on damaged copies of the test vectors.
 
-    python -m tests.campaigns.damaged_certificates [COPIES] [--seed SEED]
+    python -m tests.campaigns.damaged_certificates [COPIES] [--seed SEED] [--divided]
 
 A copy is damaged in its text, in its bytes, or in one of its values. Some are then signed again by the issuer, and some
 by every office, so that no signature hides a difference in a later rule. For others the keys file is changed.
+`--divided` takes only the certificates that an entry reached through another division.
 The exit code is 1 if the two verdicts differ, or if a change that nobody signed is confirmed.
 """
 
@@ -37,6 +38,7 @@ ISSUER, HEADER, PROPOSER, PROPOSED_AT, ENTRY, PLACE, PATH, PROOF, SIGNATURE, VOU
 MALFORMED = (TypeError, ValueError, LookupError, AttributeError)
 ODD_VALUES = (None, True, False, 0, -1, 1.0, 2**53 + 1, 2**64 - 1, "", "EM", "KR", b"", bytes(32), [], [[]], {})
 WORDS = ("ann", "bob", "mark", "words", "registered", "expired", "pledge", "patent", "AU", "EM", "JP", "pbft", "take")
+DIVISION_CASES = "across divisions"
 ENCODINGS = ("utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "cp1252")
 
 
@@ -277,10 +279,11 @@ def with_other_keys(text, keys, draw):
 DAMAGES = (in_text, in_bytes, in_a_value, *[signed_by_issuer, signed_by_all] * 2, with_other_keys)
 
 
-def copies(count, seed):
-    """Each with the name of its damage and of its vector."""
+def copies(count, seed, prefix=""):
+    """Each with the name of its damage and of its vector, which begins with `prefix`."""
     draw = random.Random(seed)
     cases = [one for one in vectors()["cases"] if one["verdict"] not in {"not-genuine", "unreadable"}]
+    cases = [case for case in cases if case["name"].startswith(prefix)]
     models = sorted({vectors()["keys"][one["keys"]]["model"] for one in cases})
     for number in range(count):
         model, damage = draw.choice((*models, "raft")), DAMAGES[number % len(DAMAGES)]  # the acts are under Raft
@@ -290,10 +293,10 @@ def copies(count, seed):
         yield damage.__name__, case, *damaged
 
 
-def compare(count, seed=0):
+def compare(count, seed=0, prefix=""):
     """The answers of ipchain by damage, and what is wrong."""
     answers, wrong = Counter(), []
-    for damage, case, text, keys in copies(count, seed):
+    for damage, case, text, keys in copies(count, seed, prefix):
         found, (verdict, reason) = verify_certificate(text, keys), answer_of_example(text, keys)
         answers[damage, found.reason or found.verdict] += 1
         if found.verdict != verdict:
@@ -316,8 +319,9 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser()
     parser.add_argument("copies", nargs="?", type=int, default=5_000)
     parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--divided", action="store_true")
     asked = parser.parse_args()
-    counted, differences = compare(asked.copies, asked.seed)
+    counted, differences = compare(asked.copies, asked.seed, DIVISION_CASES if asked.divided else "")
     for name in dict.fromkeys(one.__name__ for one in DAMAGES):
         print(name, {answer: count for (damage, answer), count in counted.most_common() if damage == name})
     print(*differences, f"{counted.total():,} copies, {len(differences)} wrong", sep="\n")

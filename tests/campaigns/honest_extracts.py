@@ -1,16 +1,18 @@
-"""Certify every right after every entry of a run, and check that no verifier calls the extract contradictory.
+"""Certify every right after every entry of a run, and check that no verifier calls it contradictory or outdated.
 
     python -m tests.campaigns.honest_extracts [STORIES] [--seed SEED] [--divided] [--files PATH ...]
 
-Each seed gives two random scenarios. With `--divided`, it gives one story about a divided mark under each value of
-`registers`. Every office issues certificates. Only the rules on the extract are checked, so no real signatures are
-needed.
+Each seed gives two random scenarios. With `--divided`, it gives a story about a divided mark and a variation of it,
+under each value of `registers`. Every office issues certificates. Only the rules on the extract are checked, so no real
+signatures are needed.
 """
 
 import argparse
 import json
+import random
 import sys
 from collections import Counter
+from copy import deepcopy
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
@@ -21,6 +23,7 @@ from msgpack import unpackb
 from ipchain.foundation.encoding import encode
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.interop.extract_check import find_contradiction
+from ipchain.rights.entry_reader import parse_entry
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator.transports import build_worlds
@@ -40,7 +43,27 @@ def draw_scenarios(seed):
 def draw_divided_scenarios(seed):
     family = list(FAMILIES)[seed % len(FAMILIES)]
     for mode in MODES:
-        yield parse_story(Story(family, seed).build_scenario(mode), f"{family}-{seed}-{mode}")
+        story = Story(family, seed).build_scenario(mode)
+        yield parse_story(story, f"{family}-{seed}-{mode}")
+        yield parse_story(vary_story(story, random.Random(seed)), f"{family}-{seed}-{mode}-varied")
+
+
+def vary_story(story, rng):
+    """Let some requests name a division, or lose their date or scope. They may then be refused."""
+    steps = deepcopy(story["steps"])
+    is_divided = False
+    for step in steps[2:-1]:
+        (act,) = (value for value in step.values() if isinstance(value, dict))
+        if not is_divided:
+            is_divided = "assign" in step and ("territory" in act or "part_of" in act)
+            continue
+        if rng.random() < 0.4:
+            act["right"] += rng.choice(("/2", "/2", "/3"))
+        if rng.random() < 0.2:
+            act.pop("signed", None)
+        if rng.random() < 0.2 and "assign" in step:
+            act.pop(rng.choice(("territory", "part_of")), None)
+    return story | {"steps": steps, "expect": [{"always": "agreement"}]}
 
 
 def parse_story(story, name):
@@ -64,8 +87,15 @@ def find_reason_of_example(file, *, of_a_run):
     return ""
 
 
+def names_other_division(file):
+    return not f"{file.extract.right}/".startswith(f"{parse_entry(file.certificate.entry).right}/")
+
+
 def check_extracts(scenario):
-    """Return the number of checked extracts by verb, and those that a verifier refuses."""
+    """Return the number of checked extracts by verb, and those that a verifier refuses.
+
+    Whatever real offices could issue must pass their stricter rules. They have neither links nor titles of their own.
+    """
     simulation, worlds = build_worlds(
         "simulated",
         expand_random_faults(scenario),
@@ -74,7 +104,6 @@ def check_extracts(scenario):
         keep_messages=False,
         speed="max",
     )
-    of_a_run = len(worlds) > 1  # a single ledger must pass the stricter rules for real offices
     counts = Counter()
     refused = []
     checked_heights = Counter()
@@ -87,9 +116,15 @@ def check_extracts(scenario):
         today = worlds[ledger].driver.calendar.legal_date(now)
         for right in office.registers.list_right_ids()[-20:]:
             certificate = office.certify(right, today)
-            for delay in DELAYS if certificate else ():
+            if certificate is None:
+                continue
+            # An issuer could make any extract consistent by certifying an old entry.
+            if office.registers.find_outdated_reason(certificate.entry, event.office, today, right) == "owner-changed":
+                refused.append((scenario.name, "outdated", certificate.entry.content, right))
+            for delay in DELAYS:
                 file = office.attach_extract("honest", certificate, right, today + delay)
                 counts[certificate.entry.content.kind] += 1
+                of_a_run = len(worlds) > 1 or (not scenario.has_one_title and names_other_division(file))
                 reasons = find_contradiction(file, of_a_run=of_a_run), find_reason_of_example(file, of_a_run=of_a_run)
                 if any(reasons):
                     refused.append((scenario.name, reasons, certificate.entry.content, file.extract))

@@ -212,7 +212,7 @@ def main():
     for family, seed, mode in runs:
         try:
             differences = find_differences(family, seed, mode, **settings)
-        except Exception as error:  # a crash is one wrong run, and the search goes on
+        except Exception as error:  # noqa: BLE001 - a crash is one wrong run, and the search goes on
             differences = {"error": [repr(error)]}
         if not differences:
             continue

@@ -16,11 +16,14 @@ from ipchain.interop.certificate_file import format_certificate
 from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.interop.extract_validity import ENDED_STATES, collect_states
 from ipchain.interop.packets import VERBS as LINK_VERBS
+from ipchain.office import office
 from ipchain.report.verification import verify_certificate
 from ipchain.rights.actions import ALL_VERBS
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.legal_profile import Kind, collect_regions
+from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse
 from tests.campaigns.damaged_certificates import (
+    DIVISION_CASES,
     EXAMPLE,
     Copy,
     answer_of_example,
@@ -31,8 +34,9 @@ from tests.campaigns.damaged_certificates import (
     files_of_byte_case,
     vectors,
 )
-from tests.campaigns.honest_extracts import check_extracts, draw_scenarios
-from tests.maintenance.certificate_vectors import only
+from tests.campaigns.honest_extracts import check_extracts, draw_divided_scenarios, draw_scenarios
+from tests.maintenance.certificate_vectors import of_divisions, only
+from tests.support.paths import ROOT
 
 PAGE = EXAMPLE.parents[1] / "docs" / "reference" / "certificate-format.md"
 CASES = {one["name"]: one for one in vectors()["cases"]}
@@ -151,6 +155,57 @@ def test_no_honest_extract_of_a_random_scenario_is_refused(seed):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("seed", [49, *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(50, 63))])
+def test_no_office_issues_a_refused_certificate_of_a_division(seed):
+    for scenario in draw_divided_scenarios(seed):
+        counts, refused = check_extracts(scenario)
+        assert (counts["assign"] > 0, refused) == (True, [])
+
+
+@pytest.mark.slow
+def test_an_issuer_that_names_no_other_division_is_found(monkeypatch):
+    monkeypatch.setattr(office, "find_other_division", lambda *_: "")
+
+    assert check_extracts(next(draw_divided_scenarios(49)))[1]
+
+
+@pytest.mark.slow
+def test_offices_still_issue_the_vectors_across_divisions():
+    for name, certificate, keys, answer in of_divisions():
+        files = (format_certificate(certificate), format_keys_file(keys))
+        verification = verify_certificate(*files)
+
+        assert (verification.verdict, verification.reason) == answer_of_example(*files) == answer, name
+        assert certificate.extract.other_division, name
+
+
+@pytest.mark.parametrize(
+    ("name", "headline", "other_division", "is_name_proven"),
+    [
+        ("licence", "of-division", "mark", False),
+        ("sale", "genuine", "mark/2", True),
+        ("a run's parent", "of-relative", "mark/2", False),
+    ],
+)
+def test_the_other_division_is_only_the_word_of_the_issuer(name, headline, other_division, is_name_proven):
+    verification = verify_certificate(*files_of(CASES[f"{DIVISION_CASES}: {name}"]))
+    _, (_, extract_sentences), *_ = verification.sections
+
+    assert (verification.headline.key, verification.is_name_proven) == (headline, is_name_proven)
+    assert verification.facts["word_of_issuer"]["other_division"] == other_division
+    assert "other-division" in [sentence.key for sentence in extract_sentences]
+
+
+@pytest.mark.slow
+def test_the_page_and_both_verifiers_know_the_states_of_every_regional_office():
+    offices = [path.stem for path in ROOT.glob("nodes/offices/??.yaml")]
+    regions = collect_regions(load_profiles_under("2027-06", offices).values())
+
+    assert regions == {"EM": extract_check.EU_STATES} == {"EM": set(example.EU_STATES.split())}
+    assert example.EU_STATES in PAGE.read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["work", "secret"])
 def test_no_honest_extract_of_an_office_whose_law_is_unknown_is_refused(kind):
     subject = {"at_office": "VN", "right": "item"}
@@ -210,6 +265,14 @@ def test_the_verifiers_agree_on_damaged_copies():
 
     assert wrong == []
     assert len({answer for damage, answer in answers if damage.startswith("signed_by")}) >= 12, "every check is reached"
+
+
+@pytest.mark.slow
+def test_the_verifiers_agree_on_damaged_copies_across_divisions():
+    answers, wrong = compare(300, prefix=DIVISION_CASES)
+
+    assert wrong == []
+    assert {extract_check.OTHER_RIGHT, extract_check.CONTRADICTED} <= {answer for _, answer in answers}
 
 
 @pytest.mark.slow

@@ -31,7 +31,12 @@ from ipchain.scenario.driver import known_keys, office_keys
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator.certificates import export_certificates
 from tests.campaigns.damaged_certificates import ENTRY, VECTORS, Copy, files_of, files_of_byte_case, vectors
-from tests.support.interop.derived_vectors import derive_byte_cases, derive_extract_cases, derive_text_cases
+from tests.support.interop.derived_vectors import (
+    derive_byte_cases,
+    derive_division_cases,
+    derive_extract_cases,
+    derive_text_cases,
+)
 from tests.support.paths import ROOT
 
 NETWORK = "test-vectors"
@@ -151,6 +156,28 @@ def of_decisions():
         decision = f"decide: {{right: mark, at_office: EM, upheld: {upheld}}}"
         steps = [f"at: 1 s, {filing('mark')}", "jump: 1 year", claim, decision, CERTIFY.replace("mark", right)]
         yield f"act: {name}", *only(story("raft", steps)), GENUINE
+
+
+def of_divisions():
+    extension = "extend: {right: mark, at_office: EM, to: [JP, US], route: direct}"
+    opening = [f"at: 1 s, {filing('mark')}", extension, "jump: 2 years"]
+    steps = [
+        "assign: {right: mark, at_office: JP, from: ann, to: bob, territory: [JP]}",
+        "assign: {right: mark, at_office: JP, from: bob, to: ann, territory: [JP]}",
+        "license: {right: mark, at_office: EM, from: ann, to: bob, territory: [EM, JP]}",
+    ]
+    yield "across divisions: licence", *only(story("raft", opening + steps), "mark/2", "US"), GENUINE
+    steps[-1] = "assign: {right: mark, at_office: JP, from: ann, to: bob}"
+    yield "across divisions: sale", *only(story("raft", opening + steps), "mark", "US"), GENUINE
+
+    steps = [
+        "assign: {right: mark, at_office: EM, from: ann, to: bob, part_of: [25]}",
+        "assign: {right: mark/2, at_office: JP, from: ann, to: bob}",
+    ]
+    scenario = story("raft", opening + steps, "registers: separate\n")
+    (run,) = export_certificates(scenario, "mark", "JP")
+    yield "across divisions: a run's parent", run.file, run.keys, DEMONSTRATION
+    yield "across divisions: a real parent", *only(scenario, "mark", "JP"), ("not-genuine", "extract-of-another-right")
 
 
 def of_key_changes():
@@ -341,7 +368,7 @@ def secret_keys(public_keys):
 
 def issue_cases(release):
     cases = {}
-    for make in (of_models, of_acts, of_decisions, of_key_changes, of_refoundings, of_runs):
+    for make in (of_models, of_acts, of_decisions, of_key_changes, of_refoundings, of_runs, of_divisions):
         cases |= {
             name: (format_certificate(file), format_keys_file(keys), answer) for name, file, keys, answer in make()
         }
@@ -360,6 +387,7 @@ def main(release):
     secrets = secret_keys([one for _, keys, _ in cases.values() for one in json.loads(keys)["keys"]])
     cases["act: correction"] = with_corrected_words(*cases["act: correction"][:2], secrets)
     derived = [*refusals(cases, secrets), *derive_extract_cases(cases, secrets), *derive_text_cases(cases)]
+    derived += derive_division_cases(cases, secrets)
     cases |= {name: rest for name, *rest in derived}
     byte_cases = list(derive_byte_cases(cases))
     for case in byte_cases:

@@ -13,7 +13,7 @@ import ipchain
 RANGES = {
     "ipchain.identity": [(250, 259), (425, 425)],
     "ipchain.ledger": [(1, 9), (440, 441)],
-    "ipchain.interop": [(1, 9), (270, 289), (469, 471)],
+    "ipchain.interop": [(1, 9), (270, 289), (468, 471)],
     "ipchain.office": [(10, 19), (110, 111), (247, 248), (424, 424), (442, 447)],
     "ipchain.consensus.raft": [(20, 39), (120, 139)],
     "ipchain.consensus.pbft": [(40, 69), (140, 169)],

@@ -12,14 +12,18 @@ from msgpack import packb, unpackb
 
 from ipchain.foundation.encoding import encode
 from ipchain.foundation.names import DAY, MINUTE
-from ipchain.interop.certificate_file import MAX_FILE_BYTES, CertificateExtract
+from ipchain.interop.certificate_file import MAX_FILE_BYTES, ExtractAcrossDivisions
 from ipchain.rights import actions
 from tests.campaigns.damaged_certificates import ENTRY, HEADER, PROPOSED_AT, Copy
 
 GENUINE = ("genuine", "")
 AGAINST_ENTRY = ("not-genuine", "extract-contradicts-entry")
 AGAINST_ITSELF = ("not-genuine", "extract-contradicts-itself")
+OTHER_RIGHT = ("not-genuine", "extract-of-another-right")
 KEYS_UNREADABLE = ("unreadable", "keys-unreadable")
+
+EXTRACT_TAGS = {11: 470, 12: 469, 13: 468}
+"""By the number of fields."""
 
 RIGHT = "share"
 TODAY = date(2027, 3, 2).toordinal()
@@ -129,30 +133,87 @@ IMPOSSIBLE_EXTRACTS = {
 }
 
 
+def sell(right="mark", **fields):
+    return actions.Assign(right, "ann", "bob", 1, 1, fields.pop("part_of", ()), (), **fields)
+
+
+def license_in(*territory):
+    return actions.License("mark", "ann", "bob", territory, False, 0, 0, 0, False)
+
+
+AT_US = {"statuses": [["US", "registered"]]}
+UNEXPLAINED = {"changed_names": None, "other_division": None}
+
+# By the issued vector that they change. Each row: a name, another act or None, the changed fields, and the answer.
+DIVISION_RULES = {
+    # Ann licenses `mark` at EM for EM and JP. The extract is of `mark/2`, which has only JP.
+    "licence": (
+        ("no other division is named", None, UNEXPLAINED, AGAINST_ENTRY),
+        ("an office outside the territory", None, AT_US, AGAINST_ENTRY),
+        ("no office", None, {"statuses": [], "licensees": []}, AGAINST_ENTRY),
+        ("a status at the entry's office", None, TWO_OFFICES, AGAINST_ENTRY),
+        ("no licensee", None, {"licensees": []}, AGAINST_ENTRY),
+        ("a pledge", actions.Pledge("mark", "ann", "bob"), {"interests": [["pledge", "bob"]]}, AGAINST_ENTRY),
+        ("a surrender", actions.Surrender("mark", "ann"), {}, AGAINST_ENTRY),
+        ("a renewal", actions.Renew("mark"), {}, AGAINST_ENTRY),
+        ("through itself", None, {"other_division": "mark/2"}, AGAINST_ITSELF),
+        ("through another family", None, {"other_division": "marker/2"}, AGAINST_ITSELF),
+        ("through no division", None, {"other_division": "mark/1"}, AGAINST_ITSELF),
+        ("through nothing", None, {"other_division": ""}, AGAINST_ITSELF),
+    ),
+    # Ann assigns `mark` at JP. The extract is of `mark`, which has EM and US.
+    "sale": (
+        ("no other division is named", None, UNEXPLAINED, AGAINST_ENTRY),
+        ("the seller owns it", None, {"owners": ANN}, AGAINST_ENTRY),
+        ("a stranger owns it", None, {"owners": [["cem", 1, 1]]}, AGAINST_ENTRY),
+        ("the buyer has less than it bought", None, BOB_OWNS_A_THIRD, AGAINST_ENTRY),
+        ("the seller keeps the other classes", sell(part_of=(25,)), {"owners": ANN}, GENUINE),
+        ("a stranger has the other classes", sell(part_of=(25,)), {"owners": [["cem", 1, 1]]}, AGAINST_ENTRY),
+        ("offices outside the territory", sell(territory=("JP",)), {}, AGAINST_ENTRY),
+        ("the parent of the named division", sell("mark/2"), {}, OTHER_RIGHT),
+        ("a sibling of the named division", sell("mark/2"), {"right": "mark/3"}, OTHER_RIGHT),
+        ("another family", None, {"right": "marker", "other_division": "marker/2"}, OTHER_RIGHT),
+        ("a licence for a member state", license_in("DE", "JP"), {"licensees": ["bob"]}, GENUINE),
+        ("a licence for a third state", license_in("GB", "JP"), {"licensees": ["bob"]}, AGAINST_ENTRY),
+    ),
+    # Japan's own register has not split off `mark/2`, so it records Ann's sale of that on `mark`.
+    "a run's parent": (
+        ("no other division is named", None, UNEXPLAINED, OTHER_RIGHT),
+        ("through a division that the entry does not name", None, {"other_division": "mark/3"}, OTHER_RIGHT),
+        ("another family", None, {"right": "marker"}, AGAINST_ITSELF),
+        ("a stranger owns it", None, {"owners": [["cem", 1, 1]]}, AGAINST_ENTRY),
+        ("no status at the entry's office", None, AT_US, AGAINST_ENTRY),
+    ),
+}
+
+
 def rewrite(base, secrets, act, fields, *, proposed_at=None, received_on=None):
-    """Return the certificate and keys of `act: share` with this act, and with Ann's extract changed by `fields`."""
+    """Return the certificate and keys with this act, if any, and these `fields` in the extract. None drops a field."""
     text, keys, _ = base
     copy = Copy(text)
-    verb, payload = actions.encode_action(act)
-    if received_on:
-        payload = encode(actions.Received(verb, payload, received_on))
-    body = unpackb(copy.certificate[ENTRY][1])
-    assert body[3] == TODAY
-    copy.certificate[ENTRY][1] = packb([*body[:5], verb, payload])
+    if act is not None:
+        verb, payload = actions.encode_action(act)
+        if received_on:
+            payload = encode(actions.Received(verb, payload, received_on))
+        copy.certificate[ENTRY][1] = packb([*unpackb(copy.certificate[ENTRY][1])[:5], verb, payload])
     if proposed_at:
         copy.certificate[PROPOSED_AT] = copy.certificate[HEADER][6] = proposed_at
 
-    extract = dict(zip(CertificateExtract.__struct_fields__, copy.file[4][1:], strict=True)) | {"owners": ANN} | fields
-    copy.file[4] = [469 if "changed_names" in extract else 470, *extract.values()]
+    extract = dict(zip(ExtractAcrossDivisions.__struct_fields__, copy.file[4][1:], strict=False)) | fields
+    values = [value for value in extract.values() if value is not None]
+    copy.file[4] = [EXTRACT_TAGS[len(values)], *values]
     secret_of = copy.newest_secrets(json.loads(keys), secrets)
     copy.sign_entry(secret_of)
+    copy.sign_vouchers(secret_of)
     copy.sign_as_issuer(secret_of)
     return copy.text(), keys
 
 
 def derive_extract_cases(cases, secrets):
+    assert unpackb(Copy(cases["act: share"][0]).certificate[ENTRY][1])[3] == TODAY
+
     def build(act, fields, **options):
-        return rewrite(cases["act: share"], secrets, act, fields, **options)
+        return rewrite(cases["act: share"], secrets, act, {"owners": ANN} | fields, **options)
 
     for name, act, fields, change in ENTRY_RULES:
         yield f"consistent counterpart: {name}", *build(act, fields), GENUINE
@@ -175,6 +236,13 @@ def derive_extract_cases(cases, secrets):
     ):
         proposed_at = NOON_US - block_lag_days * DAY
         yield name, *build(RENEWAL, {"day": TODAY - extract_lag_days}, proposed_at=proposed_at), answer
+
+
+def derive_division_cases(cases, secrets):
+    for base, rows in DIVISION_RULES.items():
+        name = f"across divisions: {base}"
+        for change, act, fields, answer in rows:
+            yield f"{name}, {change}", *rewrite(cases[name], secrets, act, fields), answer
 
 
 def derive_text_cases(cases):
