@@ -58,7 +58,7 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
     if not record.periods_untracked_reason:
         periods.update_periods(act, case)
     proceedings.update_proceedings(case)
-    if isinstance(act, acts.Discharge | acts.EndLicence | acts.Unfreeze):
+    if isinstance(act, acts.Discharge | acts.EndLicence | acts.Unfreeze) and not case.slice:
         _release_other_divisions(act, case)
 
     has_own_titles = not case.book.has_one_title
@@ -210,6 +210,10 @@ def _apply_licence(act: acts.License | acts.EndLicence, case: EntryContext) -> N
                 licence = licences.lose_office(licence, office, ended_on)
             elif len(licence.offices) > 1:
                 record.stop_tracking("life-unknown")  # it may be for the earlier right or for the new one
+        if case.slice and case.kept_offices is not None:  # it does not cover what this register has split off
+            own_offices = case.kept_offices.intersection(licence.offices)
+            classes = dealing_refusals.find_unsold_classes(licence.act.part_of, own_offices, case)
+            licence = licence._replace(act=replace(licence.act, part_of=tuple(sorted(classes)) or licence.act.part_of))
         licence = licence._replace(contract=case.contract_key, is_extract=bool(case.identity.extract_of))
         record.licences.append(licence._replace(entry=case.event.entry))
         if not record.contents_untracked_reason:

@@ -48,6 +48,8 @@ class Contract(Struct):
     """True if the right was filed at a further office since, perhaps because it had ended there."""
     change_count: int = 0
     """If each register has its own title: how many changes of owner were entered before its first recordal."""
+    right: str = ""
+    """The right that its first request named, or that it was routed to."""
 
     @property
     def asked_offices(self) -> set[OfficeId]:
@@ -80,6 +82,7 @@ class ChangeRequest(NamedTuple):
     barred_offices: frozenset[OfficeId]
     """Those that had a freezing order, a seizure or an insolvency at the time."""
     reason: str
+    territory: tuple[OfficeId, ...] = ()
 
 
 class OwnerChange(Struct, eq=False):
@@ -107,6 +110,7 @@ class OwnerChange(Struct, eq=False):
     """False if it was unknown at some office whether the right was still live."""
     is_uncertain: bool = False
     """True if it is unknown which registers have it, or whether its assignee was corrected."""
+    contract_day: int = 0
 
     def find_act_for(self, office: OfficeId) -> Assign:
         """Find the assignment that this office would record."""

@@ -27,6 +27,7 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
 from ipchain.analysis.checkers.second_reading.legal_days import add_term
 from ipchain.analysis.checkers.second_reading.licences import classes_overlap
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, Reasons, RightState
+from ipchain.analysis.checkers.second_reading.scope_table import build_table, get_grantor, select_own_cells
 from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_owners
 from ipchain.analysis.checkers.second_reading.territory import find_covered_offices
 from ipchain.foundation.names import OfficeId, RightId
@@ -111,6 +112,7 @@ def _find_contract(act: Dealing, case: EntryContext) -> Contract | None:
 
     day = case.stated_signing_day
     candidates = [contract for contract in equal_contracts if _has_same_object(act, contract, case)]
+    candidates = [contract for contract in candidates if not _is_for_less(act, contract, case)]
     if isinstance(act, License):
         candidates.sort(key=lambda contract: case.first_request[0] in contract.asked_offices)
     same_day = [contract for contract in candidates if day and contract.stated_day == day]
@@ -149,7 +151,21 @@ def _names_its_object(act: Assign | License | Pledge) -> bool:
 
 def _has_same_object(act: Assign | License | Pledge, contract: Contract, case: EntryContext) -> bool:
     """Return whether both can concern the same thing. The whole of one division is not the whole of another."""
-    return _names_its_object(act) or any(contract.key in get_history(record).keys for record in _list_meant(act, case))
+    if _names_its_object(act) or (case.resolves_scope and contract.right == act.right):
+        return True
+    return any(contract.key in get_history(record).keys for record in _list_meant(act, case))
+
+
+def _is_for_less(act: Assign | License | Pledge, contract: Contract, case: EntryContext) -> bool:
+    """Return whether the contract named only a division, and the grantor has more than that at this office."""
+    if _names_its_object(act) or not contract.right or not case.resolves_scope:
+        return False
+    if owner_changes.is_within(act.right, contract.right):
+        return False
+    family = list_named_family(act.right, case)
+    others = [member for member in family if not owner_changes.is_within(member.name, contract.right)]
+    cells = select_own_cells(build_table(others, case), case.office)
+    return any(get_grantor(act) in cell.record.get_owner_names_at(case.office) for cell in cells)
 
 
 def _list_meant(act: Assign | License | Pledge, case: EntryContext) -> list[RightState]:
@@ -171,18 +187,37 @@ def _differs(act: Dealing, contract: Contract, case: EntryContext) -> bool:
 def _was_sold_back(act: Assign, contract: Contract, case: EntryContext) -> bool:
     """Return whether a chain of later assignments leads from the buyer to the seller.
 
-    From 2027-06, only those count that were signed on the contract's day: after a later one, that day is past.
+    From 2027-06, it must end with one that was signed on the contract's day: after a later one, that day is past.
     """
+    if case.book.resolves_scope and not case.book.has_one_title and case.original_record.is_divided:
+        return _was_sold_back_anywhere(act, contract, case)
     records = list_descendants(case.original_record, case.book) if _names_its_object(act) else _list_meant(act, case)
     for record in records:
         acquirers: set[str] = set()
         for sale in get_history(record).sales:
-            is_in_time = not case.book.resolves_scope or sale.contract_day == contract.stated_day
-            is_resale = is_in_time and sale.assignor in acquirers
-            if not sale.is_split_off and (sale.entry == contract.key or is_resale):
+            is_too_late = case.book.resolves_scope and sale.contract_day != contract.stated_day
+            if sale.is_split_off or (is_too_late and sale.assignee == act.assignor):
+                continue
+            if sale.entry == contract.key or sale.assignor in acquirers:
                 acquirers.add(sale.assignee)
         if act.assignor in acquirers:
             return True
+    return False
+
+
+def _was_sold_back_anywhere(act: Assign, contract: Contract, case: EntryContext) -> bool:
+    """Answer `_was_sold_back` from the contracts as they were written, since each register divides by itself."""
+    acquirers: set[str] = set()
+    for change in owner_changes.list_entered_changes(case):
+        sale = change.act
+        is_elsewhere = act.territory and sale.territory and set(act.territory).isdisjoint(sale.territory)
+        if contract.key in change.entries:
+            acquirers.add(act.assignee)
+        elif sale.assignor in acquirers and not is_elsewhere and classes_overlap(act.part_of, sale.part_of):
+            if sale.assignee != act.assignor:
+                acquirers.add(sale.assignee)
+            elif change.contract_day == contract.stated_day:
+                return True
     return False
 
 
@@ -288,6 +323,8 @@ def _find_ending_contracts(act: EndLicence | Discharge, case: EntryContext) -> f
 
 def _check_further_assignment(act: Assign, contract: Contract, case: EntryContext) -> Reasons:
     yield "not-a-court", act.ordered and not case.is_signed_by_court
+    if not case.slice and not _names_its_object(act) and contract.key not in get_history(case.record).keys:
+        yield "contract-differs", True  # the sale passed nothing here, and this office has another division
     yield "office-not-concerned", bool(act.territory) and case.office not in {*act.territory, WIPO}
     yield "already-recorded", _is_recorded_here(contract, case)
     yield "already-recorded", all(sale.entry != contract.key for sale in _list_unrecorded_sales(case))

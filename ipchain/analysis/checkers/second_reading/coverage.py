@@ -10,22 +10,30 @@ from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading import contracts
 from ipchain.analysis.checkers.second_reading.contract_history import get_history, list_descendants, list_named_family
+from ipchain.analysis.checkers.second_reading.contract_records import ContractReading
+from ipchain.analysis.checkers.second_reading.dealing_refusals import check_orders_and_consents
 from ipchain.analysis.checkers.second_reading.holders import is_name_change
-from ipchain.analysis.checkers.second_reading.record import EntryContext, Reasons
+from ipchain.analysis.checkers.second_reading.owner_changes import list_changes
+from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, Reasons
 from ipchain.analysis.checkers.second_reading.scope_table import (
     NO_CLASS,
     Cell,
     Disposal,
     Scope,
+    build_named_table,
     build_table,
-    find_stated_offices,
+    find_licensed_offices,
+    find_owners_on_ledger,
+    get_grantor,
     has_share,
+    is_table_known,
     keep_cells,
     resolve_scope,
     select_cells,
     select_own_cells,
 )
 from ipchain.analysis.checkers.second_reading.shares import are_same_owners
+from ipchain.foundation.trace.events import JudgedSlice
 from ipchain.rights import actions as acts
 
 _REASONS_OF_SCOPE: Final = frozenset(
@@ -37,23 +45,49 @@ _REASONS_OF_SCOPE: Final = frozenset(
 """The refusals of a request whose scope the register could not find."""
 
 
-def find_scope(case: EntryContext) -> Scope | None:
-    """Find the cells that the entry must cover. None unless it is a dealing or recordal in a tracked, divided right."""
+def has_scope(case: EntryContext) -> bool:
+    """Return whether the table decides which divisions this entry concerns."""
     act = case.submitted_act
     is_recordal = isinstance(act, acts.Record) and not is_name_change(act) and case.book.has_one_title
-    if not case.resolves_scope or not (is_recordal or isinstance(act, Disposal)) or not case.original_record.is_divided:
-        return None
-    assert act is not None, case.event
-    if any(member.contents_untracked_reason for member in list_descendants(case.original_record, case.book)):
-        return None
+    return (is_recordal or isinstance(act, Disposal)) and is_table_known(case)
 
-    table = build_table(list_named_family(act.right, case), case)
+
+def check_entry(case: EntryContext) -> tuple[str, list[tuple[str, bool | None]]]:
+    """Check an entry that `has_scope`. Also list the reasons for refusal that lie outside its first division."""
+    act = case.submitted_act
+    assert act is not None, case.event
+    table = _build_requested_table(act.right, case)
+    scope = _find_scope(act, table, case)
+    reasons: list[tuple[str, bool | None]] = []
+    if scope.is_held is not True:
+        reasons.append(("not-owner", True if scope.is_held is False and case.event.slices else None))
+    if isinstance(act, acts.Assign | acts.License) and case.book.registers == "cross-checked" and scope.cells:
+        is_certain = bool(case.event.slices)
+        for reason, applies in _check_other_registers(act, case):
+            reasons.append((reason, applies if is_certain or not applies else None))
+
+    if case.is_accepted:
+        return _check_covered_cells(scope, case), reasons
+    is_excused = any(reason == case.event.reason and applies is not False for reason, applies in reasons)
+    return "" if is_excused else _check_refusal(scope, table, case), reasons
+
+
+def _build_requested_table(name: str, case: EntryContext) -> list[Cell]:
+    """Build the table of the named right, or of what it stands for if this office has yet to split it off."""
+    family = list_named_family(name, case)
+    table = build_table(family, case)
+    if case.book.has_one_title or select_own_cells(table, case.office):
+        return table
+    named_table = build_named_table(name, case)
+    has_ended_here = case.office == WIPO or any(case.office in member.parts for member in family)
+    return keep_cells(named_table, lambda _: None) if has_ended_here else named_table
+
+
+def _find_scope(act: acts.Action, table: list[Cell], case: EntryContext) -> Scope:
+    """Find the cells that the entry must cover."""
     own_cells = select_own_cells(table, case.office)
     if not isinstance(act, Disposal) or isinstance(case.act, acts.Record):
         return Scope(keep_cells(own_cells, lambda cell: _awaits_recordal(cell, case)))
-    if not case.book.has_one_title and not own_cells:
-        # The request may name a division that only other offices have split off.
-        return Scope(keep_cells(build_table(list_descendants(case.original_record, case.book), case), _doubt), None)
     contract = case.reading.contract
     if contract is None or not case.book.has_one_title:
         return resolve_scope(act, table, case)
@@ -68,12 +102,9 @@ def find_scope(case: EntryContext) -> Scope | None:
             return True
         return None if is_granted or has_share(act, cell, case) is not False else False
 
-    cells = keep_cells(select_cells(own_cells, find_stated_offices(act, table, case), act.part_of), is_covered)
+    offices = find_licensed_offices(getattr(act, "territory", ()), table, case)
+    cells = keep_cells(select_cells(own_cells, offices, act.part_of), is_covered)
     return Scope(cells, None)
-
-
-def _doubt(_cell: Cell) -> None:
-    return None
 
 
 def _awaits_recordal(cell: Cell, case: EntryContext) -> bool | None:
@@ -87,18 +118,24 @@ def _awaits_recordal(cell: Cell, case: EntryContext) -> bool | None:
     return False if any(applies for _, applies in reasons) else is_pending
 
 
-def check_scope(scope: Scope, case: EntryContext) -> str:
-    """Check that an accepted entry covers its scope and no more, and that a refusal is not for want of finding it."""
+def _check_refusal(scope: Scope, table: list[Cell], case: EntryContext) -> str:
+    """Check that an entry was refused on a division that it concerns, and not for want of finding them."""
+    event = case.event
+    if event.slices:
+        is_concerned = any(cell.record is case.record for cell in scope.cells)
+        is_recordal = isinstance(case.act, acts.Record)  # which also reaches a part that has ended
+        return "" if is_concerned or is_recordal else "register-rules.other-division"
+
+    own_cells = select_own_cells(table, case.office)
+    has_live_part = any(cell.is_certain and cell.office in cell.record.parts for cell in own_cells)
+    is_found = scope.is_held and has_live_part and any(cell.is_certain for cell in scope.cells)
+    return "register-rules.scope-refused" if is_found and event.reason in _REASONS_OF_SCOPE else ""
+
+
+def _check_covered_cells(scope: Scope, case: EntryContext) -> str:
+    """Check that an accepted entry covers its scope, and no more."""
     event = case.event
     required_keys = {cell.key for cell in scope.cells if cell.is_certain}
-    if not case.is_accepted:
-        if event.slices:
-            is_concerned = any(cell.record is case.record for cell in scope.cells)
-            is_excused = is_concerned or event.reason == "already-recorded" or not case.book.has_one_title
-            return "" if is_excused else "register-rules.other-division"
-        is_overlooked = required_keys and scope.is_held and event.reason in _REASONS_OF_SCOPE
-        return "register-rules.scope-refused" if is_overlooked else ""
-
     covered_cells = _list_covered_cells(case)
     if required_keys - {cell.key for cell in covered_cells}:
         return "register-rules.scope-missed"
@@ -117,26 +154,55 @@ def _list_covered_cells(case: EntryContext) -> list[Cell]:
     cells = []
     for name, territory, classes in extents:
         table = build_table((case.book.get_or_create_record(name),), case)
-        if isinstance(act, acts.License):
-            territory = tuple(find_stated_offices(replace(act, territory=territory), table, case))
-        cells += select_cells(table, territory, classes)
+        is_licence = isinstance(act, acts.License)
+        offices = find_licensed_offices(territory, table, case) if is_licence else territory
+        cells += select_cells(table, offices, classes)
     is_for_all_offices = isinstance(act, acts.Assign | acts.License) and not case.reading.contract
     return cells if is_for_all_offices and case.book.has_one_title else select_own_cells(cells, case.office)
 
 
-def list_scope_reasons(scope: Scope, case: EntryContext) -> Reasons:
-    """Yield the reasons for refusal that lie outside the division on which the entry was judged."""
-    if scope.is_held is not True:
-        yield "not-owner", True if scope.is_held is False and case.event.slices else None
+def _check_other_registers(act: acts.Assign | acts.License, case: EntryContext) -> Reasons:
+    """Cross-check the grantor's cells at the contract's other offices, in whichever division they are."""
+    contract = case.reading.contract
+    if not case.looks_abroad or (contract and any(recordal.office == case.office for recordal in contract.recordals)):
+        return
+
+    table = select_cells(build_named_table(act.right, case), (), act.part_of)
+    is_licence = isinstance(act, acts.License)
+    offices = find_licensed_offices(act.territory, table, case) if is_licence else act.territory
+    owners = {cell.key: find_owners_on_ledger(cell, case) for cell in select_cells(table, offices, ())}
+    grantor = get_grantor(act)
+    cells = [cell for cell in table if any(party == grantor for party, _, _ in owners.get(cell.key, ()))]
+    is_certain = all(cell.is_certain for cell in table) and not any(
+        change.is_uncertain for change in list_changes(case)
+    )
+
+    own_keys = {cell.key for cell in select_own_cells(cells, case.office)}
+    if is_licence and contract is None and (own_keys or not is_certain):
+        lacks_office = not {cell.office for cell in cells}.issuperset(offices)
+        yield "territory-outside-right", lacks_office if is_certain else None
+
+    verb, grantee = ("license", act.licensee) if isinstance(act, acts.License) else ("assign", act.assignee)
+    for cell in cells:
+        if cell.key in own_keys:
+            continue
+        live_offices = frozenset(cell.record.parts.keys() & {cell.office})
+        reading = ContractReading(former_owners=owners[cell.key])
+        cell_act = replace(act, part_of=(cell.nice_class,) if cell.nice_class else ())
+        judged = JudgedSlice(cell.record.name, (cell.office,), cell_act.part_of, "", "", owners[cell.key])
+        cell_case = replace(case, record=cell.record, live_offices=live_offices, reading=reading, slice=judged)
+        for reason, applies in check_orders_and_consents(cell_act, cell_case, verb, (grantor, grantee), live_offices):
+            if applies and reason != "consent-by-stranger" and not (contract and reason == "consent-missing"):
+                yield reason, True if is_certain else None
 
 
 def compare_holdings(case: EntryContext) -> str:
     """Check the classes and owners that the written divisions show after an entry. Call it after the last slice."""
     event = case.event
-    if not case.resolves_scope or not event.holdings:
+    if not event.holdings or case.record.contents_untracked_reason:
         return ""
     family = {member.name: member for member in list_descendants(case.original_record, case.book)}
-    if any(member.contents_untracked_reason for member in family.values()):
+    if len(family) > 1 and not is_table_known(case):
         return ""
 
     names = event.rights or (event.right,)

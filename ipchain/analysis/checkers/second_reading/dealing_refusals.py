@@ -14,6 +14,7 @@ from ipchain.analysis.checkers.second_reading.designations import is_route_close
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER
 from ipchain.analysis.checkers.second_reading.licences import GrantedLicence, build_licence, classes_overlap
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
+from ipchain.analysis.checkers.second_reading.owner_changes import is_within
 from ipchain.analysis.checkers.second_reading.payments import find_end_of_protection
 from ipchain.analysis.checkers.second_reading.proceedings import list_non_use_challenges
 from ipchain.analysis.checkers.second_reading.record import (
@@ -26,6 +27,7 @@ from ipchain.analysis.checkers.second_reading.record import (
     RightState,
     TrackedChallenge,
 )
+from ipchain.analysis.checkers.second_reading.scope_table import Disposal
 from ipchain.analysis.checkers.second_reading.territory import (
     build_licence_scope,
     find_covered_offices,
@@ -40,9 +42,6 @@ from ipchain.rights.clauses import (
     SUCCESSION_WITHOUT_CONSENT,
 )
 from ipchain.rights.legal_profile import OppositionMode
-
-Disposal = acts.Assign | acts.License | acts.Pledge | acts.Surrender
-
 
 # ---- assignments --------------------------------------------------------------------------------
 
@@ -84,7 +83,7 @@ def check_assignment(act: acts.Assign, case: EntryContext) -> Reasons:
     if not act.territory:
         routes |= {designation.route for designation in record.pending_designations.values()}
     yield "not-entitled", any(is_route_closed_to(route, act.homes, {act.assignee}, case) for route in routes)
-    yield from _check_orders_and_consents(act, case, "assign", (act.assignor, act.assignee), offices)
+    yield from check_orders_and_consents(act, case, "assign", (act.assignor, act.assignee), offices)
 
     # Apart from WIPO and the courts, an office enters designations only together with its own national right.
     assigns_designations = not case.designated_offices.isdisjoint(assigned_offices)
@@ -161,9 +160,9 @@ def _check_identical_marks(
     case: EntryContext, goods: set[int], is_left_behind: Callable[[RightState], bool]
 ) -> Reasons:
     """Check that identical marks for the same classes are assigned together (China: Trademark Law Art. 42)."""
-    assigned_classes = case.remaining_classes.intersection(goods or case.remaining_classes)
     if not case.get_fact("rank.move_together"):
         return
+    assigned_classes = _find_own_classes(case).intersection(goods or case.record.nice_classes)
     for identical_mark in case.book.find_identical_marks(case.record, case.office):
         if identical_mark is None:
             yield "must-move-together", None
@@ -172,10 +171,15 @@ def _check_identical_marks(
             yield "must-move-together", bool(classes & assigned_classes) and is_left_behind(mark)
 
 
+def _find_own_classes(case: EntryContext) -> frozenset[int]:
+    """Find the classes in the entry's register. A division has all of its own there while it awaits the answer."""
+    return case.record.nice_classes if case.is_slice_abroad else case.remaining_classes
+
+
 def check_recordal(_act: acts.Record, case: EntryContext) -> Reasons:
     """Check this office's recordal of a change of owner that another office has entered."""
     is_unrecorded = case.record.pending_recordals.get(case.office, False)
-    yield "frozen", bool(case.state_before and case.part.frozen_by)
+    yield "frozen", bool(case.state_before and case.part.frozen_by) and not case.is_slice_abroad
     yield "only-at-wipo", case.is_register_at_wipo and case.office in case.designated_offices
     yield from _check_recordal_period("assign", case)
     if case.kept_offices is not None:
@@ -233,6 +237,8 @@ def check_licence(act: acts.License, case: EntryContext) -> Reasons:
 
     covered_offices = find_covered_offices(act, case, case.live_offices)
     checked_offices = frozenset(filter(case.is_checked, covered_offices))
+    if case.slice and case.kept_offices is not None:  # `coverage` checks the other registers, in whichever division
+        checked_offices &= case.kept_offices
     is_all_checked = checked_offices == covered_offices
     yield (
         "territory-outside-right",
@@ -267,10 +273,10 @@ def check_licence(act: acts.License, case: EntryContext) -> Reasons:
         yield "territory-outside-right", offices != covered_offices
     is_partial = bool(goods) and goods < record.nice_classes
     yield "partial-not-allowed", is_partial and get_fact_value(law.fact("licence.partial_goods", record.kind)) is False
-    yield "frozen", _is_frozen(act, case, {case.office, *offices})
+    yield "frozen", _is_frozen(act, case, offices if case.is_slice_abroad else {case.office, *offices})
 
     if act.licensor in case.owner_names:
-        yield from _check_orders_and_consents(act, case, "license", (act.licensor, act.licensee), offices)
+        yield from check_orders_and_consents(act, case, "license", (act.licensor, act.licensee), offices)
         return
 
     parent_licences = [licence for licence in case.head_licences if licence.act.licensee == act.licensor]
@@ -325,13 +331,13 @@ def check_licence_end(act: acts.EndLicence, case: EntryContext) -> Reasons:
 
 def is_ended_by(act: acts.EndLicence, licence: GrantedLicence, case: EntryContext) -> bool:
     """Return whether the act names this licence."""
-    if act.part_of and _find_unsold_classes(licence.act.part_of, licence.offices, case).isdisjoint(act.part_of):
+    if act.part_of and find_unsold_classes(licence.act.part_of, licence.offices, case).isdisjoint(act.part_of):
         return False
     is_named = (licence.office, licence.act.licensee) == (case.office, act.licensee)
     return is_named and case.reading.can_end(licence.contract)
 
 
-def _find_unsold_classes(goods: tuple[int, ...], offices: Collection[OfficeId], case: EntryContext) -> set[int]:
+def find_unsold_classes(goods: tuple[int, ...], offices: Collection[OfficeId], case: EntryContext) -> set[int]:
     """Find which of these classes, or of all, this division still has at some of these offices."""
     record = case.record
     classes: set[int] = set()
@@ -351,7 +357,7 @@ def _check_released_classes(
     """Check that a release for some classes names all that each encumbrance has. Another division may fail this."""
     if not act.part_of:
         return
-    yield "partial-release", any(_find_unsold_classes(*scope, case).difference(act.part_of) for scope in scopes)
+    yield "partial-release", any(find_unsold_classes(*scope, case).difference(act.part_of) for scope in scopes)
     if case.record.is_divided:
         yield "partial-release", None
 
@@ -362,8 +368,8 @@ def _check_released_classes(
 def check_pledge(act: acts.Pledge, case: EntryContext) -> Reasons:
     """Check a pledge of the right in this register."""
     yield "not-owner", act.by not in case.owner_names
-    yield "goods-outside-right", not case.remaining_classes.issuperset(act.part_of)
-    yield from _check_orders_and_consents(act, case, "pledge", (act.by, act.to), (case.office,))
+    yield "goods-outside-right", not _find_own_classes(case).issuperset(act.part_of)
+    yield from check_orders_and_consents(act, case, "pledge", (act.by, act.to), (case.office,))
     yield from _check_recordal_period("pledge", case)
     # Where an application cannot be pledged, a pledge from before the grant does not stand in the way of a later one.
     is_repeated = _is_already_entered(case, "pledge", holder=act.to, debtor=act.by, goods=act.part_of)
@@ -381,7 +387,7 @@ def check_surrender(act: acts.Surrender, case: EntryContext) -> Reasons:
     yield reason, lacks_co_owners
     yield "not-owner", bool(act.by) and act.by not in owners
     yield "goods-outside-right", not case.remaining_classes.issuperset(act.part_of)
-    yield from _check_orders_and_consents(act, case, "surrender", (), (case.office,))
+    yield from check_orders_and_consents(act, case, "surrender", (), (case.office,))
 
     goods = act.part_of or case.record.nice_classes
     stayed_classes = [challenge.stayed_surrender_classes for challenge in list_staying_challenges(act, case)]
@@ -410,7 +416,7 @@ def _is_frozen(act: Disposal, case: EntryContext, offices: Collection[OfficeId])
     return any(office in frozen_offices for office in offices if not (act.ordered and office == case.office))
 
 
-def _check_orders_and_consents(
+def check_orders_and_consents(
     act: Disposal, case: EntryContext, verb: str, parties: tuple[str, ...], offices: Collection[OfficeId]
 ) -> Reasons:
     """Check a disposal against the freezes, seizures, insolvencies and consent rules of these registers.
@@ -426,6 +432,7 @@ def _check_orders_and_consents(
     consenting = {*act.consent, *(parties or owners)}
     acting_owners = set(parties[:1] or owners)
     consent_rules = (verb, "exclusive_license") if getattr(act, "exclusive", False) else (verb,)
+    is_abroad = case.slice is not None and not _is_in_register(case)
     for office in offices:
         if act.ordered and office == case.office:
             continue
@@ -445,7 +452,6 @@ def _check_orders_and_consents(
         groups_without_consent = []
         # For an assignment, only the register that enters it decides whether the co-owners must consent. In a
         # division without a part there, the laws of its own offices do.
-        is_abroad = case.is_slice_abroad and case.book.has_one_title
         asks_co_owners = not act.ordered and (verb != "assign" or office == case.office or is_abroad)
         if asks_co_owners and owners - consenting:
             groups_without_consent.append("co_owners")
@@ -470,6 +476,15 @@ def _check_orders_and_consents(
         yield "consent-missing", any(case.get_fact(path, office) for path in fact_paths)
 
 
+def _is_in_register(case: EntryContext) -> bool:
+    """Return whether the right has, had or awaits a part in the entry's register, or designations that WIPO keeps."""
+    record = case.record
+    designations = (*record.parts.values(), *record.pending_designations.values())
+    if case.office == WIPO and record.treaty_route and any(item.route == record.treaty_route for item in designations):
+        return True
+    return case.office in record.parts or case.office in record.pending_designations
+
+
 def _has_stranger(parties: set[str], case: EntryContext) -> bool | None:
     """Return whether one of these parties has no part in the right. For a slice, a part in any division counts."""
     record = case.record
@@ -486,9 +501,10 @@ def _has_stranger(parties: set[str], case: EntryContext) -> bool | None:
     for division in list_descendants(case.original_record, case.book):
         if division.contents_untracked_reason:
             return None
-        if case.book.has_one_title or case.office in division.titles:
+        is_named = case.submitted_act is not None and is_within(division.name, case.submitted_act.right)
+        if is_named and (case.book.has_one_title or case.office in division.titles):
             strangers -= division.get_owner_names_at(case.office)
-        former_parties.update(*map(division.get_owner_names_at, division.titles))
+        former_parties.update(division.owner_names, *map(division.get_owner_names_at, division.titles))
         former_parties.update(licence.act.licensee for licence in division.licences)
         former_parties.update(interest.holder for interest in division.interests)
     if strangers - former_parties:
@@ -530,7 +546,7 @@ def check_discharge(act: acts.Discharge, case: EntryContext) -> Reasons:
 
 def is_discharged_by(act: acts.Discharge, interest: Interest, case: EntryContext) -> bool:
     """Return whether the discharge ends this interest."""
-    if act.part_of and _find_unsold_classes(interest.goods, (case.office,), case).isdisjoint(act.part_of):
+    if act.part_of and find_unsold_classes(interest.goods, (case.office,), case).isdisjoint(act.part_of):
         return False
     return (interest.office, interest.holder) == (case.office, act.by) and case.reading.can_end(interest.contract)
 

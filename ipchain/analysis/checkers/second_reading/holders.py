@@ -79,7 +79,10 @@ def check_owner_correction(act: acts.Correct, case: EntryContext) -> Reasons:
             yield "division-not-corrected", None
         else:
             request = acts.Correct(act.right, wrong_entry.entry, "owner", "", "", PartyId(wrong_entry.party))
-            yield "division-not-corrected", bool(_list_matching_entries(request, division))
+            copies = (division.owner_entries[index] for index in _list_matching_entries(request, division))
+            # A sale that was entered in an older division too is corrected there by a request of its own.
+            is_inherited = [copy.right == wrong_entry.right or not case.book.resolves_scope for copy in copies]
+            yield "division-not-corrected", any(is_inherited)
 
 
 def apply_owner_correction(act: acts.Correct, case: EntryContext) -> Owners | None:
@@ -156,7 +159,8 @@ def note_change_of_owner(record: RightState, case: EntryContext) -> None:
         record.is_title_settled = True
     else:
         share = Fraction(act.share_numerator, act.share_denominator)
-        record.owner_entries.append(OwnerEntry(case.event.entry, case.office, act.assignee, share, act.assignor))
+        owner_entry = OwnerEntry(case.event.entry, case.office, act.assignee, share, act.assignor, record.name)
+        record.owner_entries.append(owner_entry)
 
 
 def _list_matching_entries(act: acts.Correct, record: RightState) -> list[int]:
@@ -176,7 +180,7 @@ def _trace_shares(owner_entries: list[OwnerEntry]) -> tuple[Owners, set[int]]:
     """Return the owners after these entries, and the indexes of the assignments that passed nothing."""
     shares: defaultdict[str, Fraction] = defaultdict(Fraction)
     void_indexes = set()
-    for index, (_, _, party, share, seller) in enumerate(owner_entries):
+    for index, (_, _, party, share, seller, _) in enumerate(owner_entries):
         if not seller:
             shares[party] += share
         elif seller == party or not shares[seller]:

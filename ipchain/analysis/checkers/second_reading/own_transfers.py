@@ -4,7 +4,7 @@ An office splits off only its own part, and WIPO the designations. The parts tha
 one division. A `record` is judged as a series of requests, one for each change that the register lacks.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Sequence
 from copy import deepcopy
 from typing import Final
 
@@ -61,26 +61,26 @@ def _state_contract(act: acts.Assign, change: OwnerChange, case: EntryContext) -
     if case.slice is None or not isinstance(request, acts.Assign):
         return owner_changes.state_scope(act, case)
 
-    named_case = replace(case, record=case.book.get_or_create_record(request.right))
-    if not request.territory:
-        territory = change.act.territory if change.entries else _find_sellers_offices(request, case)
-        request = replace(request, territory=territory)
-    return owner_changes.state_scope(request, named_case)
+    table = scope_table.build_named_table(request.right, case)
+    cells = scope_table.select_cells(table, (), request.part_of)
+    own_cells = [
+        cell for cell in scope_table.select_own_cells(cells, case.office) if scope_table.has_share(request, cell, case)
+    ]
+    named_record = case.book.get_or_create_record(request.right)
+    if not request.part_of and named_record.nice_classes != case.original_record.nice_classes:
+        request = replace(request, part_of=tuple(sorted({cell.nice_class for cell in own_cells})))
+    if request.territory or (change.entries and not change.act.territory):
+        return request
 
-
-def _find_sellers_offices(act: acts.Assign, case: EntryContext) -> tuple[OfficeId, ...]:
-    """Find the offices at which the seller has some of these classes on the ledger. Empty if it has at all."""
-    table = scope_table.build_table(contract_history.list_named_family(act.right, case), case)
-    cells = scope_table.select_cells(table, (), act.part_of)
-    offices = {cell.office for cell in cells if act.assignor in find_owners_on_ledger(cell, case)}
-    return () if offices == {cell.office for cell in table} else tuple(sorted(offices))
-
-
-def find_owners_on_ledger(cell: scope_table.Cell, case: EntryContext) -> set[str]:
-    """Find the owners of a cell after the changes that its register has yet to record."""
-    changes = owner_changes.list_unrecorded_changes(owner_changes.list_changes(case), cell.office)
-    own_changes = (change for change in changes if cell.nice_class in (change.act.part_of or (cell.nice_class,)))
-    return {party for party, _, _ in owner_changes.apply_changes(cell.record.get_owners_at(cell.office), own_changes)}
+    offices = {cell.office for cell in own_cells}
+    if change.entries:
+        offices.update(change.act.territory)
+    else:
+        for cell in cells:
+            if any(party == request.assignor for party, _, _ in scope_table.find_owners_on_ledger(cell, case)):
+                offices.add(cell.office)
+    all_offices = {cell.office for cell in scope_table.build_named_table(case.original_record.name, case)}
+    return request if offices == all_offices else replace(request, territory=tuple(sorted(offices)))
 
 
 def _note_change(change: OwnerChange, scoped_act: acts.Assign, case: EntryContext) -> None:
@@ -92,7 +92,12 @@ def _note_change(change: OwnerChange, scoped_act: acts.Assign, case: EntryContex
     barred_offices = {office for office, part in record.parts.items() if part.frozen_by}
     barred_offices.update(interest.office for interest in record.interests if interest.kind != "pledge")
     request = ChangeRequest(
-        scoped_act.assignee, scoped_act.part_of, covered_offices, frozenset(barred_offices), case.event.reason
+        scoped_act.assignee,
+        scoped_act.part_of,
+        covered_offices,
+        frozenset(barred_offices),
+        case.event.reason,
+        scoped_act.territory,
     )
     if case.office not in change.recorded_at:
         change.requests[case.office] = request
@@ -104,6 +109,7 @@ def _note_change(change: OwnerChange, scoped_act: acts.Assign, case: EntryContex
     if not change.entries:
         change.number = sum(bool(other.entries) for other in changes)
         change.act = scoped_act
+        change.contract_day = scoped_act.signed_on or case.request_day or case.day
     change.entries.append(case.event.entry)
     change.covering_acts = dict.fromkeys(covered_offices, scoped_act) | change.covering_acts
     change.is_coverage_known &= all(
@@ -113,6 +119,9 @@ def _note_change(change: OwnerChange, scoped_act: acts.Assign, case: EntryContex
 
 def note_award(claimant: str, classes: Collection[int], case: EntryContext) -> OwnerChange:
     """Note a decision that gives the title, or these classes of it, to a claimant."""
+    record = case.record
+    if not classes and record.parent_name and case.office in record.parts and not record.contents_untracked_reason:
+        classes = case.remaining_classes  # another office may still have more in this division
     sale = acts.Assign(
         RightId(case.record.name), PartyId(""), PartyId(claimant), 1, 1, documents=(), part_of=tuple(sorted(classes))
     )
@@ -220,7 +229,9 @@ def _split_own_parts(
     book = case.book
     kept_offices = (case.kept_offices or frozenset()) & {*offices, WIPO}
     split = effects.split_by_offices(case, frozenset(act.part_of) or record.nice_classes, new_owners, offices)
-    split.sold_territory = change.act.territory
+    # Two requests for one contract may name different offices. The division is for those of the one that made it.
+    request = change.requests.get(case.office) if case.event.verb == "assign" else None
+    split.sold_territory = request.territory if request else change.act.territory
     split.titles = {office: title for office, title in split.titles.items() if office in {*offices, WIPO}}
     _note_owner_entry(change, split, case)
     split.store_title(kept_offices & split.titles.keys())
@@ -319,11 +330,11 @@ def check_recordal(case: EntryContext) -> Reasons:
     is_obstructed = False
     may_enter = False
     for change in _list_recordable_changes(case):
-        request = _build_request(change, family, case)
-        if request is None:
+        requests = _build_requests(change, family, case)
+        if requests is None:
             yield from ((reason, None) for reason in refusals.JUDGED_REASONS)
             return
-        certain_reasons, doubtful_reasons = _list_obstacles(change, request)
+        certain_reasons, doubtful_reasons = _list_obstacles(change, requests)
         if not certain_reasons and not doubtful_reasons:
             return
         may_enter |= not certain_reasons
@@ -340,21 +351,31 @@ def apply_recordal(case: EntryContext) -> None:
     changes = _list_recordable_changes(case)
     for number, change in enumerate(changes):
         family = contract_history.list_descendants(case.original_record, case.book)
-        request = _build_request(change, family, case)
-        certain_reasons, doubtful_reasons = _list_obstacles(change, request) if request else (set(), set())
+        requests = _build_requests(change, family, case)
+        certain_reasons, doubtful_reasons = _list_obstacles(change, requests or ())
         if certain_reasons:
             continue
-        if request is None or doubtful_reasons:
+        if requests is None or doubtful_reasons:
             _follow_untracked_recordal(changes[number:], case)
             return
-        if (case.event.entry, case.event.signer) not in request.record.entries:
-            request.record.entries.append((case.event.entry, case.event.signer))
-        assert isinstance(request.act, acts.Assign), request.act
-        enter_change(change, request.act, request)
+        for request in requests:
+            _enter_request(change, request)
 
     if case.office in record.titles:
         record.load_title(case.office)
         case.recorded_owners = record.owners
+
+
+def _enter_request(change: OwnerChange, request: EntryContext) -> None:
+    record = request.record
+    event = request.event
+    if (event.entry, event.signer) not in record.entries:
+        record.entries.append((event.entry, event.signer))
+    if request.office in record.titles:
+        record.load_title(request.office)
+    assert isinstance(request.act, acts.Assign), request.act
+    # An earlier slice may have taken parts out of this division.
+    enter_change(change, request.act, replace(request, live_offices=request.live_offices & {*record.parts, WIPO}))
 
 
 def _follow_untracked_recordal(changes: list[OwnerChange], case: EntryContext) -> None:
@@ -389,15 +410,58 @@ def _list_recordable_changes(case: EntryContext) -> list[OwnerChange]:
     return owner_changes.list_unrecorded_changes(owner_changes.list_changes(case), case.office)
 
 
-def _build_request(change: OwnerChange, family: list[RightState], case: EntryContext) -> EntryContext | None:
-    """Build the context in which this office judges a change. None if too little is tracked."""
-    book = case.book
-    if change.is_uncertain:
-        return None
-    if any(member.contents_untracked_reason for member in family):
+def _build_requests(change: OwnerChange, family: list[RightState], case: EntryContext) -> list[EntryContext] | None:
+    """Build the contexts in which this office judges a change, one for each slice. None if too little is tracked."""
+    if change.is_uncertain or any(member.contents_untracked_reason for member in family):
         return None
 
-    record = _find_division(change, family, case)
+    act = replace(change.find_act_for(case.office), ordered=False)
+    sales = []
+    if scope_table.is_table_known(case) and not change.is_award:
+        table = scope_table.build_table(family, case)
+        scope = scope_table.resolve_scope(act, table, case)
+        if scope.is_held is None:
+            return None
+        sales = _cut_sale(act, scope.cells, table, case) if scope.is_held else []
+    sales = sales or [replace(act, right=RightId(_find_division(change, family, case).name))]
+
+    requests = [_build_request(sale, case) for sale in sales]
+    return None if None in requests else list(filter(None, requests))
+
+
+def _cut_sale(
+    act: acts.Assign, cells: Sequence[scope_table.Cell], table: Sequence[scope_table.Cell], case: EntryContext
+) -> list[acts.Assign]:
+    """State what a sale of this register's cells amounts to in each division, for each set of classes."""
+    sold_classes = _group_classes(cells)
+    all_classes = _group_classes(table)
+    own_parts = _group_classes(scope_table.select_own_cells(table, case.office))
+    offices_by_slice: dict[tuple[str, tuple[int, ...]], set[OfficeId]] = {}
+    for (name, office), classes in sold_classes.items():
+        goods = () if classes == all_classes[name, office] else classes
+        offices_by_slice.setdefault((name, goods), set()).add(office)
+
+    sales = []
+    for (name, goods), offices in offices_by_slice.items():
+        # A division is split only if some of it lies outside the contract.
+        all_offices = {office for division, office in all_classes if division == name}
+        other_offices = {office for office in all_offices if (name, office) not in own_parts}
+        covered_offices = offices | other_offices.intersection(act.territory or other_offices)
+        territory = () if covered_offices == all_offices else tuple(sorted(covered_offices))
+        sales.append(replace(act, right=RightId(name), part_of=goods, territory=territory))
+    return sales
+
+
+def _group_classes(cells: Iterable[scope_table.Cell]) -> dict[tuple[str, OfficeId], tuple[int, ...]]:
+    classes: dict[tuple[str, OfficeId], tuple[int, ...]] = {}
+    for name, office, nice_class in (cell.key for cell in cells):
+        classes[name, office] = (*classes.get((name, office), ()), nice_class)
+    return classes
+
+
+def _build_request(act: acts.Assign, case: EntryContext) -> EntryContext | None:
+    book = case.book
+    record = book.records[act.right]
     if record is case.record:
         state, live_offices = case.state_before, case.live_offices
     else:
@@ -410,7 +474,6 @@ def _build_request(change: OwnerChange, family: list[RightState], case: EntryCon
     if case.office in record.titles:
         record.load_title(case.office)
 
-    act = replace(change.find_act_for(case.office), right=RightId(record.name), ordered=False)
     request = replace(
         case, record=record, act=act, state_before=state, live_offices=live_offices, reading=ContractReading()
     )
@@ -451,12 +514,14 @@ def _list_parts_in_scope(
     ]
 
 
-def _list_obstacles(change: OwnerChange, request: EntryContext) -> tuple[set[str], set[str]]:
+def _list_obstacles(change: OwnerChange, requests: Sequence[EntryContext]) -> tuple[set[str], set[str]]:
     """List the reasons for which a change must be refused here, and those for which it may be."""
-    act = request.act
-    assert isinstance(act, acts.Assign), act
     check = _check_award if change.is_award else refusals.list_refusal_reasons
-    reasons = [*check(act, request), ("contract-later", act.signed_on > request.day)]
+    reasons: list[tuple[str, bool | None]] = []
+    for request in requests:
+        act = request.act
+        assert isinstance(act, acts.Assign), act
+        reasons += (*check(act, request), ("contract-later", act.signed_on > request.day))
     certain_reasons = {reason for reason, applies in reasons if applies}
     # No realistic chain of assignments reaches the limit on denominators.
     return certain_reasons, {reason for reason, applies in reasons if applies is None} - {"share-too-fine"}

@@ -63,7 +63,9 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
             (change for change in refused_changes if (list_terms(change.act), change.act.signed_on) == terms), None
         )
 
-    classes = set(state_scope(act, case).part_of)
+    named_case = replace(case, record=case.book.records.get(act.right, case.record))
+    is_resolved = case.slice or (case.book.resolves_scope and not case.is_accepted)
+    classes = set(state_scope(act, named_case if is_resolved else case).part_of)
     for change in sorted(equal_changes, key=lambda change: (not change.entries, change.number)):
         # A copy is for no contract of which this office has had another copy.
         has_request = identity.first_reference and case.office in change.requests

@@ -124,14 +124,14 @@ def list_refusal_reasons(act: acts.Action, case: EntryContext) -> Reasons:
     yield "not-a-court", getattr(act, "ordered", False) and not case.is_signed_by_court
 
     needs_part = not isinstance(act, acts.Register | acts.Answer)
+    is_recordal_at_wipo = isinstance(act, acts.Record) and case.is_register_at_wipo and case.office == WIPO
     if is_for_international_register(act, case) and _has_undesignated_register(case):
         yield from _check_international_register(act, case)
-    elif case.is_slice_abroad and not isinstance(act, acts.Record):
+    elif case.is_slice_abroad and not isinstance(act, acts.Surrender) and not is_recordal_at_wipo:
         yield "no-part-here", _lacks_live_part(case.first_slice or case)
     elif needs_part:
         # The office that keeps an international registration renews and extends it even without a live part of its own.
         may_be_international = bool(case.record.treaty_route) and isinstance(act, acts.Renew | acts.Extend)
-        is_recordal_at_wipo = isinstance(act, acts.Record) and case.is_register_at_wipo and case.office == WIPO
         if not case.state_before and is_recordal_at_wipo and case.book.has_one_title:
             # WIPO records a new holder in the international register, which is no part.
             is_due = None if case.book.has_links else case.record.pending_recordals.get(WIPO, False)

@@ -204,11 +204,13 @@ class RegisterRules(TrackedGuarantee):
     def _check_entry(self, now: Micros, act: Action, variants: list[EntryContext]) -> None:
         """Check the divisions on which an entry was judged, and its outcome. The first slice stands for the scope."""
         case = variants[0]
-        scope = None if case.first_slice else coverage.find_scope(case)
-        self._check_outcome(now, act, variants, tuple(coverage.list_scope_reasons(scope, case)) if scope else ())
-        if divisions.is_misdirected(act, case):
-            self._report_violation(now, case.event, "register-rules.other-division", case.office)
-        elif scope and (violation := coverage.check_scope(scope, case)):
+        violation, reasons = "", list[tuple[str, bool | None]]()
+        if not coverage.has_scope(case):
+            violation = "register-rules.other-division" if divisions.is_misdirected(act, case) else ""
+        elif not case.first_slice:
+            violation, reasons = coverage.check_entry(case)
+        self._check_outcome(now, act, variants, reasons)
+        if violation:
             self._report_violation(now, case.event, violation, case.office, reason=case.event.reason)
 
     def _check_outcome(

@@ -7,10 +7,15 @@ The table is read off the checkers' own records. The rules are those of docs/ref
 from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Final, NamedTuple
 
+from msgspec.structs import replace
+
+from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
 from ipchain.analysis.checkers.second_reading.designations import accept_tacitly
 from ipchain.analysis.checkers.second_reading.licences import classes_overlap, list_licences_in_force
+from ipchain.analysis.checkers.second_reading.owner_changes import apply_changes, list_changes, list_unrecorded_changes
 from ipchain.analysis.checkers.second_reading.periods import TREATY_TERMS
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, RightState
+from ipchain.analysis.checkers.second_reading.shares import Owners
 from ipchain.foundation.names import OfficeId
 from ipchain.rights import actions as acts
 
@@ -33,17 +38,19 @@ class Cell(NamedTuple):
         """The division's name, the office and the class."""
         return self.record.name, self.office, self.nice_class
 
-    @property
-    def owner_names(self) -> set[str]:
-        """The owners of record."""
-        return self.record.get_owner_names_at(self.office)
-
 
 class Scope(NamedTuple):
     """The cells that a request covers. `is_held`: whether its grantor has all that it states; None if unknown."""
 
     cells: Sequence[Cell]
     is_held: bool | None = True
+
+
+def is_table_known(case: EntryContext) -> bool:
+    """Return whether the entry's right is divided, its scope is resolved, and all its divisions are tracked."""
+    if not case.resolves_scope or not case.original_record.is_divided:
+        return False
+    return not any(member.contents_untracked_reason for member in list_descendants(case.original_record, case.book))
 
 
 def build_table(family: Iterable[RightState], case: EntryContext) -> list[Cell]:
@@ -105,32 +112,45 @@ def get_grantor(act: acts.Action) -> str:
     return getattr(act, "assignor", "") or getattr(act, "licensor", "")
 
 
+def build_named_table(name: str, case: EntryContext) -> list[Cell]:
+    """Build the table of what a right stands for in all registers, whether or not each has split it off yet."""
+    named_record = case.book.records.get(name, case.record)
+    table = build_table(list_descendants(case.original_record, case.book), case)
+    if not named_record.parent_name:
+        return table
+    offices = {*named_record.sold_territory, *named_record.titles} if named_record.sold_territory else ()
+    return select_cells(table, offices, named_record.nice_classes)
+
+
 def resolve_scope(act: Disposal, table: Sequence[Cell], case: EntryContext) -> Scope:
     """Find the cells that a new dealing covers. An office with its own title resolves only its own."""
-    offices = find_stated_offices(act, table, case)
-    if isinstance(act, acts.Pledge | acts.Surrender) or not case.book.has_one_title:
-        table = select_own_cells(table, case.office)
-        offices = offices.intersection(cell.office for cell in table) if offices else offices
-        if not offices and getattr(act, "territory", ()):
-            return Scope((), is_held=False)
+    has_one_title = case.book.has_one_title
+    territory = getattr(act, "territory", ())
+    own_cells = select_own_cells(table, case.office)
+    filed_classes = {number for cell in table for number in cell.record.nice_classes}
+    if isinstance(act, acts.Pledge | acts.Surrender) or not has_one_title:
+        table = own_cells
+    offices = _find_offices_of_licence(act, table, case) if isinstance(act, acts.License) else set(territory)
+    if isinstance(act, acts.License) or not has_one_title:  # the rule for one division judges a lost office
+        offices &= {cell.office for cell in table}
+    if territory and not offices:
+        return Scope((), is_held=False)
 
     named_cells = select_cells(table, offices, act.part_of)
+    if isinstance(act, acts.Assign) and not has_one_title:  # it records the classes that it still protects
+        ended_classes = filed_classes - {cell.nice_class for cell in named_cells}
+        act = replace(act, part_of=tuple(number for number in act.part_of if number not in ended_classes))
     cells = keep_cells(named_cells, lambda cell: has_share(act, cell, case))
     is_held = _has_all_stated(act, offices, named_cells, cells)
-    if isinstance(act, acts.Assign) and not act.territory:
+    if isinstance(act, acts.Assign) and not territory:
         # A seller who has nothing left at this office is selling a second time.
-        own_cells = select_own_cells(table, case.office)
-        is_held &= any(act.assignor in cell.owner_names for cell in own_cells)
-    is_known = all(cell.is_certain for cell in (*table, *cells))
+        is_held &= any(has_share(act, cell, case) for cell in own_cells)
+    is_known = all(cell.is_certain for cell in (*table, *own_cells, *cells))
     return Scope(cells, is_held if is_known else None)
 
 
-def find_stated_offices(act: Disposal, table: Sequence[Cell], case: EntryContext) -> set[OfficeId]:
-    """Find the offices of the stated territory. In a licence, a member state may stand for its regional office."""
-    territory = set(getattr(act, "territory", ()))
-    if not isinstance(act, acts.License):
-        return territory
-
+def find_licensed_offices(territory: Collection[OfficeId], table: Sequence[Cell], case: EntryContext) -> set[OfficeId]:
+    """Find the offices of a licence's territory, in which a member state may stand for its regional office."""
     live_offices = {cell.office for cell in table}
     offices = set()
     for code in territory:
@@ -139,12 +159,23 @@ def find_stated_offices(act: Disposal, table: Sequence[Cell], case: EntryContext
     return offices
 
 
+def _find_offices_of_licence(act: acts.License, table: Sequence[Cell], case: EntryContext) -> set[OfficeId]:
+    """Find the offices that a licence means. In a state with two parts, it means those that the licensor has."""
+    cells = keep_cells(select_cells(table, (), act.part_of), lambda cell: has_share(act, cell, case))
+    licensors_offices = {cell.office for cell in cells}
+    offices = set()
+    for code in act.territory:
+        meant_offices = find_licensed_offices((code,), cells, case) & licensors_offices
+        offices |= meant_offices or find_licensed_offices((code,), table, case)
+    return offices
+
+
 def has_share(act: Disposal, cell: Cell, case: EntryContext) -> bool | None:
     """Return whether the grantor can deal in this cell: as an owner or, for a sub-licence, as a licensee."""
     grantor = get_grantor(act)
     if isinstance(act, acts.Surrender) and not grantor:
         return True if act.part_of else None
-    if grantor in cell.owner_names:
+    if grantor in cell.record.get_owner_names_at(case.office):
         return True
     if not isinstance(act, acts.License):
         return False
@@ -164,3 +195,12 @@ def _has_all_stated(act: Disposal, offices: set[OfficeId], named_cells: list[Cel
     if isinstance(act, acts.License):
         return len(cells) == len(offices) * len(set(act.part_of))
     return len(cells) == len(named_cells)
+
+
+def find_owners_on_ledger(cell: Cell, case: EntryContext) -> Owners:
+    """Find the owners of a cell after the changes that its own register has yet to record."""
+    changes = list_unrecorded_changes(list_changes(case), cell.office)
+    own_changes = (
+        change for change in changes if classes_overlap(change.find_act_for(cell.office).part_of, (cell.nice_class,))
+    )
+    return apply_changes(cell.record.get_owners_at(cell.office), own_changes)

@@ -1,0 +1,167 @@
+"""The legal invariants follow a right by office and class, and find planted mistakes in dealings across divisions."""
+
+import pytest
+
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import EntryExecuted
+from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
+from ipchain.tools.search.fuzz.campaign import play_alone
+from ipchain.tools.search.fuzz.law import execute_story
+from ipchain.tools.search.fuzz.schedule import draw_story_schedule
+from tests.support.mutants import scope_mutants as mutants
+
+MODES = ("one-title", "cross-checked", "separate")
+OPENING = """\
+ipchain: 1
+title: Dealings across divisions
+offices: [GB, JP, CH]
+consensus: hub
+calendar: 2027-02-01
+parties: [Ann, Bob, Cy]
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: GB, owner: Ann, words: NOVA, nice_classes: [9, 25]}
+  - extend: {right: nova, at_office: GB, to: [JP, CH], route: direct}
+  - jump: 2 years
+"""
+
+
+def request(verb, office, **fields):
+    terms = "".join(f", {key}: {value}" for key, value in fields.items())
+    return f"{verb}: {{right: nova, at_office: {office}{terms}}}"
+
+
+def deal(verb, office, grantor, grantee, **fields):
+    return request(verb, office, **{"from": grantor, "to": grantee}, **fields)
+
+
+def everywhere(verb, grantor, grantee, **fields):
+    return [deal(verb, office, grantor, grantee, **fields) for office in ("GB", "JP", "CH")]
+
+
+CLASS_SOLD = everywhere("assign", "Ann", "Bob", part_of=[25], signed="2028-01-10")
+BOUGHT_BACK = [*CLASS_SOLD, *everywhere("assign", "Bob", "Ann", part_of=[25], signed="2028-06-10")]
+"""Ann has both classes again, in two divisions."""
+SALE = deal("assign", "GB", "Ann", "Cy", signed="2029-01-10")
+SALE_OF_JAPAN = deal("assign", "JP", "Ann", "Cy", territory="[JP]")
+LICENCE = deal("license", "GB", "Ann", "Cy", territory="[GB, JP]", royalty="{amount: 100 USD, every: 1 month}")
+PLEDGE = deal("pledge", "GB", "Ann", "Cy")
+FREEZE = "freeze: {right: nova/2, at_office: JP}"
+LATE_RECORDAL = [
+    deal("assign", "GB", "Ann", "Bob", signed="2028-02-01"),
+    deal("assign", "GB", "Bob", "Ann", signed="2028-08-01"),
+    deal("assign", "JP", "Ann", "Bob", signed="2028-02-01"),
+]
+JAPAN_BOUGHT_BACK = [SALE_OF_JAPAN, deal("assign", "JP", "Cy", "Ann", territory="[JP]")]
+
+
+def build_scenario(steps, registers="one-title"):
+    text = OPENING + "".join(f"  - {step}\n" for step in steps) + f"registers: {registers}\n"
+    scenario, problems = parse(text, "divisions")
+    assert scenario is not None, problems
+    return scenario
+
+
+def map_violations(scenario):
+    return {breach.check: breach.kind[0].partition(".")[2] for breach in play_alone(scenario).breaches}
+
+
+def list_entries(scenario):
+    return [event for event in execute_story(scenario) if isinstance(event, EntryExecuted)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("mutant", "steps"),
+    [
+        (mutants.MISSED_DIVISION, [*BOUGHT_BACK, SALE]),
+        (mutants.ROYALTY_PER_DIVISION, [*BOUGHT_BACK, LICENCE, "jump: 2 months"]),
+        (mutants.LATE_RECORDAL_PASSES_TITLE, LATE_RECORDAL),
+    ],
+    ids=["missed-division", "royalty-twice", "late-recordal"],
+)
+def test_a_planted_bug_breaks_an_invariant_in_a_plain_run(mutant, steps, monkeypatch):
+    def find_findings():
+        result = run(build_scenario(steps), measured=False)
+        return result.finding, next(verdict.finding for verdict in result.verdicts if verdict.id in mutant.fires)
+
+    assert find_findings() == (Finding.HOLDS, Finding.HOLDS)
+    mutant.plant(monkeypatch)
+    assert find_findings() == (Finding.DOES_NOT_HOLD, Finding.DOES_NOT_HOLD)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("mutant", "steps", "modes", "violation"),
+    [
+        (mutants.MISSED_DIVISION, [*BOUGHT_BACK, SALE], MODES, "scope-missed"),
+        (mutants.MISSED_DIVISION, [*BOUGHT_BACK, LICENCE], MODES, "scope-missed"),
+        (mutants.MISSED_DIVISION, [*BOUGHT_BACK, PLEDGE], MODES, "scope-missed"),
+        (mutants.MISSED_DIVISION, [*BOUGHT_BACK, request("surrender", "GB", by="Ann")], MODES, "scope-missed"),
+        (mutants.MISSED_RECORDAL, [*BOUGHT_BACK, SALE, SALE.replace("GB", "JP")], MODES[:1], "scope-missed"),
+        (mutants.MISSED_RECORDAL, [*BOUGHT_BACK, SALE, request("record", "JP")], MODES[:1], "scope-missed"),
+        (
+            mutants.OTHER_CLASSES,
+            [*JAPAN_BOUGHT_BACK, deal("pledge", "JP", "Ann", "Bob", part_of=[9])],
+            MODES,
+            "scope-exceeded",
+        ),
+        (
+            mutants.UNRESOLVED,
+            [*BOUGHT_BACK, deal("pledge", "GB", "Ann", "Cy", part_of=[9, 25])],
+            MODES,
+            "scope-refused",
+        ),
+        (mutants.ANY_OWNER, [*CLASS_SOLD, PLEDGE], MODES, "other-division"),
+        (mutants.SELLER_KEEPS_DIVISION, [SALE_OF_JAPAN], MODES, "holdings"),
+        (mutants.FREEZE_IGNORED, [*BOUGHT_BACK, FREEZE, SALE], MODES[:1], "taken"),
+        (mutants.NO_CROSS_CHECK, [*JAPAN_BOUGHT_BACK, FREEZE, SALE], MODES[1:2], "taken"),
+        (mutants.NO_CROSS_CHECK, [*JAPAN_BOUGHT_BACK, FREEZE, LICENCE], MODES[1:2], "taken"),
+        (mutants.ALWAYS_BARRED, [*JAPAN_BOUGHT_BACK, SALE], MODES[1:2], "refused"),
+    ],
+    ids=lambda value: getattr(value, "id", ""),
+)
+def test_the_table_finds_a_planted_mistake(mutant, steps, modes, violation, monkeypatch):
+    scenarios = [build_scenario(steps, mode) for mode in modes]
+    assert not any(map(map_violations, scenarios))
+    mutant.plant(monkeypatch)
+    assert {map_violations(scenario).get("register-rules") for scenario in scenarios} == {violation}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("registers", MODES[1:])
+def test_a_record_in_an_own_register_must_reach_every_division(registers, monkeypatch):
+    scenario = build_scenario([*BOUGHT_BACK, SALE, "{id: record, record: {right: nova, at_office: JP}}"], registers)
+    assert not map_violations(scenario)
+    mutants.MISSED_BY_RECORD.plant(monkeypatch)
+    assert "register-rules" in map_violations(scenario)
+
+
+def test_the_event_names_every_division_that_an_entry_wrote():
+    *_, single_sale, sale = list_entries(build_scenario([*BOUGHT_BACK, SALE]))
+    assert (single_sale.right, single_sale.rights) == ("nova/2", ())
+    assert sale.rights == ("nova", "nova/2")
+    assert [judged.right for judged in sale.slices] == ["nova", "nova/2"]
+    assert {holding for holding in sale.holdings if holding.office == "JP"} == {
+        ("nova", "JP", (9,), (("Cy", 1, 1),)),
+        ("nova/2", "JP", (25,), (("Cy", 1, 1),)),
+    }
+
+
+@pytest.mark.slow
+def test_the_fuzzers_stories_deal_in_several_divisions_at_once():
+    entries = (entry for seed in (3, 8) for entry in list_entries(draw_story_schedule(seed)))
+    assert {entry.verb for entry in entries if len(entry.slices) > 1} >= {"assign", "license", "pledge"}
+
+
+@pytest.mark.slow
+def test_a_division_is_for_the_offices_of_the_request_that_split_it_off():
+    steps = [
+        deal("assign", "JP", "Ann", "Bob"),
+        deal("assign", "GB", "Ann", "Bob", territory="[GB]"),
+        deal("assign", "GB", "Bob", "Cy").replace("nova", "nova/2"),
+        request("record", "CH"),
+    ]
+    scenario = build_scenario(steps, "separate")
+    assert list_entries(scenario)[-1].owners == (("Bob", 1, 1),)
+    assert not map_violations(scenario)
