@@ -24,6 +24,7 @@ from ipchain.identity.confidential import make_placeholder_text
 from ipchain.rights import clauses, periods, restoration
 from ipchain.rights.accounts import DutyAccount
 from ipchain.rights.calendar import add_term
+from ipchain.rights.family import walk_family
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION, DEPOSIT_KINDS, RENEWAL_FEE, ROYALTY
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -69,6 +70,7 @@ _STEPS_ON_HOLDERS: Final = 24
 _STEPS_ON_DEALINGS: Final = 26
 _STEPS_ON_CONTRACTS: Final = 36
 _STEPS_ON_SEPARATE_REQUESTS: Final = 30
+_STEPS_ON_DIVISIONS: Final = 28
 _DEPOSIT_TERMS: Final = (None, None, None, Term(days=1), Term(months=6), Term(months=30), Term(months=31))
 _LONGEST_JUMP_DAYS: Final = 9_000
 
@@ -131,6 +133,8 @@ def with_story(
         story.add_contracts(RandomStream(scenario.seed, "fuzz:contracts"))
     if registers != "one-title":
         story.add_separate_requests(RandomStream(scenario.seed, "fuzz:separate"))
+    if clauses.RESOLVED_SCOPE.is_in_version(law):
+        story.add_dealings_across_divisions(RandomStream(scenario.seed, "fuzz:divisions"))
     return replace(scenario, steps=(*scenario.steps, *story.finish()))
 
 
@@ -1462,6 +1466,92 @@ class _Story:
             self._add_step("decide", steps.Decide(self._right_id, self._draw_signer(), upheld=True))
         else:
             self._uphold()
+
+    # ---- acts since 2027-06 ----------------------------------------------------------------------
+
+    def add_dealings_across_divisions(self, rng: RandomStream) -> None:
+        """In half of the stories, divide a mark by offices and classes, and deal in several divisions at once."""
+        candidates = [office for office in self._core_offices if Kind.TRADE_MARK in self._laws[office].kinds]
+        origins = [office for office in candidates if office != INTERNATIONAL_BUREAU]
+        if len(origins) < 2 or rng.happens(1, 2):
+            return
+        self._rng = rng
+        self._has_stated_days = False
+        self._non_owners = []
+        max_steps = len(self._steps) + _STEPS_ON_DIVISIONS
+
+        right_id = RightId("split")
+        origin, *other_offices = offices = rng.sample(origins, min(3, len(origins)))
+        self._focus_on(right_id, origin)
+        self._add_step("register", steps.Register(right_id, Kind.TRADE_MARK, origin, _PARTIES[0], "SPLIT", _GOODS))
+        if self._registers.right(right_id) is None:
+            return
+        route = rng.choose(("", "direct", "direct"))
+        self._add_step("extend", steps.Extend(right_id, origin, tuple(sorted(other_offices)), route))
+        self._jump_to(self._today + 400 * _DAY)
+
+        registers = [*offices, INTERNATIONAL_BUREAU] if INTERNATIONAL_BUREAU in candidates else offices
+        self._divide_mark(offices)
+        other_acts: Sequence[AddAct] = (
+            self._record, self._freeze, self._seize, self._discharge, self._surrender, self._correct_owner,
+            self._follow_contract, self._follow_contract, self._win_title,
+        )  # fmt: skip
+        deals = [partial(self._deal_across_divisions, offices, verb) for verb in ("assign", "license", "pledge")]
+        acts = (*deals * 2, deals[0], deals[0], *[self._repeat_contract] * 4, *rng.sample(other_acts, 4))
+        while len(self._steps) < max_steps:
+            self._focus_on(right_id, rng.choose(registers))
+            self._jump_to(self._today + rng.choose((0, 0, 0, 0, 1, 45)) * _DAY)
+            rng.choose(acts)()
+
+    def _divide_mark(self, offices: Sequence[OfficeId]) -> None:
+        """Sell some classes or offices twice, so that one party often has several divisions."""
+        rng = self._rng
+        seller, buyer = _PARTIES[:2]
+        for _ in range(2):
+            territory = tuple(sorted(rng.sample(offices, rng.below(len(offices)))))
+            goods = tuple(sorted(rng.sample(_GOODS, rng.between(0 if territory else 1, 2))))
+            share = rng.choose((Fraction(1), Fraction(1), Fraction(1, 2)))
+            office = rng.choose(territory or offices)
+            sale = steps.Assign(self._right_id, office, seller, buyer, share, goods, territory=territory)
+            self._add_step("assign", with_fields(sale, signed=self._today))
+            if rng.happens(1, 2):
+                self._jump_to(self._today + rng.below(2) * _DAY)
+                self._add_step("assign", with_fields(sale, assignor=buyer, assignee=seller, signed=self._today))
+
+    def _deal_across_divisions(self, offices: Sequence[OfficeId], verb: str) -> None:
+        """Let a party to some division deal in the mark, mostly under its first name and with every consent."""
+        rng = self._rng
+        family = list(walk_family(self._right_id, self._registers.right))
+        owners = sorted({token.owner for right in family for token in right.get_title_at(self._office).tokens})
+        licensees = sorted({licence.licensee for right in family for licence in right.licences})
+        holders = {interest.holder for right in family for interest in right.items.interests if not interest.ended_on}
+
+        grantor = self._draw_party(*(licensees if verb == "license" and licensees and rng.happens(1, 4) else owners))
+        grantee = rng.choose([party for party in _PARTIES[: rng.choose((2, 3, 5))] if party != grantor])
+        signer, is_ordered = self._draw_signer_and_order()
+        nameable_ids = [right.id for right in family if right.id.count("/") < 2]
+        parties = (self._choose_mostly([self._right_id], nameable_ids), signer, grantor, grantee)
+        territory = tuple(sorted(rng.sample(offices, rng.between(1, len(offices)))))
+
+        contract: _Contract
+        if verb == "assign":
+            share = rng.choose((Fraction(1), Fraction(1), Fraction(1, 2), Fraction(1, 4)))
+            contract = steps.Assign(*parties, share, territory=rng.choose((territory, ())))
+        elif verb == "license":
+            royalty = Royalty(Money(1_000, "USD"), Term(months=1), None, None)
+            contract = steps.License(*parties, territory, sublicence=rng.happens(1, 2), royalty=royalty)
+        else:
+            contract = steps.Pledge(*parties)
+        consent = tuple(sorted({*owners, *licensees, *holders})) if rng.happens(3, 4) else self._draw_consent()
+        contract = with_fields(
+            contract,
+            part_of=self._draw_goods(),
+            signed=rng.choose((self._today, self._draw_signing_date())),
+            consent=consent,
+            ordered=is_ordered,
+            contract=self._draw_contract_name(),
+        )
+        self._add_step(verb, contract)
 
     # ---- steps -----------------------------------------------------------------------------------
 
