@@ -278,6 +278,14 @@ CASES = [
         "its voting power in consensus stays 1",
     ),
     (
+        "W676",
+        ("law: 2027-05\nsteps:\n"
+        "  - register: {right: nova, kind: trade-mark, at_office: EM, owner: aurora, nice_classes: [9, 25]}\n"
+        "  - assign: {right: nova, at_office: EM, from: aurora, to: borealis, part_of: [25]}\n"
+        "expect:\n  - ⟦at_end⟧: {right: nova, owner: aurora}"),
+        "ignores the sold part",
+    ),
+    (
         "W614",
         ("consensus: {model: raft, block_interval: 1 s, block_size: 1}\n"
         "load:\n  - {register: {kind: trade-mark}, rate: ⟦2 / s⟧, at_offices: all}"),

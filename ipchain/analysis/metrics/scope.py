@@ -23,8 +23,11 @@ from ipchain.foundation.trace import (
     RunEnded,
     StepDecided,
 )
+from ipchain.rights.clauses import RESOLVED_SCOPE
+from ipchain.rights.family import walk_family
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register import Registers
+from ipchain.rights.right import Right
 from ipchain.rights.scope import Absence, ScopeLimit, find_scope_limit
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
@@ -126,15 +129,21 @@ class ScopeAtEnd:
     def find_limit(self, right_id: str, office: OfficeId) -> ScopeLimit | None:
         """Find why the right is outside the scope at this office. Return None if it is within it, or does not exist."""
         absences = self._absences.list_absences()
-        right = self._registers.right(RightId(right_id))
-        if right is None:
+        family = self._list_family(right_id)
+        if not family:
             return None
+        right = next((member for member in family if member.find_part(office, self._day)), family[0])
         return find_scope_limit(right, office, self._profiles.get(office), self._day, absences)
 
     def list_offices_with_part(self, right_id: str) -> tuple[OfficeId, ...]:
         """List the offices whose registers have the right."""
-        right = self._registers.right(RightId(right_id))
-        return () if right is None else tuple(part.office for part in right.list_parts_on(self._day))
+        parts = (part for right in self._list_family(right_id) for part in right.list_parts_on(self._day))
+        return tuple(dict.fromkeys(part.office for part in parts))
+
+    def _list_family(self, right_id: str) -> list[Right]:
+        """List the right, and from the edition 2027-06 its divisions, since expectations then read those too."""
+        family = list(walk_family(RightId(right_id), self._registers.right))
+        return family if self._registers.has(RESOLVED_SCOPE) else family[:1]
 
     @staticmethod
     def can_matter(scenario: Scenario) -> bool:

@@ -1412,6 +1412,15 @@ class OwnersShown(Event, frozen=True, tag=True):
     """If the registers are cross-checked, the same after the changes of owner that only other offices have entered."""
 
 
+class HoldingsShown(Event, frozen=True, tag=True):
+    """At the end of the run, since the edition 2027-06: where a divided right lives, in this office's copy."""
+
+    office: OfficeId
+    right: str
+    holdings: tuple[tuple[OfficeId, str, tuple[int, ...]], ...]
+    """Rows of a register, the right or one of its divisions, and the Nice classes that this has there."""
+
+
 TURN_OVER: Final = "turn over"
 """The reason for entering a round or stepping down in a regular rotation of leaders."""
 

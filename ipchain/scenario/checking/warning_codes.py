@@ -50,6 +50,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W668": True,
     "W669": True,
     "W675": True,
+    "W676": True,
 }
 """By code. Reports carry the warnings that bear on the result. `error_pages.toml` explains each."""
 

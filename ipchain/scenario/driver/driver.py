@@ -7,7 +7,7 @@ from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import Listeners, Requested
 from ipchain.office.state import Request
 from ipchain.scenario.driver.clients import Clients
-from ipchain.scenario.driver.end_state import OfficeAtEnd, record_end_state
+from ipchain.scenario.driver.end_state import OfficeAtEnd, list_other_rights, record_end_state
 from ipchain.scenario.driver.faults import Faults
 from ipchain.scenario.driver.host import DriverHost, merge_listeners
 from ipchain.scenario.driver.missed_faults import MissedFaultDetector
@@ -65,14 +65,8 @@ class ScenarioDriver:
     def record_end_state(self, now: Micros, offices: Collection[OfficeAtEnd]) -> None:
         """Record the ledger and the registers of every office."""
         scenario = self._world.scenario
-        rights = [right for holdings in scenario.whole.holdings for right in holdings.named]
-        checks = (expectation.check for expectation in scenario.expect)
-        for step_or_check in (*scenario.whole.steps, *checks):
-            right = getattr(step_or_check, "right", None)
-            if right and "/" in right:  # a right that was split off another
-                rights.append(right)
-
-        record_end_state(now, self.calendar.legal_date(now), offices, scenario.whole.steps, self._world.record, rights)
+        today = self.calendar.legal_date(now)
+        record_end_state(now, today, offices, scenario.whole.steps, self._world.record, list_other_rights(scenario))
 
     # ---- for a ledger among several --------------------------------------------------------------
 

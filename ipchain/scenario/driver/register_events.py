@@ -13,6 +13,7 @@ from ipchain.foundation.trace import (
     DepositShown,
     DutyShown,
     Event,
+    HoldingsShown,
     ItemsShown,
     LastDayShown,
     LifeShown,
@@ -23,6 +24,8 @@ from ipchain.foundation.trace import (
 )
 from ipchain.rights import clauses
 from ipchain.rights.accounts import DutyAccount
+from ipchain.rights.family import walk_family
+from ipchain.rights.holdings import NO_CLASS, list_holdings
 from ipchain.rights.items import Deposited
 from ipchain.rights.priority import find_missing_priority_fact
 from ipchain.rights.register import Registers
@@ -40,6 +43,18 @@ def build_right_events(office: OfficeId, view: RightView) -> Iterator[Event]:
         yield NamesShown(office, view.right, view.changed_names)
     if view.classes:
         yield build_items_event(office, view)
+
+
+def build_holdings_event(office: OfficeId, registers: Registers, right: RightId, today: date) -> HoldingsShown | None:
+    """Build the event that says which division has which office and class. None if undivided, or before 2027-06."""
+    family = list(walk_family(right, registers.right))
+    if len(family) < 2 or not registers.has(clauses.RESOLVED_SCOPE):
+        return None
+    rows = tuple(
+        (holding.office, holding.right.id, tuple(sorted(holding.classes - {NO_CLASS})))
+        for holding in list_holdings(family, max(today, registers.today))
+    )
+    return HoldingsShown(office, right, rows)
 
 
 def build_own_register_events(

@@ -342,6 +342,8 @@ class RankChecker:
         elif type(event) is RankShown:
             if event.right == self._check.right:
                 self._reports[event.office] = (now, event)
+            elif event.right.startswith(f"{self._check.right}/"):  # it counts where the whole part was sold
+                self._reports.setdefault(event.office, (now, event))
         else:
             self._ending.observe(now, event)
 
@@ -376,18 +378,20 @@ class AmountOwedChecker:
     """Checks what one party owes another party or an office, summed over the registers (`DutyShown`).
 
     A sum of zero needs an account that could have shown the debt: the debtor's royalty, or a fee of the creditor.
-    No sum holds while a licence that could add to it is undecided.
+    No sum holds while a licence that could add to it is undecided. With `with_divisions`, a right includes what was
+    split off it.
     """
 
     __slots__ = (
         "_accounts", "_check", "_ending", "_expectation", "_offices", "_open_licences", "_relevant_offices", "_reports",
-        "id",
+        "_with_divisions", "id",
     )  # fmt: skip
     watches: Final[tuple[type[Event], ...]] = (DutyShown, StepDecided, *RunEnding.watches)
 
-    def __init__(self, expectation: Expectation, steps: Iterable[Step]) -> None:
+    def __init__(self, expectation: Expectation, steps: Iterable[Step], *, with_divisions: bool = False) -> None:
         assert isinstance(expectation.check, Owed)
         self.id = expectation.id
+        self._with_divisions = with_divisions
         self._expectation = expectation
         self._check = check = expectation.check
         self._ending = RunEnding()
@@ -424,7 +428,8 @@ class AmountOwedChecker:
             self._reports.append((now, account))
 
     def _covers(self, right: str, duty: str) -> bool:
-        return self._check.right in {None, right} and self._check.duty in {"", duty}
+        is_division = self._with_divisions and right.startswith(f"{self._check.right}/")
+        return (is_division or self._check.right in {None, right}) and self._check.duty in {"", duty}
 
     def _explain_missing_observation(self) -> Sentence | None:
         """Say why the accounts do not show what is owed. Return None if they do."""
@@ -496,6 +501,8 @@ class StatusSettlementChecker:
         if type(event) is LifeShown:
             if event.right == self._check.right:
                 self._life_cycles[event.office] = (now, event)
+            elif event.right.startswith(f"{self._check.right}/"):  # it counts where the whole part was sold
+                self._life_cycles.setdefault(event.office, (now, event))
         else:
             self._ending.observe(now, event)
 

@@ -20,6 +20,7 @@ from ipchain.foundation.trace import (
     DutyShown,
     EffectShown,
     Event,
+    HoldingsShown,
     ItemsShown,
     LastDayShown,
     LedgerShown,
@@ -462,7 +463,7 @@ def _sort_key_at_end(event: Event) -> tuple[int, str]:
     """Order final events as `record_end_state` does: ledgers, then rights, then each office's legal effects."""
     if isinstance(event, LedgerShown | DeferredShown):
         return 0, event.office
-    if isinstance(event, RegisterShown | OwnersShown | NamesShown | ItemsShown):
+    if isinstance(event, RegisterShown | OwnersShown | NamesShown | ItemsShown | HoldingsShown):
         return 1, event.right
     register_events = LifeShown | RankShown | LastDayShown | DutyShown | EffectShown | ContentsTried | DepositShown
     assert isinstance(event, register_events), event
