@@ -394,7 +394,9 @@ def had_title(facts, step):
     """Return whether the grantor sold the right only after a refused contract, or had bought it before."""
     grantor, _ = find_grantor_and_grantee(step)
     concluded_on = step.act.signed or step.received_on or facts.requests.find_day_of_entry(step.id)
-    steps = facts.requests.list_steps_on(step.right)
+    steps = [other for other in facts.steps.values() if other is step or shares_scope(facts, other, step)]
+    if not could_have_classes(facts, step, steps):
+        return False
     for other in steps:
         if (
             other.repeats
@@ -412,6 +414,34 @@ def had_title(facts, step):
         elif other_grantee == grantor and is_concluded_by(other, concluded_on):
             return True
     return False
+
+
+def shares_scope(facts, other, step):
+    """Return whether another assignment or licence can concern a class and a state that the step concerns."""
+    names = sorted((f"{other.right}/", f"{step.right}/"))
+    if other.verb not in {"assign", "license"} or not names[1].startswith(names[0]):
+        return False
+
+    def list_states(act):
+        profiles = (facts.all_profiles[code].legal for code in act.territory if code in facts.all_profiles)
+        return {*act.territory, *(state for profile in profiles for state in profile.member_states)}
+
+    scopes = ((set(other.act.part_of), set(step.act.part_of)), (list_states(other.act), list_states(step.act)))
+    return all(not first or not second or first & second for first, second in scopes)
+
+
+def could_have_classes(facts, step, dealings):
+    """Return whether the grantor filed the right, or is a grantee of each class that the step states."""
+    grantor, _ = find_grantor_and_grantee(step)
+    filing = facts.names.filings.get(step.right.partition("/")[0])
+    grants = [
+        other.act.part_of
+        for other in dealings
+        if find_grantor_and_grantee(other)[1] == grantor and facts.requests.get_step_outcome(other.id) != "refused"
+    ]
+    if filing is None or filing.owner == grantor or not grants:
+        return True
+    return all(any(not classes or stated in classes for classes in grants) for stated in step.act.part_of)
 
 
 def is_missing_from_register(facts, purchase, step):

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from ipchain.analysis.metrics.further_requests import is_resubmitted_copy
 from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
+from ipchain.analysis.metrics.title_changes import map_owners_by_title
 from ipchain.foundation.names import Micros
 from ipchain.foundation.trace import DecisionEnacted, EffectShown, EntryExecuted, Event, KeyChanged
 from ipchain.rights.clauses import FORGED_SALE
@@ -62,7 +63,7 @@ class FlawedEntries:
             decides_ownership = entry.verb == "decide" and entry.owners != owners_by_title.get(title)
             if self._decisions_settle_title and decides_ownership and not flaw:
                 doubtful_titles -= {(entry.right, party) for party, _, _ in entry.owners}
-            owners_by_title[title] = entry.owners
+            owners_by_title |= map_owners_by_title(entry, has_one_title=self._has_one_title)
 
             grantor, grantee = find_grantor_and_grantee(step)
             if not flaw and (step.right, grantor) not in doubtful_titles:
@@ -71,7 +72,7 @@ class FlawedEntries:
             if entry.outcome in EFFECTIVE_OUTCOMES and grantee:
                 # If the assignment is void, the assignor is still the owner.
                 parties = (grantor, grantee) if isinstance(step.act, Assign) else (grantee,)
-                doubtful_titles.update((step.right, party) for party in parties)
+                doubtful_titles.update((right, party) for right in (step.right, *entry.rights) for party in parties)
         return flaws
 
 

@@ -9,20 +9,32 @@ from typing import Final
 
 from ipchain.analysis.metrics.flaws import find_grantor_and_grantee
 from ipchain.analysis.metrics.transactions import Request
+from ipchain.foundation.names import OfficeId
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import RegisterMode
+from ipchain.rights.licences import NO_REGIONS, Regions, goods_overlap, territories_overlap
+from ipchain.scenario.sections.steps import Assign, License, Register
 
 LACK_OF_TITLE: Final = frozenset({"not-owner", "goods-outside-right", "priority-other-applicant"})
 
 
 class GrantorHistory:
-    """The assignments and licences of the steps, by right and party."""
+    """The assignments and licences of the steps, by party and by the right as it was filed.
 
-    def __init__(self, requests: Iterable[Request], registers: RegisterMode = "one-title") -> None:
+    `regions` are the member states of each regional office.
+    """
+
+    def __init__(
+        self, requests: Iterable[Request], registers: RegisterMode = "one-title", regions: Regions = NO_REGIONS
+    ) -> None:
+        self._regions = regions
+        self._applicants: dict[str, str] = {}
         self._registers = registers
         self._disposals: defaultdict[tuple[str, str], list[Request]] = defaultdict(list)
         self._acquisitions: defaultdict[tuple[str, str], list[Request]] = defaultdict(list)
         for request in requests:
+            if request.step is not None and isinstance(request.step.act, Register):
+                self._applicants[request.right] = request.step.act.owner
             if request.step is None or request.verb not in {"assign", "license"} or request.outcome == "refused":
                 continue
             if request.is_repetition and request.at_us is None:  # never sent, as after a refusal of the first request
@@ -31,17 +43,23 @@ class GrantorHistory:
             if is_further_request and registers == "one-title":  # it grants nothing of its own
                 continue
             grantor, grantee = find_grantor_and_grantee(request.step)
-            self._acquisitions[request.right, grantee].append(request)
+            self._acquisitions[_get_filed_right(request), grantee].append(request)
             if request.verb == "assign":
-                self._disposals[request.right, grantor].append(request)
+                self._disposals[_get_filed_right(request), grantor].append(request)
 
     def had_title(self, dealing: Request) -> bool:
         """Return whether the grantor of a refused dealing had the right then, on record or by contract."""
         if dealing.step is None:
             return False
         grantor, _ = find_grantor_and_grantee(dealing.step)
-        sales = self._disposals[dealing.right, grantor]
-        grants = self._acquisitions[dealing.right, grantor]
+        right = _get_filed_right(dealing)
+        sales = [sale for sale in self._disposals[right, grantor] if self._overlaps(sale, dealing)]
+        grants = [grant for grant in self._acquisitions[right, grantor] if self._overlaps(grant, dealing)]
+        # The first owner of an imported right is not known here.
+        is_first_owner = self._applicants.get(right, grantor) == grantor
+        if grants and not is_first_owner and not _have_all_classes(grants, dealing):
+            return False
+
         if self._registers == "one-title":
             is_awaited = any(_precedes(grant, dealing) and not _was_entered(grant, dealing) for grant in grants)
             return is_awaited or any(_overtakes(sale, dealing) for sale in sales)
@@ -52,6 +70,18 @@ class GrantorHistory:
             return True
         return any(_overtakes(sale, dealing) for sale in self._list_first_visible_entries(sales, dealing))
 
+    def _overlaps(self, request: Request, dealing: Request) -> bool:
+        """Return whether two requests can concern the same class at the same office."""
+        assert request.step is not None, request
+        assert dealing.step is not None, dealing
+        shorter_name, longer_name = sorted((f"{request.step.right}/", f"{dealing.step.right}/"))
+        if not longer_name.startswith(shorter_name):  # they name different divisions
+            return False
+        if not goods_overlap(_get_classes(request), _get_classes(dealing)):
+            return False
+        first, second = _get_territory(request), _get_territory(dealing)
+        return not first or not second or territories_overlap(first, second, self._regions)
+
     def _list_first_visible_entries(self, sales: Iterable[Request], dealing: Request) -> Iterable[Request]:
         """List the first entry of each sale by which the dealing's office judges. `sales` are in order."""
         first_entries: dict[str, Request] = {}
@@ -59,6 +89,27 @@ class GrantorHistory:
             if self._registers == "cross-checked" or sale.office in {dealing.office, INTERNATIONAL_BUREAU}:
                 first_entries.setdefault(_get_contract_id(sale), sale)
         return first_entries.values()
+
+
+def _get_filed_right(request: Request) -> str:
+    return request.right.partition("/")[0]
+
+
+def _get_classes(request: Request) -> tuple[int, ...]:
+    act = request.step.act if request.step else None
+    return act.part_of if isinstance(act, Assign | License) else ()
+
+
+def _get_territory(request: Request) -> tuple[OfficeId, ...]:
+    act = request.step.act if request.step else None
+    return act.territory if isinstance(act, Assign | License) else ()
+
+
+def _have_all_classes(grants: Iterable[Request], dealing: Request) -> bool:
+    """Return whether these grants together have each class that the dealing states. A grant without any has all."""
+    stated_classes = _get_classes(dealing)
+    granted_classes = {nice_class for grant in grants for nice_class in _get_classes(grant) or stated_classes}
+    return granted_classes.issuperset(stated_classes)
 
 
 def _get_contract_id(request: Request) -> str:

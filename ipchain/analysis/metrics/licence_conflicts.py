@@ -90,6 +90,7 @@ def find_licence_conflicts(
     today_by_office: dict[OfficeId, date] = {}
     holdings: dict[str, tuple[OfficeId, Holding]] = {}  # imported rights that have licences
     parsed_entries: dict[bytes, tuple[int, _RelevantAction | None]] = {}
+    classes_by_part: dict[tuple[str, OfficeId], tuple[int, ...]] = {}  # empty before the edition 2027-06
 
     # Entries after the last one that can contain a licence are not decoded.
     licence_times = (now for now, event in records if type(event) is EntryExecuted and event.verb in _LICENCE_VERBS)
@@ -105,6 +106,9 @@ def find_licence_conflicts(
         if event.body not in parsed_entries:
             parsed_entries[event.body] = _parse_entry(event)
         legal_date, action = parsed_entries[event.body]
+        classes_by_part |= {(right, office): classes for right, office, classes, _ in event.holdings}
+        if classes_by_part and isinstance(action, License | EndLicence | Extend):
+            action = _restate_for_filed_right(action, event, classes_by_part)
         entry_date = dates.get_effective_date(event.height, legal_date)
         if entry_date is None:
             continue
@@ -140,6 +144,23 @@ def _parse_entry(event: EntryExecuted) -> tuple[int, _RelevantAction | None]:
         return reading.legal_date, Extend(RightId(event.right), (event.register,))
     action = reading.action if isinstance(reading.action, _RelevantAction) else None
     return reading.legal_date, action
+
+
+def _restate_for_filed_right(
+    action: License | EndLicence | Extend,
+    event: EntryExecuted,
+    classes_by_part: Mapping[tuple[str, OfficeId], tuple[int, ...]],
+) -> License | EndLicence | Extend:
+    """Name the right as it was filed, and the classes of the divisions that a licence covers.
+
+    A licence can then be compared with those that its divisions inherited, and is counted once.
+    """
+    action = replace(action, right=RightId(event.right.partition("/")[0]))
+    if not isinstance(action, License) or action.part_of:
+        return action
+    parts = ((right, office) for right, *_ in event.slices for office in action.territory)
+    classes = {nice_class for part in parts for nice_class in classes_by_part.get(part, ())}
+    return replace(action, part_of=tuple(sorted(classes)))
 
 
 def _list_imported_licences(office: OfficeId, holding: Holding) -> Iterator[Asked]:

@@ -90,7 +90,7 @@ def _iter_changes(
             continue
         title = (entry.right, "" if has_one_title else entry.register)
         previous_owners = owners_by_title.get(title, entry.owners)
-        owners_by_title[title] = entry.owners
+        owners_by_title |= map_owners_by_title(entry, has_one_title=has_one_title)
         if entry.verb == "record" and not has_one_title:
             continue
         if entry.verb == "assign":
@@ -99,6 +99,15 @@ def _iter_changes(
                 continue
         if entry.verb in _CHANGING_VERBS or entry.owners != previous_owners or _corrects_owner(entry):
             yield Change(entry.right, entry.entry)
+
+
+def map_owners_by_title(entry: EntryExecuted, *, has_one_title: bool) -> dict[tuple[str, str], object]:
+    """Map each division that an entry wrote, with the register if that has its own title, to its owners afterwards."""
+    owners_by_title: dict[tuple[str, str], object] = {}
+    for right, office, _, owners in entry.holdings:
+        owners_by_title[right, "" if has_one_title else office] = owners
+    owners_by_title[entry.right, "" if has_one_title else entry.register] = entry.owners
+    return owners_by_title
 
 
 def _note_sale(entry: EntryExecuted, sales: _Sales) -> OfficeId:
