@@ -1,6 +1,6 @@
 """The history of one IP right in a run: `result.right("aurora-mark").history`."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 from markupsafe import Markup
@@ -11,6 +11,7 @@ from ipchain.api.table import Table
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import TitleShown
 from ipchain.report import tables
+from ipchain.report.answers.owned_parts import OwnedPart
 from ipchain.report.data.rights import Entered, FinalState, Life, Owners, find_final_state, gather_rights
 from ipchain.report.data.story import Story
 from ipchain.report.tables import Column, Value
@@ -66,13 +67,19 @@ class Right:
     def owners(self) -> str:
         """The owners of record at the end of the run, as text such as `coast` or `coast 1/2, dune 1/2`.
 
-        If each register has its own title, they are those at the office of origin.
+        If each register has its own title, they are those at the office of origin. After a partial sale, they own what
+        is left under this name; `owners_by_office` has the buyers too.
         """
         return format_owners(self._life.owners)
 
     @property
     def owners_by_office(self) -> Mapping[str, str]:
-        """The owners of record at the end of the run, as in `owners`, by the code of each office that has the right."""
+        """The owners of record at the end of the run, as in `owners`, by the code of each office that has the right.
+
+        It follows the parts that were sold. Owners of different classes read `coast (class 9); dune (class 25)`.
+        """
+        if self._life.parts_by_register:
+            return {office: _format_parts(parts) for office, parts in self._life.parts_by_register}
         own_owners = {office: format_owners(owners) for office, owners in self._life.owners_by_register}
         return own_owners or dict.fromkeys(self.statuses, self.owners)
 
@@ -98,7 +105,7 @@ class Right:
     def __repr__(self) -> str:
         statuses = ", ".join(f"{office} {status}" for office, status in self.statuses.items())
         owners = self.owners
-        if self._life.owners_by_register:
+        if self._life.owners_by_register or self._life.parts_by_register:
             owners = ", ".join(f"{own_owners} at {office}" for office, own_owners in self.owners_by_office.items())
         return f"Right({self.id}: {self.kind}, {owners or 'no owner'}; {statuses or 'in no register'})"
 
@@ -150,6 +157,17 @@ def format_owners(owners: Owners) -> str:
     if len(owners) == 1:
         return owners[0][0]
     return ", ".join(f"{party} {numerator}/{denominator}" for party, numerator, denominator in owners)
+
+
+def _format_parts(parts: Sequence[OwnedPart]) -> str:
+    texts = []
+    for part in parts:
+        labels = list(part.offices)
+        if part.classes:
+            labels += ("class" if len(part.classes) == 1 else "classes", *map(str, part.classes))
+        owners = format_owners(part.owners)
+        texts.append(f"{owners} ({' '.join(labels)})" if labels else owners)
+    return "; ".join(texts)
 
 
 owners_told = format_owners

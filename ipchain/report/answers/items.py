@@ -28,6 +28,7 @@ from ipchain.report.answers.register_modes import registers_clause
 from ipchain.report.answers.unverified import effect_is_unverified, fact_is_unverified, owner_is_unverified
 from ipchain.rights.dealing import MOVE_TOGETHER
 from ipchain.rights.earlier_marks import normalise_mark
+from ipchain.rights.holdings import list_holdings
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.right import Right
 from ipchain.scenario.completing.questions import list_questions
@@ -187,13 +188,19 @@ def _describe_lost_classes(run: RunFacts, items: ItemsShown) -> Iterator[Sentenc
     filing = run.names.filings.get(items.right)
     if filing is None:
         return
-    expected_classes = set(filing.nice_classes)
-    for assignment in _find_recorded_assignments(run, items):
-        if not assignment.territory:
-            expected_classes.difference_update(assignment.part_of)
+    holdings = list_holdings(run.law.list_with_divisions(items.right), run.end_date)
+    assigned_classes = {
+        nice_class
+        for assignment in _find_recorded_assignments(run, items)
+        if not assignment.territory
+        for nice_class in assignment.part_of
+    }
 
     for office, classes in items.classes:
-        if classes and not expected_classes.issubset(classes):
+        held_classes = {
+            nice_class for holding in holdings if holding.office == office for nice_class in holding.classes
+        }
+        if classes and not assigned_classes.union(classes, held_classes).issuperset(filing.nice_classes):
             facts = {"right": run.names.right(items.right), "office": run.names.office(office)}
             yield legal_clause("keeps-classes", classes=classes, count=len(classes), **facts)
 

@@ -3,14 +3,17 @@
 An office responds from its own copy of the ledger, which may lack entries that are already final elsewhere.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
 
+from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import CertificateIssued
 from ipchain.report.answers.holder_names import name_holder
 from ipchain.report.answers.model import Tone, TopicStatement
-from ipchain.report.answers.owners import describe_owners, format_shares
+from ipchain.report.answers.owned_parts import describe_owned_parts, list_all_owners, list_owned_parts
+from ipchain.report.answers.owners import format_shares
 from ipchain.report.answers.states import describe_right_state, list_parts_ended_with_basis, list_territorial_parts
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right, list_licensees
 from ipchain.rights.status import find_status
 from ipchain.scenario.sections.steps import Certify, Query, Step, Verify
@@ -42,30 +45,60 @@ def describe_query_response(run: RunFacts, step: Step) -> tuple[Sentence, Tone] 
     if reported_change is None:
         return None
 
-    right = reported_change.after
+    family = _list_reported_rights(ledger, step, reported_change)
     key = "asked-issued" if isinstance(act, Certify) else "asked-owner"
-    owners = describe_owners(
-        ledger, right.get_title_at(step.office).list_owners(), right, step.office, _get_response_day(ledger, step)
-    )
-    response = legal_clause(key, owners=owners)
+    response = legal_clause(key, owners=_describe_owners_at(ledger, step, family))
     if isinstance(act, Query):
-        response = join_clauses((response, *_describe_states_and_licensees(ledger, step, right)))
+        response = join_clauses((response, *_describe_states_and_licensees(ledger, step, family)))
 
-    if staleness := _describe_staleness(ledger, step, reported_change):
+    if staleness := _describe_staleness(ledger, step, family):
         return join_clauses((response, staleness)), "doubt"
     return response, "done"
 
 
-def _describe_states_and_licensees(run: RunFacts, step: Step, right: Right) -> Iterator[Sentence]:
+def _list_reported_rights(run: RunFacts, step: Step, reported_change: RightChange) -> list[Right]:
+    """List the rights that a response covers. A query includes the divisions; a certificate is of one right."""
+    if not isinstance(step.act, Query):
+        return [reported_change.after]
+    height = run.requests.step_heights[step.id].office_height
+    return _get_ledger_at_response(run, step).list_family_at(step.right, height)
+
+
+def _describe_owners_at(run: RunFacts, step: Step, family: Sequence[Right]) -> Sentence:
+    day = _get_response_day(run, step)
+    return describe_owned_parts(run, list_owned_parts(family, step.office, day), family, step.office, day)
+
+
+def _find_parts(family: Sequence[Right], day: date) -> dict[OfficeId, RegisterPart]:
+    """Find each office's part of the first division that lives there, or else of the first that has ended."""
+    parts: dict[OfficeId, RegisterPart] = {}
+    for right in family:
+        for part in right.list_parts_on(day):
+            if part.office not in parts or (part.is_live and not parts[part.office].is_live):
+                parts[part.office] = part
+    return parts
+
+
+def _find_licensees(family: Sequence[Right], day: date) -> dict[str, Right]:
+    """Map each licensee to the first division in which it has a licence."""
+    rights: dict[str, Right] = {}
+    for right in family:
+        for party in list_licensees(right, day):
+            rights.setdefault(party, right)
+    return rights
+
+
+def _describe_states_and_licensees(run: RunFacts, step: Step, family: Sequence[Right]) -> Iterator[Sentence]:
     day = _get_response_day(run, step)
     offices_by_state: dict[str, list[str]] = {}
-    for part in right.list_parts_on(day):
-        offices_by_state.setdefault(part.state.value, []).append(part.office)
+    for office, part in _find_parts(family, day).items():
+        offices_by_state.setdefault(part.state.value, []).append(office)
     for state, offices in offices_by_state.items():
         yield legal_clause("asked-state", state=state, offices=run.names.offices(offices))
 
-    if licensees := [name_holder(run, party, right, step.office, day) for party in list_licensees(right, day)]:
-        yield legal_clause("asked-licensees", parties=join_with_and(licensees))
+    licensees = _find_licensees(family, day).items()
+    if names := [name_holder(run, party, right, step.office, day) for party, right in licensees]:
+        yield legal_clause("asked-licensees", parties=join_with_and(names))
 
 
 def build_query_statement(run: RunFacts, step: Step) -> TopicStatement | None:
@@ -108,18 +141,29 @@ def describe_response_source(run: RunFacts, step: Step) -> Sentence | None:
 
 
 def format_response_as_data(run: RunFacts, step: Step) -> dict[str, object] | None:
-    """Return the owners, the states by office and the licensees in a query's response, or None without one."""
-    reported_change = _find_reported_change(run.find_ledger(step), step)
+    """Return the owners, the states by office and the licensees in a query's response, or None without one.
+
+    If the owners differ by class or office, `owners` has them all, and `parts` says who owns what.
+    """
+    ledger = run.find_ledger(step)
+    reported_change = _find_reported_change(ledger, step)
     if reported_change is None:
         return None
 
-    right = reported_change.after
+    family = _list_reported_rights(ledger, step, reported_change)
     day = _get_response_day(run, step)
-    return {
-        "owners": format_shares(right.get_title_at(step.office).list_owners()),
-        "states": {part.office: part.state.value for part in right.list_parts_on(day)},
-        "licensees": list(list_licensees(right, day)),
+    owned_parts = list_owned_parts(family, step.office, day)
+    response: dict[str, object] = {
+        "owners": format_shares(list_all_owners(owned_parts)),
+        "states": {office: part.state.value for office, part in _find_parts(family, day).items()},
+        "licensees": list(_find_licensees(family, day)),
     }
+    if len(owned_parts) > 1:
+        response["parts"] = [
+            {"owners": format_shares(part.owners), "classes": list(part.classes), "offices": list(part.offices)}
+            for part in owned_parts
+        ]
+    return response
 
 
 def _describe_retroactive_end(run: RunFacts, certify_step: Step) -> Sentence | None:
@@ -158,32 +202,35 @@ def _find_reported_change(run: RunFacts, step: Step) -> RightChange | None:
     return next((change for change in history if change.entry.entry == certificate.entry), None)
 
 
-def _describe_staleness(run: RunFacts, step: Step, reported_change: RightChange) -> Sentence | None:
+def _describe_staleness(run: RunFacts, step: Step, reported_rights: Sequence[Right]) -> Sentence | None:
     """Describe the entries on the right that were final at the request, but that the office lacked. None if none."""
     heights = run.requests.step_heights[step.id]
-    history = _get_ledger_at_response(run, step).list_changes(step.right, heights.max_height_at_request)
-    missing_changes = [change for change in history if change.entry.height > heights.office_height]
-    if not missing_changes:
+    ledger = _get_ledger_at_response(run, step)
+    actual_rights = ledger.list_family_at(step.right, heights.max_height_at_request)
+    if not isinstance(step.act, Query):
+        actual_rights = actual_rights[:1]
+    missing_entries = {
+        change.entry.entry
+        for right in actual_rights
+        for change in ledger.list_changes(right.id, heights.max_height_at_request)
+        if change.entry.height > heights.office_height
+    }
+    if not missing_entries:
         return None
     office_name = run.names.office(getattr(step.act, "at_office", ""))
-    clause = legal_clause("asked-behind", office=office_name, count=len(missing_changes))
+    clause = legal_clause("asked-behind", office=office_name, count=len(missing_entries))
 
     day = _get_response_day(run, step)
-    reported_right = reported_change.after
-    actual_right = history[-1].after
-    reported_live_offices = {part.office for part in reported_right.list_live_parts(day)}
-    ended_offices = [
-        part.office
-        for part in actual_right.list_parts_on(day)
-        if part.office in reported_live_offices and not part.is_live
-    ]
+    reported_live_offices = {office for office, part in _find_parts(reported_rights, day).items() if part.is_live}
+    actual_parts = _find_parts(actual_rights, day).items()
+    ended_offices = [office for office, part in actual_parts if office in reported_live_offices and not part.is_live]
     if ended_offices:
         clause = legal_clause("asked-had-ended", clause=clause, offices=run.names.offices(ended_offices))
 
-    actual_owners = actual_right.get_title_at(step.office).list_owners()
-    reported_owners = reported_right.get_title_at(step.office).list_owners()
-    actual_names = describe_owners(run, actual_owners, actual_right, step.office, day)
-    reported_names = describe_owners(run, reported_owners, reported_right, step.office, day)
+    actual_owners = list_all_owners(list_owned_parts(actual_rights, step.office, day))
+    reported_owners = list_all_owners(list_owned_parts(reported_rights, step.office, day))
+    actual_names = _describe_owners_at(run, step, actual_rights)
+    reported_names = _describe_owners_at(run, step, reported_rights)
     if actual_owners == reported_owners and actual_names.localize() == reported_names.localize():
         return clause
     return legal_clause("asked-other-owner", clause=clause, owners=actual_names)

@@ -83,11 +83,11 @@ def _describe_lost_classes(run: RunFacts, change: RightChange) -> Iterator[Sente
         if before and earlier_part and earlier_part.is_live
         else after.nice_classes
     )
-    missing_classes = set(after.nice_classes).difference(after.list_remaining_classes(part))
-    if not run.scenario.has_one_title:  # what this office has split off stays with the right in other registers
-        missing_classes -= {
-            number for number in missing_classes if after.has_assigned_goods((number,), office, change.day)
-        }
+    missing_classes = {
+        nice_class
+        for nice_class in set(after.nice_classes).difference(after.list_remaining_classes(part))
+        if not after.has_assigned_goods((nice_class,), office, change.day)  # it lives on in a division
+    }
     lost_classes = tuple(nice_class for nice_class in earlier_classes if nice_class in missing_classes)
     if lost_classes:
         yield legal_clause(

@@ -301,7 +301,7 @@ def _score_disruption(scene: Scene, subject: TrackSubject, conditions: dict[str,
     score = 0
     if has_faulty_office:
         score += 2
-    if len(distinct_owners) > 1:
+    if len(distinct_owners) > 1 and not subject.final_titles:  # after a partial sale, the owners rightly differ
         score += 2
     if scene.waiting:
         score += 1

@@ -17,12 +17,13 @@ from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EntryExecuted, KeyChanged
 from ipchain.report.answers.effects import name_headline_verdict
 from ipchain.report.answers.holder_names import name_holder
-from ipchain.report.answers.owners import describe_owners
+from ipchain.report.answers.owned_parts import OwnedPart, describe_owned_parts, label_classes, list_owned_parts
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
 from ipchain.report.data.story import map_steps_to_rights
 from ipchain.report.data.title_places import list_title_locations
-from ipchain.report.data.tracks import DatedTime, TrackBuilder, TrackSubject, find_last_owners
+from ipchain.report.data.tracks import DatedTime, TrackBuilder, TrackSubject, find_last_title
+from ipchain.rights.holdings import Holding, list_holdings
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Recognise, Step, Vote
@@ -135,17 +136,23 @@ class SubjectChooser:
     def _name_renamed_owners(self, subject: TrackSubject) -> dict[str, LocalizedText]:
         """Name the last owners in each office's copy, with the changes of name that this copy has."""
         run = self._run_as_of
-        right = run.law.state.rights.get(self._rights[0])
-        if right is None or not right.name_changes:
+        family = run.law.list_with_divisions(self._rights[0])
+        if not any(right.name_changes for right in family):
             return {}
 
         executed = {(event.office, event.reference) for _, event in run.events.select(EntryExecuted)}
         names = {}
         for office, track in subject.tracks.items():
-            changes = tuple(change for change in right.name_changes if (office, change.reference) in executed)
-            owners = find_last_owners(track, self._question.as_of or date.max)
-            if changes and owners:
-                names[office] = describe_owners(run, owners, replace(right, name_changes=changes), office).localize()
+            known_rights = []
+            for right in family:
+                changes = tuple(change for change in right.name_changes if (office, change.reference) in executed)
+                known_rights.append(replace(right, name_changes=changes))
+
+            title = find_last_title(track, self._question.as_of or date.max)
+            if title.owners and any(right.name_changes for right in known_rights):
+                own_part, *_ = list_owned_parts(family, OfficeId(office), run.end_date)
+                parts = title.parts or (OwnedPart(title.owners, own_part.right),)
+                names[office] = describe_owned_parts(run, parts, known_rights, office).localize()
         return names
 
     def _choose_subject(self, step: Step | None) -> tuple[TrackSubject, QuestionOverlay]:
@@ -218,10 +225,13 @@ class SubjectChooser:
     def _answer_owner(self) -> QuestionOverlay:
         """Name the owner in law wherever it differs from the owner of record, whom the bar already names."""
         run = self._run_as_of
-        right = self._rights[0]
-        title = self._ask(at_office="").get(right)
-        answers = {}
-        if isinstance(title, dict):
+        titles = self._ask(at_office="")
+        holdings = list_holdings(run.law.list_with_divisions(self._rights[0]), run.end_date)
+
+        clauses_by_office: dict[OfficeId, list[Sentence]] = {}
+        unverified_offices = set()
+        for right, title in titles.items():
+            assert isinstance(title, dict), title
             for office, owners in title["in_law"].items():
                 owners_of_record = title.get("record_by_office", {}).get(office, title["record"])
                 if owners in (owners_of_record, "contested"):
@@ -232,8 +242,16 @@ class SubjectChooser:
                     owner_names = clauses.join_with_and(
                         name_holder(run, party, run.law.state.rights[right], office) for party in owners
                     )
-                text = say("in-law", owners=owner_names).localize()
-                answers[office] = OfficeAnswer(text, owner_is_unverified(run, office, right))
+
+                clause = label_classes(owner_names, _list_distinguishing_classes(holdings, right, office))
+                clauses_by_office.setdefault(office, []).append(clause)
+                if owner_is_unverified(run, office, right):
+                    unverified_offices.add(office)
+
+        answers = {}
+        for office, names in clauses_by_office.items():
+            text = say("in-law", owners=clauses.join_with_and(names)).localize()
+            answers[str(office)] = OfficeAnswer(text, office in unverified_offices)
         return QuestionOverlay(column=say("owner").localize(), answers=answers, names_owner=True)
 
     def _answer_status(self) -> QuestionOverlay:
@@ -399,3 +417,11 @@ def _build_key_strips(ledger: TrackBuilder) -> Iterator[ExtraBar]:
                 event = "new" if key_change.new else "revoked"
                 changes.setdefault(event, (ledger.add_date(at_us), "off", say(f"key-{event}").localize()))
         yield ExtraBar(say("key-of", office=run.names.office(fault.office)).localize(), tuple(changes.values()))
+
+
+def _list_distinguishing_classes(holdings: Sequence[Holding], right: str, office: OfficeId) -> tuple[int, ...]:
+    """List the classes of a right at an office where other divisions have the rest. Empty anywhere else."""
+    own_holdings = [holding for holding in holdings if holding.office == office]
+    if len(own_holdings) < 2:
+        return ()
+    return tuple(sorted(nice_class for own in own_holdings if own.right.id == right for nice_class in own.classes))

@@ -15,7 +15,7 @@ from ipchain.report.charts.office_map import MAX_OFFICES_ON_SMALL_MAP, MAX_OFFIC
 from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.subjects import ExtraBar
-from ipchain.report.data.tracks import DatedTime, Track, TrackChange, TrackSubject, find_change_at, find_last_owners
+from ipchain.report.data.tracks import DatedTime, Track, TrackChange, TrackSubject, find_change_at, find_last_title
 from ipchain.report.page.bar_axis import DESKTOP_WIDTH, SAME_MOMENT_US, build_axis, find_deadline, list_ticks
 from ipchain.report.page.scenes import OfficeAppearance, SceneDescriber
 from ipchain.sentences.visible_text import escape_controls
@@ -152,7 +152,7 @@ def _align_changes(subject: TrackSubject) -> dict[str, Track]:
     for office, change in office_changes:
         day, time_us = change.when
         # A replica may get an entry just after a jump of the calendar, so the day of a new owner is not compared.
-        key = (None if subject.kind == "owner" else day, change.code, change.owners)
+        key = (None if subject.kind == "owner" else day, change.code, change.title)
         track = aligned_tracks[office]
 
         first_time = first_times.setdefault(key, change.when)
@@ -160,7 +160,7 @@ def _align_changes(subject: TrackSubject) -> dict[str, Track]:
         would_break_order = bool(track) and track[-1].when >= first_time
         if is_too_late or would_break_order:
             first_times[key] = change.when
-        track.append(TrackChange(first_times[key], change.code, change.owners))
+        track.append(replace(change, when=first_times[key]))
     return {office: tuple(track) for office, track in aligned_tracks.items()}
 
 
@@ -232,8 +232,7 @@ def _name_last_owners(office: str, track: Track, scenes: SceneDescriber) -> str:
     if recorded_names := scenes.asking.owner_names.get(office):
         return recorded_names.in_language(scenes.say.language)
     last_day = date.max if scenes.asking.limit is None else scenes.asking.limit[0]
-    owners = find_last_owners(track, last_day)
-    return scenes.say.format_owners(owners) if owners else ""
+    return scenes.format_title(find_last_title(track, last_day))
 
 
 def _build_bar(

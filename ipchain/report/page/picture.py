@@ -213,7 +213,9 @@ def _choose_label(office: str, look: OfficeAppearance, scene: Scene, scenes: Sce
     if len(scenes.offices) > MAX_OFFICES_ON_SMALL_MAP:
         return say(condition) if condition else ""
     if kind in {"ledger", "owner"} and condition != "troubled":
-        return look.word
+        # Truncation would drop the last owners of a divided right.
+        is_too_long = estimate_text_width(look.word, 12) > _MAX_LABEL_WIDTH
+        return look.short if is_too_long and scenes.subject.final_titles and not condition else look.word
 
     label = "" if look.style == "faint" else look.short
     if office in scene.waiting and kind != "leader":

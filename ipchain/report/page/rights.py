@@ -63,10 +63,16 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
 
 def _summarise_owners(rights: Sequence[Life], omitted_count: int, say: SectionLocalizer) -> str:
     """Name the final owners of the first two rights, and count the remaining rights."""
+    # The sentence on a divided right covers its divisions.
+    prefixes = tuple(f"{right.id}/" for right in rights if right.part_owner_names)
+    rights = [right for right in rights if not right.id.startswith(prefixes)]
+
     sentences = []
     for right in rights[:2]:
         name = right.words or right.id
-        if right.owners:
+        if right.part_owner_names:
+            sentence = say("owned", name=name, owners=right.part_owner_names.in_language(say.language))
+        elif right.owners:
             sentence = say("owned", name=name, owners=say.format_present_owners(right))
         else:
             sentence = say("not-entered", name=name)

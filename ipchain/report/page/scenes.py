@@ -17,6 +17,7 @@ from ipchain.report.data.picture import Picture, Scene
 from ipchain.report.data.rights import Owners
 from ipchain.report.data.story import StepData, Story
 from ipchain.report.data.subjects import QuestionOverlay, format_short_day
+from ipchain.report.data.title_history import ShownTitle
 from ipchain.report.data.tracks import DatedTime, TrackChange, find_change_at
 from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page.story import classify_outcome, find_unverified_refusals
@@ -155,7 +156,7 @@ class SceneDescriber:
 
     def get_appearance(self, office: str, change: TrackChange | None, condition: str = "") -> OfficeAppearance:
         """Return how the office appears after this change of the subject, and in this condition."""
-        key = (office, change and change.code, change and change.owners, condition)
+        key = (office, change and change.code, change and change.title, condition)
         if key not in self._look_cache:
             look = OfficeAppearance() if change is None or not change.code else self._build_look(office, change)
             if condition:
@@ -182,17 +183,17 @@ class SceneDescriber:
         """Build the look of a healthy office after this change of the subject."""
         say = self._say
         code = change.code
-        owners = say.format_owners(change.owners) if change.owners else ""
-        short_owners = owners.partition(" ")[0] if len(change.owners) == 1 else owners
-        owner_history = [entry.owners for entry in self.subject.tracks[office] if entry.owners]
-        has_final_owners = not change.owners or change.owners == self._find_final_owners(owner_history)
+        owners = self.format_title(change.title)
+        short_owners = self._format_short_title(change.title)
+        initials = "".join(dict.fromkeys(say.format_owners(part.owners)[:1] for part in change.parts)) or owners[:1]
+        sign = initials.upper() if len(initials) <= 2 else str(len(change.owners))
+        owner_history = [entry.title for entry in self.subject.tracks[office] if entry.owners]
+        has_final_owners = not change.owners or change.title == self._find_final_title(office, owner_history)
 
         if code == "owner":
-            return OfficeAppearance("on" if has_final_owners else "past", owners[:1].upper(), owners, short_owners)
+            return OfficeAppearance("on" if has_final_owners else "past", sign, owners, short_owners)
         if code == "contested":
-            return OfficeAppearance(
-                "doubt", owners[:1].upper(), say.join_list((owners, say("contested"))), short_owners
-            )
+            return OfficeAppearance("doubt", sign, say.join_list((owners, say("contested"))), short_owners)
         if code in LOOKS_BY_CODE:
             return self._build_standard_look(office, code)
         if self.subject.kind == "ledger":  # the code numbers the branch of a fork
@@ -204,11 +205,43 @@ class SceneDescriber:
             return replace(look, short=short_owners)
         return look
 
-    def _find_final_owners(self, owner_history: Sequence[Owners]) -> Owners:
-        """Return the last owners at any office if the subject is the owner, else the last in this office's history."""
+    def format_title(self, title: ShownTitle) -> str:
+        """Name the owners. Those of different parts get their classes or offices, so as not to look like co-owners."""
+        say = self._say
+        if not title.parts:
+            return say.format_owners(title.owners)
+        phrases = []
+        for part in title.parts:
+            labels = [say.offices(part.offices)] if part.offices else []
+            if part.classes:
+                labels.append(say("classes", classes=say.join_list(map(str, part.classes)), count=len(part.classes)))
+            scope = say("language.semicolon").join(labels)
+            phrases.append(say("owners-of-part", owners=say.format_owners(part.owners), part=scope))
+        return say.join_list(phrases)
+
+    def _format_short_title(self, title: ShownTitle) -> str:
+        """Name a sole owner by the first word of its name, with bare classes. Only count those at other offices."""
+        say = self._say
+        if any(part.offices for part in title.parts):
+            return say("owners-of-parts", count=len(title.owners))
+
+        def shorten(owners: Owners) -> str:
+            names = say.format_owners(owners)
+            return names.partition(" ")[0] if len(owners) == 1 else names
+
+        phrases = [
+            say("owners-of-part", owners=shorten(part.owners), part=say.join_list(map(str, part.classes)))
+            for part in title.parts
+        ]
+        return say.join_list(phrases) or shorten(title.owners)
+
+    def _find_final_title(self, office: str, owner_history: Sequence[ShownTitle]) -> ShownTitle:
+        """Return the last owners on the ledger if the subject is the owner, else the last in this office's history."""
+        if office in self.subject.final_titles:
+            return self.subject.final_titles[office]
         if self.subject.kind == "owner" and self._last_owner_change is not None:
-            return self._last_owner_change.owners
-        return owner_history[-1] if owner_history else ()
+            return self._last_owner_change.title
+        return owner_history[-1] if owner_history else ShownTitle()
 
     def _build_standard_look(self, office: str, code: str) -> OfficeAppearance:
         """Build the look that the table gives for a code, and mark a legal effect that rests on an unverified rule."""

@@ -41,7 +41,11 @@ from ipchain.simulator.facts.motion_facts import MotionFacts
 from ipchain.simulator.facts.request_facts import RequestFacts
 from ipchain.simulator.facts.run_law import LegalState, RightChange
 from ipchain.simulator.facts.run_registers import RunRegisters, merge_registers, replay_run_registers
-from ipchain.simulator.facts.shared_title import can_have_separate_registers, find_entries_accepted_separately
+from ipchain.simulator.facts.shared_title import (
+    can_have_separate_registers,
+    find_entries_accepted_separately,
+    is_refusal_intended,
+)
 from ipchain.simulator.facts.trusted_events import TrustedEvents
 
 
@@ -256,7 +260,7 @@ class LawFacts:
 
     @cached_property
     def steps_refused_by_design(self) -> frozenset[str]:
-        """The refused steps that their offices would have accepted under `registers: separate`."""
+        """The steps that the design means to refuse, and that their offices accept under `registers: separate`."""
         if self._uncut_run is not None:
             return frozenset(filter(self._requests.get_step_or_entry_outcome, self._uncut_run.steps_refused_by_design))
         if self._scenario.registers == "separate" or not can_have_separate_registers(self._scenario):
@@ -264,11 +268,14 @@ class LawFacts:
         if self._ledgers:
             return frozenset(step_id for ledger in self._ledgers.values() for step_id in ledger.steps_refused_by_design)
 
+        is_cross_checked = self._scenario.registers == "cross-checked"
         refused_entries = {}
         for step in self._requests.steps.values():
             request = self._requests.by_id.get(step.id)
             is_refused = self._requests.get_step_or_entry_outcome(step.id) == "refused"
-            if is_refused and request and request.entry and self._is_in_several_registers(step.right):
+            if not (is_refused and request and request.entry and self._is_in_several_registers(step.right)):
+                continue
+            if is_refusal_intended(step, request.entry, self.ledger_state, is_cross_checked=is_cross_checked):
                 refused_entries[step.id] = request.entry.entry
         if not refused_entries:
             return frozenset()

@@ -189,10 +189,11 @@ class RequestFacts:
 
     @cached_property
     def executions_by_right(self) -> Mapping[str, Sequence[Executed]]:
-        """The executions at every office, by right. Covers only rights that the scenario names, and their divisions."""
+        """The executions at every office, under each right that they wrote, for the named rights and divisions."""
         executions: dict[str, list[Executed]] = defaultdict(list)
         for at_us, event in self._find_executions_on_named_rights():
-            executions[event.right].append((at_us, event))
+            for right in event.rights or (event.right,):
+                executions[right].append((at_us, event))
         return dict(executions)
 
     def _find_executions_on_named_rights(self) -> Iterator[Executed]:

@@ -7,10 +7,12 @@ from typing import Final
 from msgspec import Struct, structs
 
 from ipchain.api.result import Result, reading_of
+from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace.events import RegisterShown
 from ipchain.problems import MAX_PROBLEMS_SHOWN
 from ipchain.report.answers.layout import Texts, lay_out_answer
 from ipchain.report.answers.model import Asked, QuestionReply, RegisterState, StepLine, split_sentences
+from ipchain.report.answers.owned_parts import list_owned_parts
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.answers.rows import Row, expand_reason_codes, list_rows_of_run, list_rows_without_run
 from ipchain.report.answers.short import format_heading, list_reason_parts
@@ -324,6 +326,9 @@ def _list_right_options(run: RunFacts) -> tuple[RightOption, ...]:
 
     def build_option(right: str, words: str, first_owner: str, office: str) -> RightOption:
         owner = final_owners.get(right, first_owner)
+        if family := run.law.list_with_divisions(right):
+            own_part, *_ = list_owned_parts(family, OfficeId(office), run.end_date)
+            owner, _, _ = own_part.owners[0]
         return RightOption(right, words, owner if owner in parties else "", office)
 
     options = [build_option(right, act.words, act.owner, act.at_office) for right, act in run.names.filings.items()]
