@@ -41,6 +41,7 @@ _ENTRY_COLUMNS: Final = (
     Column("reason", "text", "code of the refusal"),
     Column("legal_date", "text", "the legal date it was signed with, ISO 8601"),
     Column("entry", "text", "SHA-256 of the entry"),
+    Column("rights", "text", "the divisions that it wrote, with '; ' between them; empty: at most `right`"),
 )
 
 
@@ -107,9 +108,11 @@ class Ledger:
         for block in self._blocks:
             for index, entry in enumerate(block.batch.entries):
                 height = block.header.height
-                outcome = _describe_outcome(entry, self._executed.get((height, index)))
+                event = self._executed.get((height, index))
+                outcome = _describe_outcome(entry, event)
+                rights = "; ".join(event.rights) if isinstance(event, EntryExecuted) else ""
                 office, number, verb, reference, legal_date = _decode_entry(entry)
-                yield (height, index, office, number, verb, reference, *outcome, legal_date, entry.digest.hex())
+                yield (height, index, office, number, verb, reference, *outcome, legal_date, entry.digest.hex(), rights)
 
     def __len__(self) -> int:
         return len(self._blocks)

@@ -48,7 +48,7 @@ from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.office.confidential_request import DepositRequest
 from ipchain.office.state import as_endorsed, is_entry_for_request
-from ipchain.office.used_references import NUMBER_USED, REFERENCE_USED
+from ipchain.office.used_references import NUMBER_USED, REFERENCE_USED, ListedEntry
 from ipchain.problems import InvalidValue, truncate
 from ipchain.rights.action_fields import build_action, list_action_fields
 from ipchain.rights.actions import (
@@ -323,11 +323,18 @@ def submit_request(
             await _check_contract_edition(client, office, action)
             requested_day = on or datetime.now(UTC).date()
             result = await _submit_and_wait(client, office, data_folder, action, on, watcher)
-            if result.block:
-                result = result._replace(on=await _read_counted_day(client, entry_reference))
+            listed_entry = await _read_listed_entry(client, entry_reference) if result.block else None
+
+        if listed_entry is not None:
+            result = result._replace(on=listed_entry.counted_on)
+        rights = listed_entry.rights if listed_entry else ()
+        if rights:
+            result = result._replace(message=(*result.message, f"Rights written: {', '.join(rights)}"))
 
         if json:
-            formatted_fields = {"message": " ".join(result.message), "block": result.block or None}
+            formatted_fields: dict[str, object] = {"message": " ".join(result.message), "block": result.block or None}
+            if rights:
+                formatted_fields["rights"] = rights
             print_json(msgspec.json.encode({"reference": entry_reference, **result._asdict(), **formatted_fields}))
         else:
             print(*map(escape_controls, result.message), sep="\n")
@@ -461,13 +468,12 @@ async def _submit_and_wait(
     )
 
 
-async def _read_counted_day(client: ControlClient, reference: str) -> date | None:
-    """Read the day on which an entry was judged. None from an office before version 0.4, or one that has stopped."""
+async def _read_listed_entry(client: ControlClient, reference: str) -> ListedEntry | None:
+    """Read an entry with its result. None from an office that cannot list it, or has stopped."""
     # The entry is decided, so a failure here must not hide its outcome.
     with suppress(IpchainError, TimeoutError):
         async with asyncio.timeout(TIMEOUT_S):
-            entry = await client.read_filing(reference)
-        return entry.counted_on if entry else None
+            return await client.read_filing(reference)
     return None
 
 

@@ -471,3 +471,16 @@ def test_a_scenario_that_compares_is_sent_to_compare(tmp_path):
 
     with pytest.raises(UsageError, match="compares several cells"):
         ipchain.run(two(tmp_path))
+
+
+@pytest.mark.slow
+def test_the_entries_of_a_ledger_list_the_divisions_that_they_wrote():
+    mark = {"right": "nova", "at_office": "GB"}
+    steps = [
+        {"at": "2027-02-01", "register": mark | {"kind": "trade-mark", "owner": "Ann", "nice_classes": [9, 25]}},
+        {"assign": mark | {"from": "Ann", "to": "Bob", "part_of": [25]}},
+    ]
+    result = ipchain.run(ipchain.load({"ipchain": 1, "offices": ["GB"], "parties": ["Ann", "Bob"], "steps": steps}))
+
+    rows = [(row["verb"], row["rights"]) for row in result.ledger("GB").entries() if row["right"]]
+    assert rows == [("register", ""), ("assign", "nova; nova/2")]

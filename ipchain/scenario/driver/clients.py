@@ -338,8 +338,9 @@ class Clients:
     def observe(self, now: Micros, event: Event) -> None:
         """React to executed entries, restarts, confirmed reads, motions and offices that stop for a schema."""
         if type(event) is EntryExecuted:
-            if event.right in self._newest_heights:
-                self._newest_heights[event.right][event.office] = event.height
+            for right in event.rights or (event.right,):
+                if right in self._newest_heights:
+                    self._newest_heights[right][event.office] = event.height
             if event.reason == ENDORSEMENT_OUTDATED:
                 open_requests = self._deliveries[event.signer].open_requests
                 self._endorsement_stage.renew(now, event.signer, event.reference, open_requests)

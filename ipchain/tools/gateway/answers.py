@@ -30,6 +30,7 @@ class Entry(Struct, frozen=True):
     accepted filing. `block` and the digest `entry` are null while it is pending. `on` is the legal date applied to an
     act on a right, which can be later than the requested one; it is null while pending, and for other entries.
     `repeated` means that the contract, payment or entry was already recorded, so that nothing changed.
+    `right` is the one that the request names. If the entry wrote a division, `rights` lists all that it wrote.
     """
 
     office: str
@@ -42,6 +43,7 @@ class Entry(Struct, frozen=True):
     block: int | None
     entry: str | None
     on: date | None = None
+    rights: tuple[str, ...] | UnsetType = UNSET
 
     @classmethod
     def from_listing(cls, listed: ListedEntry) -> Self:
@@ -61,6 +63,7 @@ class Entry(Struct, frozen=True):
             block=listed.height if is_in_block else None,
             entry=parsed.entry.hex() if is_in_block else None,
             on=None if parsed.action is None else listed.counted_on,
+            rights=listed.rights or UNSET,
         )
 
 

@@ -177,7 +177,8 @@ def _build_entries_table(newest: Sequence[_EntryInBlock], say: SectionLocalizer)
         time = Block.from_reply(BlockInfo(block.header, ())).time
 
         block_cell = add_notes(say.number(block.header.height), StyledText(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time"))
-        right_cell = _build_right_cell(entry.right, details.words) if entry.right else ""
+        rights = say.join_list(listed.rights) or entry.right
+        right_cell = _build_right_cell(rights, details.words) if rights else ""
         action_cell = of_rights("attempt", did=action) if entry.state in {"refused", "pending"} else action
         result_cell = add_notes(build_badge(tone, say(key)), reason and reason.text(say.language))
         rows.append((block_cell, entry.office, right_cell, action_cell, result_cell))

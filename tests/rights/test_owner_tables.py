@@ -1,0 +1,40 @@
+"""A sample of the campaign that compares a divided mark with a table of owners, and bugs that it must find."""
+
+import pytest
+
+from ipchain.rights import across_divisions
+from tests.campaigns.owner_tables import find_differences
+from tests.support.rights.owner_stories import FAMILIES, MODES
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize(
+    ("family", "seed", "mode"),
+    [
+        ("mixed", 44, "one-title"),
+        ("mixed", 44, "separate"),
+        ("unstated", 47, "cross-checked"),
+        ("surrenders", 42, "one-title"),
+        ("royalties", 42, "separate"),
+        ("records", 46, "one-title"),
+    ],
+)
+def test_every_output_agrees_with_the_table(family, seed, mode):
+    assert find_differences(family, seed, mode) == {}
+
+
+@pytest.mark.broad
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("family", FAMILIES)
+def test_every_output_of_every_family_agrees_with_the_table(family, mode):
+    assert find_differences(family, 43, mode) == {}
+
+
+def test_a_sale_that_misses_a_division_is_found(monkeypatch):
+    cut_sale = across_divisions.cut_sale
+    monkeypatch.setattr(across_divisions, "cut_sale", lambda *arguments: cut_sale(*arguments)[:1])
+
+    places = find_differences("unstated", 41, "one-title").keys()
+
+    assert places >= {"invariants", "answer", "rights", "summary", "map"}
