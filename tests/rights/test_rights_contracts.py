@@ -115,13 +115,22 @@ def test_a_request_is_repeated_only_where_it_is_recorded_and_a_refused_one_can_b
     assert story.find_owners() == {"ann": 0.75, "bob": 0.25}
 
 
-@pytest.mark.parametrize(("identity", "owner"), [("contract: x", "ann"), (DATED, "bob")])
-def test_after_a_sale_back_only_a_name_identifies_the_first_sale(identity, owner):
+@pytest.mark.parametrize(
+    ("identity", "sale_back", "law", "owner"),
+    [
+        ("contract: x", DATED, "2027-06", "ann"),
+        (DATED, "signed: 2026-12-02", "2027-06", "ann"),
+        (DATED, DATED, "2027-06", "bob"),
+        (DATED, "signed: 2026-12-02", "2027-05", "bob"),
+    ],
+)
+def test_only_a_sale_back_on_the_day_of_signing_separates_two_unnamed_sales(identity, sale_back, law, owner):
     story = Story(
         step("assign", "EM", "from: ann, to: bob", identity),
-        step("assign", "EM", "from: bob, to: cy"),
-        step("assign", "EM", "from: cy, to: ann"),
+        step("assign", "EM", "from: bob, to: cy", sale_back),
+        step("assign", "EM", "from: cy, to: ann", sale_back),
         step("assign", "GB", "from: ann, to: bob", identity),
+        tail=f"law: {law}\n",
     )
     assert story.find_owners() == {owner: 1}
 

@@ -1,0 +1,363 @@
+"""A disposal is judged on every division that has some of its offices and classes.
+
+The stories run on bare registers, under the law's invariants. A refused step names its reason after an arrow.
+"""
+
+from pathlib import Path
+
+import pytest
+
+import ipchain
+from ipchain.rights.family import walk_family
+from ipchain.rights.holdings import list_holdings
+from ipchain.scenario.loader import parse
+from ipchain.scenario.standalone_registers import StandaloneRegisters
+from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story
+
+INPUTS = sorted((Path(__file__).parent / "inputs").glob("*.ipchain.yaml"))
+OWN_REGISTERS = ("cross-checked", "separate")
+MODES = ("one-title", *OWN_REGISTERS)
+HEAD = """\
+ipchain: 1
+title: A divided mark
+offices: {{GB: {{}}, JP: {{}}, EM: {{}}, QP: {{name: Court, role: court, near: GB}}}}
+parties: [ann, bob, cy, dan, lea, sub, bank]
+calendar: 2027-01-04
+registers: {mode}
+steps:
+  - register: {{right: nova, kind: trade-mark, at_office: GB, owner: ann, words: NOVA, nice_classes: [9, 25]}}
+  - extend: {{right: nova, at_office: GB, to: [JP, EM], route: direct}}
+  - jump: 2 years
+"""
+ROYALTY = "royalty: {amount: 1000 EUR, every: 1 year}"
+LICENCE = f"from: ann, to: lea, territory: [GB, JP], signed: 2029-01-02, {ROYALTY}"
+
+
+def step(verb, office, details="", right="nova"):
+    return f"{verb}: {{right: {right}, at_office: {office}{', ' if details else ''}{details}}}"
+
+
+def sell(details, offices=("GB", "JP", "EM")):
+    return tuple(step("assign", office, details) for office in offices)
+
+
+def sell_and_buy_back(scope, offices=("GB", "JP", "EM")):
+    sale = sell(f"from: ann, to: bob, {scope}, contract: out", offices)
+    return (*sale, *sell(f"from: bob, to: ann, {scope}, contract: back", offices))
+
+
+TWO_CLASSES = sell_and_buy_back("part_of: [25]")
+"""Leaves Ann with class 9 in `nova`, and with class 25 in `nova/2`."""
+TWO_TERRITORIES = sell_and_buy_back("territory: [JP]", ["JP"])
+"""Leaves Ann with Japan in `nova/2`, and with the rest in `nova`."""
+
+
+class Story(StandaloneRegisters):
+    def __init__(self, *steps, mode="one-title", tail=""):
+        lines = (f"  - {{id: s{number}, {text.partition(' => ')[0]}}}\n" for number, text in enumerate(steps, 1))
+        scenario, problems = parse(HEAD.format(mode=mode) + "".join(lines) + tail, "story")
+        assert scenario is not None, problems
+        super().__init__(scenario, [office.code for office in scenario.offices])
+        for scenario_step in scenario.steps:
+            self.execute_step(scenario_step)
+        refusals = {receipt.reference: receipt.reason for _, receipt in self.executed_entries if receipt.reason}
+        reasons = {f"s{number}": text.partition(" => ")[2] for number, text in enumerate(steps, 1) if " => " in text}
+        assert refusals == reasons
+        assert list_violations(scenario) == []
+
+    def list_holdings(self, office):
+        holdings = list_holdings(walk_family("nova", self.registers.right), self.today)
+        return [holding for holding in holdings if holding.office == office]
+
+    def map_owners(self, office):
+        holdings = self.list_holdings(office)
+        return {number: name(holding.title.list_owners()) for holding in holdings for number in holding.classes}
+
+    def map_owners_in_law(self, office):
+        owners = {}
+        for holding in self.list_holdings(office):
+            view = self.registers.build_view(holding.right.id, self.today)
+            owners |= dict.fromkeys(holding.classes, name(dict(view.owners_in_law)[office] or ()))
+        return owners
+
+    def list_licensed_classes(self, licensee, office):
+        return sorted(
+            {
+                number
+                for holding in self.list_holdings(office)
+                for licence in holding.right.list_running_licences(self.today)
+                if licence.licensee == licensee and office in licence.territory
+                for number in holding.classes.intersection(licence.goods or holding.classes)
+            }
+        )
+
+    def sum_debts(self):
+        rights = self.registers.list_right_ids()
+        groups = (
+            self.registers.list_accounts(right, office, self.today) for right in rights for office in ("GB", "JP")
+        )
+        return sum(amount for group in groups for account in group for _, amount in account.owed)
+
+
+def name(owners):
+    return " ".join(sorted(party for party, _, _ in owners))
+
+
+def list_violations(scenario):
+    checkers = build_law_checkers(scenario)
+    for event in execute_story(scenario):
+        for checker in checkers:
+            if type(event) in checker.watches:
+                checker.observe(0, event)
+    for checker in checkers:
+        checker.close(0)
+    return [checker.tally.first_violation.observed for checker in checkers if checker.tally.first_violation]
+
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("path", INPUTS, ids=lambda path: path.name.partition(".")[0])
+def test_a_story_about_a_divided_mark_meets_its_expectations(path):
+    assert ipchain.run(ipchain.load(path)).ok
+
+
+# ---- assignments --------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_one_frozen_division_stops_the_whole_sale(mode):
+    story = Story(
+        *TWO_CLASSES,
+        step("freeze", "GB", right="nova/2"),
+        step("assign", "GB", "from: ann, to: cy") + " => frozen",
+        mode=mode,
+    )
+    assert story.map_owners("GB") == {9: "ann", 25: "ann"}
+
+
+def test_a_share_that_is_too_small_in_one_division_stops_the_whole_sale():
+    story = Story(
+        step("assign", "GB", "from: ann, to: bob, part_of: [25], share: 75 %"),
+        step("assign", "GB", "from: ann, to: cy, share: 50 %, consent: [bob]") + " => not-owner",
+    )
+    assert story.map_owners("GB") == {9: "ann", 25: "ann bob"}
+
+
+def test_a_stated_pair_of_another_owner_stops_the_sale():
+    Story(
+        step("assign", "JP", "from: ann, to: bob, territory: [JP], part_of: [25]"),
+        step("assign", "GB", "from: ann, to: cy, territory: [GB, JP], part_of: [9, 25]") + " => not-owner",
+    )
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_court_orders_the_transfer_of_all_divisions(mode):
+    story = Story(*TWO_CLASSES, step("assign", "QP", "from: ann, to: cy, ordered: yes"), mode=mode)
+    assert story.map_owners("GB") == {9: "cy", 25: "cy"}
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_one_record_enters_a_sale_in_all_divisions(mode):
+    story = Story(
+        *TWO_CLASSES,
+        step("assign", "GB", "from: ann, to: cy"),
+        step("record", "JP"),
+        step("record", "JP") + " => nothing-to-record",
+        mode=mode,
+    )
+    assert story.map_owners("JP") == story.map_owners_in_law("JP") == {9: "cy", 25: "cy"}
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_an_unrecorded_sale_passes_all_divisions_where_the_contract_passes_the_title(mode):
+    story = Story(*TWO_CLASSES, step("assign", "JP", "from: ann, to: cy"), mode=mode)
+    assert story.map_owners_in_law("GB") == {9: "cy", 25: "cy"}
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_second_buyer_competes_in_all_divisions_as_in_an_undivided_mark(mode):
+    sales = (
+        "jump: 3 months",
+        step("assign", "GB", "from: ann, to: cy, signed: 2029-02-01"),
+        step("assign", "GB", "from: ann, to: dan, signed: 2029-03-01") + " => not-owner",
+    )
+    assert Story(*sales, mode=mode).map_owners_in_law("GB") == {9: "dan", 25: "dan"}
+    assert Story(*TWO_CLASSES, *sales, mode=mode).map_owners_in_law("GB") == {9: "dan", 25: "dan"}
+
+
+@pytest.mark.parametrize(
+    ("sold", "rest", "owners"),
+    [("part_of: [25]", "part_of: [9]", {9: "cy", 25: "bob"}), ("territory: [GB]", "territory: [JP, EM]", None)],
+)
+def test_a_sale_of_the_rest_is_no_claim_to_what_was_split_off(sold, rest, owners):
+    story = Story(
+        "jump: 3 months",
+        step("assign", "GB", f"from: ann, to: bob, {sold}, signed: 2029-02-01"),
+        step("assign", "EM", f"from: ann, to: cy, {rest}, signed: 2029-03-01"),
+    )
+    assert story.map_owners_in_law("GB") == (owners or {9: "bob", 25: "bob"})
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_late_recordal_of_two_sales_of_shares_keeps_both(mode):
+    first = "from: ann, to: bob, part_of: [9], share: 50 %, signed: 2028-11-01"
+    second = "from: ann, to: cy, share: 50 %, consent: [bob], signed: 2028-12-01"
+    story = Story(*(step("assign", office, sale) for office in ("JP", "GB") for sale in (first, second)), mode=mode)
+    assert story.map_owners_in_law("GB") == {9: "bob cy", 25: "ann cy"}
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_equal_sales_of_a_division_and_of_its_parent_are_two_contracts(mode):
+    terms = "from: ann, to: cy, signed: 2029-01-04"
+    story = Story(*TWO_CLASSES, step("assign", "GB", terms, "nova/2"), step("assign", "GB", terms), mode=mode)
+    assert story.map_owners("GB") == {9: "cy", 25: "cy"}
+
+
+def test_a_closed_edition_still_passes_one_division():
+    story = Story(*TWO_CLASSES, step("assign", "GB", "from: ann, to: cy"), tail="law: 2027-05\n")
+    assert story.map_owners("GB") == {9: "cy", 25: "ann"}
+
+
+@pytest.mark.parametrize(
+    "request_step",
+    [
+        step("assign", "GB", "from: ann, to: cy"),
+        step("license", "GB", "from: ann, to: lea, territory: [GB]"),
+        step("pledge", "GB", "from: ann, to: bank"),
+        step("surrender", "GB", "by: ann"),
+    ],
+)
+def test_a_right_that_has_crossed_a_link_needs_a_request_for_each_division(request_step):
+    requests = (request_step, request_step.replace("right: nova", "right: nova/2"))
+    scenario, _ = parse(
+        HEAD.format(mode="one-title") + "".join(f"  - {text}\n" for text in (*TWO_CLASSES, *requests)), "s"
+    )
+    story = StandaloneRegisters(scenario, [office.code for office in scenario.offices])
+    for scenario_step in scenario.steps[:-2]:
+        story.execute_step(scenario_step)
+    story.registers.begin_sharing("nova")
+    for scenario_step in scenario.steps[-2:]:
+        story.execute_step(scenario_step)
+    assert [receipt.reason for _, receipt in story.executed_entries[-2:]] == ["several-divisions", ""]
+
+
+# ---- surrenders ---------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("details", ["", "by: ann", "part_of: [9, 25]"])
+def test_a_surrender_ends_all_divisions_of_its_owner_in_one_register(details, mode):
+    story = Story(*TWO_CLASSES, step("surrender", "GB", details), mode=mode)
+    assert story.map_owners("GB") == {}
+    assert story.map_owners("JP") == {9: "ann", 25: "ann"}
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("details", ["", "by: ann"])
+def test_a_surrender_leaves_the_buyers_class(details, mode):
+    story = Story(*sell("from: ann, to: bob, part_of: [25], contract: x"), step("surrender", "GB", details), mode=mode)
+    assert story.map_owners("GB") == {25: "bob"}
+
+
+def test_the_surrender_of_a_division_that_is_not_yet_split_off_ends_only_its_classes():
+    sale = step("assign", "GB", "from: ann, to: bob, part_of: [25]")
+    assert Story(sale, step("surrender", "JP", right="nova/2"), mode="separate").map_owners("JP") == {9: "ann"}
+
+
+# ---- licences and pledges -----------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("division", [TWO_CLASSES, TWO_TERRITORIES], ids=["classes", "territories"])
+def test_any_office_that_recorded_a_licence_takes_its_one_royalty_and_ends_it(division, mode):
+    steps = (*division, step("license", "GB", LICENCE), step("license", "JP", LICENCE), "jump: 13 months")
+    assert Story(*steps, mode=mode).sum_debts() == 1000
+
+    steps += (step("pay", "JP", "for: royalty, amount: 400 EUR", "nova/2"),)
+    assert Story(*steps, mode=mode).sum_debts() == 600
+
+    story = Story(*steps, step("end-licence", "JP", "licensee: lea"), "jump: 3 years", mode=mode)
+    assert 600 < story.sum_debts() < 700
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_royalty_runs_while_any_division_is_licensed(mode):
+    licence = (step("license", "GB", LICENCE), step("license", "JP", LICENCE))
+    story = Story(*TWO_TERRITORIES, *licence, step("surrender", "GB", "consent: [lea]"), "jump: 25 months", mode=mode)
+    assert story.sum_debts() == 2000
+
+
+def test_an_office_ends_the_licence_that_it_recorded_for_a_division_abroad():
+    sale = step("assign", "JP", "from: ann, to: bob, territory: [JP]")
+    licence = step("license", "GB", "from: bob, to: lea, territory: [JP]")
+    assert Story(sale, step("freeze", "GB"), licence).list_licensed_classes("lea", "JP") == [9, 25]
+    assert Story(sale, licence, step("end-licence", "GB", "licensee: lea")).list_licensed_classes("lea", "JP") == []
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_sub_licence_reaches_all_divisions_of_its_head_licence(mode):
+    head = step("license", "GB", "from: ann, to: lea, territory: [GB], sublicence: yes")
+    sublicence = step("license", "GB", f"from: lea, to: sub, territory: [GB], {ROYALTY}")
+    story = Story(*TWO_CLASSES, head, sublicence, "jump: 13 months", mode=mode)
+    assert story.list_licensed_classes("sub", "GB") == [9, 25]
+    assert story.sum_debts() == 1000
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_licence_for_a_member_state_reaches_all_divisions_of_the_regional_mark(mode):
+    story = Story(*TWO_CLASSES, step("license", "EM", "from: ann, to: lea, territory: [FR]"), mode=mode)
+    assert story.list_licensed_classes("lea", "EM") == [9, 25]
+
+
+def test_a_territory_that_was_lost_since_the_contract_is_no_bar_to_a_licence_of_two_divisions():
+    story = Story(*TWO_CLASSES, step("surrender", "JP"), step("license", "GB", LICENCE))
+    assert story.list_licensed_classes("lea", "GB") == [9, 25]
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_a_licence_does_not_follow_a_class_that_was_sold_before_it(mode):
+    sale = "from: ann, to: bob, part_of: [25], contract: x"
+    story = Story(step("assign", "JP", sale), step("license", "JP", LICENCE), step("assign", "GB", sale), mode=mode)
+    assert story.list_licensed_classes("lea", "GB") == [9]
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_pledge_encumbers_all_divisions_until_it_is_discharged(mode):
+    def count_pledges(*steps):
+        story = Story(*TWO_CLASSES, step("pledge", "GB", "from: ann, to: bank"), *steps, mode=mode)
+        return [len(holding.right.list_active_interests(story.today)) for holding in story.list_holdings("GB")]
+
+    assert count_pledges() == [1, 1]
+    assert count_pledges(step("discharge", "GB", "by: bank")) == [0, 0]
+
+
+# ---- other offices' divisions -------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize(
+    ("bar", "reason"), [(step("freeze", "JP"), "frozen"), (step("seize", "JP", "by: bank"), "seized")]
+)
+@pytest.mark.parametrize("dealing", [step("license", "GB", LICENCE), step("assign", "GB", "from: ann, to: cy")])
+def test_an_order_against_a_division_abroad_bars_a_dealing_unless_the_registers_are_separate(
+    dealing, bar, reason, mode
+):
+    Story(*TWO_TERRITORIES, bar, dealing + ("" if mode == "separate" else f" => {reason}"), mode=mode)
+
+
+@pytest.mark.parametrize("mode", ["one-title", "cross-checked"])
+def test_a_sale_needs_the_consent_of_the_co_owner_of_a_division_abroad(mode):
+    sale = "from: ann, to: cy, share: 25 %"
+    Story(
+        step("assign", "JP", "from: ann, to: bob, territory: [JP], share: 50 %"),
+        step("assign", "GB", sale) + " => consent-missing",
+        step("assign", "GB", f"{sale}, consent: [bob, dan]") + " => consent-by-stranger",
+        step("assign", "GB", f"{sale}, consent: [bob]"),
+        mode=mode,
+    )
+
+
+def test_a_cross_checked_office_refuses_a_licence_of_a_territory_that_was_sold():
+    sale = step("assign", "JP", "from: ann, to: bob, territory: [JP]")
+    Story(sale, step("license", "GB", LICENCE) + " => territory-outside-right", mode="cross-checked")
