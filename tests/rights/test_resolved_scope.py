@@ -219,27 +219,34 @@ def test_a_closed_edition_still_passes_one_division():
     assert story.map_owners("GB") == {9: "cy", 25: "ann"}
 
 
-@pytest.mark.parametrize(
-    "request_step",
-    [
-        step("assign", "GB", "from: ann, to: cy"),
-        step("license", "GB", "from: ann, to: lea, territory: [GB]"),
-        step("pledge", "GB", "from: ann, to: bank"),
-        step("surrender", "GB", "by: ann"),
-    ],
-)
-def test_a_right_that_has_crossed_a_link_needs_a_request_for_each_division(request_step):
-    requests = (request_step, request_step.replace("right: nova", "right: nova/2"))
-    scenario, _ = parse(
-        HEAD.format(mode="one-title") + "".join(f"  - {text}\n" for text in (*TWO_CLASSES, *requests)), "s"
-    )
-    story = StandaloneRegisters(scenario, [office.code for office in scenario.offices])
-    for scenario_step in scenario.steps[:-2]:
-        story.execute_step(scenario_step)
-    story.registers.begin_sharing("nova")
-    for scenario_step in scenario.steps[-2:]:
-        story.execute_step(scenario_step)
-    assert [receipt.reason for _, receipt in story.executed_entries[-2:]] == ["several-divisions", ""]
+LINKED_LEDGERS = """\
+ipchain: 1
+title: A divided mark crosses a link
+ledgers:
+  west: {offices: [GB, CH], consensus: authority}
+  east: {offices: [JP, KR], consensus: authority}
+links:
+  - {id: bridge, between: [west, east]}
+parties: [ann, bob, cy]
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: GB, owner: ann, words: NOVA, nice_classes: [9, 25]}
+  - assign: {right: nova, at_office: GB, from: ann, to: bob, part_of: [25]}
+  - assign: {right: nova, at_office: GB, from: bob, to: ann, part_of: [25]}
+  - extend: {right: nova, at_office: GB, to: [JP], route: direct}
+  - license: {right: nova, at_office: GB, from: ann, to: cy, territory: [GB]}
+  - pledge: {right: nova, at_office: GB, from: ann, to: cy}
+  - surrender: {right: nova, at_office: GB, by: ann}
+  - assign: {right: nova, at_office: GB, from: ann, to: cy}
+  - assign: {right: nova, at_office: GB, from: ann, to: cy, part_of: [25]}
+"""
+
+
+def test_a_right_that_has_crossed_a_link_needs_a_request_for_each_division(tmp_path):
+    path = tmp_path / "linked.ipchain.yaml"
+    path.write_text(LINKED_LEDGERS)
+    result = ipchain.run(ipchain.load(path))
+    assert [row["reason"] or "" for row in result.requests][-5:] == ["several-divisions"] * 4 + [""]
+    assert result.ok
 
 
 # ---- surrenders ---------------------------------------------------------------------------------
@@ -286,6 +293,17 @@ def test_a_royalty_runs_while_any_division_is_licensed(mode):
     licence = (step("license", "GB", LICENCE), step("license", "JP", LICENCE))
     story = Story(*TWO_TERRITORIES, *licence, step("surrender", "GB", "consent: [lea]"), "jump: 25 months", mode=mode)
     assert story.sum_debts() == 2000
+
+
+def test_a_royalty_stops_when_the_buyer_surrenders_the_licensed_class():
+    story = Story(
+        step("license", "JP", f"from: ann, to: lea, territory: [JP], part_of: [25], {ROYALTY}"),
+        step("assign", "JP", "from: ann, to: bob, territory: [JP], part_of: [25]"),
+        "jump: 1 year",
+        step("surrender", "JP", "by: bob, consent: [lea]"),
+        "jump: 3 years",
+    )
+    assert story.sum_debts() == 1000
 
 
 def test_an_office_ends_the_licence_that_it_recorded_for_a_division_abroad():
@@ -336,13 +354,11 @@ def test_a_pledge_encumbers_all_divisions_until_it_is_discharged(mode):
 
 
 @pytest.mark.parametrize("mode", MODES)
-@pytest.mark.parametrize(
-    ("bar", "reason"), [(step("freeze", "JP"), "frozen"), (step("seize", "JP", "by: bank"), "seized")]
-)
-@pytest.mark.parametrize("dealing", [step("license", "GB", LICENCE), step("assign", "GB", "from: ann, to: cy")])
-def test_an_order_against_a_division_abroad_bars_a_dealing_unless_the_registers_are_separate(
-    dealing, bar, reason, mode
-):
+@pytest.mark.parametrize("reason", ["frozen", "seized"])
+@pytest.mark.parametrize("verb", ["license", "assign"])
+def test_an_order_abroad_bars_a_dealing_unless_the_registers_are_separate(verb, reason, mode):
+    bar = step("freeze", "JP") if reason == "frozen" else step("seize", "JP", "by: bank")
+    dealing = step(verb, "GB", LICENCE if verb == "license" else "from: ann, to: cy")
     Story(*TWO_TERRITORIES, bar, dealing + ("" if mode == "separate" else f" => {reason}"), mode=mode)
 
 
