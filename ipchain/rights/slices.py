@@ -52,7 +52,7 @@ def judge_slices(
 ) -> Ruling | None:
     """Judge the slices in order, each on what the earlier ones wrote. One refusal refuses all.
 
-    `territory` has the offices of a licence, and `parties` the owners in other registers.
+    `territory` is as in `SliceContext`, and `parties` are the owners in other registers.
     Return None without slices, or if the family is not in this register.
     """
     stand_in = _find_stand_in(actions, case, family) if actions else None

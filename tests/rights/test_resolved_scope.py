@@ -222,6 +222,7 @@ def test_a_closed_edition_still_passes_one_division():
 LINKED_LEDGERS = """\
 ipchain: 1
 title: A divided mark crosses a link
+offices: [GB, CH, JP, KR]
 ledgers:
   west: {offices: [GB, CH], consensus: authority}
   east: {offices: [JP, KR], consensus: authority}
