@@ -20,7 +20,7 @@ MODES = ("one-title", *OWN_REGISTERS)
 HEAD = """\
 ipchain: 1
 title: A divided mark
-offices: {{GB: {{}}, JP: {{}}, EM: {{}}, QP: {{name: Court, role: court, near: GB}}}}
+offices: {{GB: {{}}, JP: {{}}, EM: {{}}, CH: {{}}, QP: {{name: Court, role: court, near: GB}}}}
 parties: [ann, bob, cy, dan, lea, sub, bank]
 calendar: 2027-01-04
 registers: {mode}
@@ -372,6 +372,24 @@ def test_a_sale_needs_the_consent_of_the_co_owner_of_a_division_abroad(mode):
         step("assign", "GB", f"{sale}, consent: [bob, dan]") + " => consent-by-stranger",
         step("assign", "GB", f"{sale}, consent: [bob]"),
         mode=mode,
+    )
+
+
+def test_a_refused_request_for_a_division_abroad_does_not_settle_the_title():
+    Story(
+        step("assign", "GB", "from: ann, to: bob, territory: [GB]"),
+        step("pledge", "JP", "from: ann, to: bank", "nova/2") + " => no-part-here",
+        step("correct", "JP", "owner: cy, in_place_of: ann") + " => entry-of-another-office",
+        mode="cross-checked",
+    )
+
+
+def test_only_wipo_enters_the_sale_of_a_designation_that_is_a_whole_division():
+    Story(
+        step("extend", "GB", "to: [CH], route: madrid"),
+        step("assign", "GB", "from: ann, to: bob, territory: [GB, CH]"),
+        step("assign", "GB", "from: bob, to: cy, territory: [GB]"),
+        step("assign", "GB", "from: bob, to: cy, territory: [CH]") + " => only-at-wipo",
     )
 
 
