@@ -21,7 +21,6 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.foundation.names import Digest, PartyId, RightId
-from ipchain.rights import clauses
 from ipchain.rights.actions import OWNER_FIELD, Answer, Assign, Challenge, Correct, Extend, License, Pledge
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.deal_history import build_shares
@@ -80,7 +79,6 @@ class _Reader:
         self._family = family
         self._profile = profile
         self._office = profile.office
-        self._spans_divisions = profile.has(clauses.RESOLVED_SCOPE)
         self._is_designation = any(not right.is_national_at(profile.office) for right in family.values())
 
         self._places = {act.entry: place for place, act in enumerate(acts)}
@@ -123,7 +121,7 @@ class _Reader:
         stored_names = {local: stored for stored, local in self._local_names.items()}
         rights = {local: self._build_right(local, self._family[stored]) for local, stored in stored_names.items()}
         contracts = [self._localise(act, self._find_holder(act)) for act in self._unrecorded.values()]
-        unrecorded = judge_unrecorded(contracts, self._entries, rights, spans_divisions=self._spans_divisions)
+        unrecorded = judge_unrecorded(contracts, self._entries, rights)
         acts = [*self._entries, *unrecorded]
         rights = {
             name: add_unrecorded_licences(right, acts, self._acts, self._family.values(), self._profile)
@@ -287,7 +285,7 @@ class _Reader:
 
     def _list_further_divisions(self, act: RecordedAct) -> list[RightId]:
         """List the rights in which this register has entered a licence or pledge, or in which a claim competes."""
-        if not self._spans_divisions or len(self._local_names) < 2:
+        if not act.spans_divisions or len(self._local_names) < 2:
             return []
         if not act.refusal:
             return [name for name in self._local_names if self._is_encumbered_by(act, name)]

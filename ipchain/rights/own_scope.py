@@ -10,25 +10,34 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
+from ipchain.foundation.names import OfficeId
 from ipchain.rights.actions import Assign, License, Pledge
 from ipchain.rights.divisions import get_grantor
+from ipchain.rights.family import RightLookup, list_family
 from ipchain.rights.holdings import (
     Holding,
     collect_classes,
     collect_offices,
     collect_owners,
+    limit_holdings,
     list_holdings,
     list_kept_holdings,
 )
 from ipchain.rights.interests import Disposal, check_consent
 from ipchain.rights.own_divisions import Dealing
-from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.recorded_act import RecordedAct, Transfer
 from ipchain.rights.resolved_scope import cut_sale, list_named_holdings, map_territory, resolve_licence, resolve_scope
 from ipchain.rights.right import Right
-from ipchain.rights.ruling import Refused, RuleContext, SliceContext
+from ipchain.rights.ruling import JudgedRequest, Refused, RuleContext, Ruling, SliceContext
 from ipchain.rights.slices import collect_parties
 from ipchain.rights.title import Title
-from ipchain.rights.unrecorded_changes import apply_changes, find_bar, get_changed_goods, list_unrecorded_changes
+from ipchain.rights.unrecorded_changes import (
+    apply_changes,
+    find_bar,
+    find_sold_territory,
+    get_changed_goods,
+    list_unrecorded_changes,
+)
 
 _DealingT = TypeVar("_DealingT", bound=Dealing)
 
@@ -69,9 +78,55 @@ def state_classes(act: _DealingT, scope: Sequence[Holding], named_right: Right, 
     return replace(act, part_of=tuple(sorted(collect_classes(scope))))
 
 
-def list_holdings_on_ledger(family: Sequence[Right], dealings: Sequence[RecordedAct], on: date) -> list[Holding]:
-    """List the holdings with the titles that each register would have if it followed the changes that it lacks."""
-    recorded_holdings = list_holdings(family, on)
+def find_territory(
+    act: Assign, contract: str, scope: Sequence[Holding], holdings: Sequence[Holding], case: RuleContext
+) -> tuple[OfficeId, ...]:
+    """Find the offices of an assignment that states none, as its first entry fixes them. Empty if it is for all."""
+    dealings = case.ledger.list_family_dealings(act.right)
+    entered_acts = (dealing.action for dealing in dealings if dealing.contract == contract and not dealing.refusal)
+    first = next((action for action in entered_acts if isinstance(action, Assign)), None)
+    if first is None:
+        named = limit_holdings(holdings, (), act.part_of)
+        offices = collect_offices(holding for holding in named if holding.title.share_of(act.assignor))
+    elif first.territory:
+        offices = set(first.territory)
+    else:
+        return ()
+
+    offices |= collect_offices(scope)  # by this register, the seller has them in any case
+    all_holdings = list_holdings(list_family(scope[0].right, case.ledger.right), case.today)
+    return () if offices == collect_offices(all_holdings) else tuple(sorted(offices))
+
+
+def keep_as_written(ruling: Ruling, act: Dealing, contract: str, transfers: Sequence[Transfer]) -> Ruling:
+    """Keep one dealing on record in place of its slices, for other registers to read. This one reads its transfers."""
+    first_slice = ruling.judged_as.action if ruling.judged_as else act
+    assert isinstance(first_slice, Dealing), first_slice
+    act = replace(act, right=first_slice.right, signed_on=first_slice.signed_on)
+    if isinstance(ruling, Refused):
+        return replace(ruling, judged_as=JudgedRequest(act, contract))
+    if isinstance(act, License) and isinstance(first_slice, License):
+        act = replace(act, royalty=first_slice.royalty)  # a further recordal has none
+    return replace(ruling, judged_as=JudgedRequest(act, contract, transfers=tuple(transfers)))
+
+
+# ---- other offices' registers -------------------------------------------------------------------
+
+
+def list_holdings_on_ledger(
+    right: Right, find_right: RightLookup, dealings: Sequence[RecordedAct], on: date
+) -> list[Holding]:
+    """List what a right stands for in all registers, whether or not they have split it off.
+
+    Each holding has the title that its register would have if it followed the changes that it lacks.
+    """
+    recorded_holdings = list_holdings(list_family(right, find_right), on)
+    if right.divided_from:
+        sold_offices = find_sold_territory(right.id, dealings)
+        # A division may have been extended since it was sold.
+        offices = (*sold_offices, *right.list_registers()) if sold_offices else ()
+        recorded_holdings = limit_holdings(recorded_holdings, offices, right.nice_classes)
+
     changes = {office: list_unrecorded_changes(dealings, office) for office in collect_offices(recorded_holdings)}
     holdings = []
     for holding in recorded_holdings:

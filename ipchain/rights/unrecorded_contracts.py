@@ -61,16 +61,9 @@ def mark_as_unrecorded(act: RecordedAct, ledger_order: tuple[int, int], *, is_ow
 
 
 def judge_unrecorded(
-    contracts: Iterable[RecordedAct],
-    entries: Sequence[RecordedAct],
-    rights: Mapping[RightId, Right],
-    *,
-    spans_divisions: bool,
+    contracts: Iterable[RecordedAct], entries: Sequence[RecordedAct], rights: Mapping[RightId, Right]
 ) -> list[RecordedAct]:
-    """Follow the title through the unrecorded contracts, in order of request, after the office's `entries`.
-
-    With `spans_divisions`, a contract reaches each of the rights in which its grantor has some of its classes by then.
-    """
+    """Follow the title through the unrecorded contracts, in order of request, after the office's `entries`."""
     shares = {
         (right.id, nice_class): build_shares(right.title.list_owners())
         for right in rights.values()
@@ -95,8 +88,7 @@ def judge_unrecorded(
     judged_acts = []
     contracts = sorted(contracts, key=lambda act: (not act.pending_on, act.all_days.received_on, act.ledger_order))
     # The generator is lazy, so that each contract is resolved by the shares that the earlier ones have left.
-    slices = (act for contract in contracts for act in _cut_contract(contract, rights, shares))
-    for act in slices if spans_divisions else contracts:
+    for act in (act for contract in contracts for act in _cut_contract(contract, rights, shares)):
         action = act.action
         grantor = get_grantor(action)
         act_shares = list_shares(act)
@@ -128,6 +120,8 @@ def _cut_contract(
     act: RecordedAct, rights: Mapping[RightId, Right], shares: Mapping[tuple[RightId, int], Shares]
 ) -> list[RecordedAct]:
     """Cut a contract into a slice for each right that it covers. One whose grantor lacks its classes stays whole."""
+    if not act.spans_divisions:
+        return [act]
     action = act.action
     assert isinstance(action, Assign | License | Pledge), act
     grantor = get_grantor(action)

@@ -330,7 +330,7 @@ PLANTED_BUGS = {
         "register-rules",
     ),
     "an unrecorded contract passes no title": (
-        put(own_reading, "judge_unrecorded", lambda *_, **__: []),
+        put(own_reading, "judge_unrecorded", lambda *_: []),
         "one register",
         "register-rules",
     ),

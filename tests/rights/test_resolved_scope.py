@@ -20,7 +20,7 @@ MODES = ("one-title", *OWN_REGISTERS)
 HEAD = """\
 ipchain: 1
 title: A divided mark
-offices: {{GB: {{}}, JP: {{}}, EM: {{}}, CH: {{}}, QP: {{name: Court, role: court, near: GB}}}}
+offices: {{GB: {{}}, JP: {{}}, EM: {{}}, CH: {{}}, IB: {{}}, QP: {{name: Court, role: court, near: GB}}}}
 parties: [ann, bob, cy, dan, lea, sub, bank]
 calendar: 2027-01-04
 registers: {mode}
@@ -386,7 +386,7 @@ def test_a_refused_request_for_a_division_abroad_does_not_settle_the_title():
 
 def test_only_wipo_enters_the_sale_of_a_designation_that_is_a_whole_division():
     Story(
-        step("extend", "GB", "to: [CH], route: madrid"),
+        step("extend", "GB", "to: [CH, IB], route: madrid"),
         step("assign", "GB", "from: ann, to: bob, territory: [GB, CH]"),
         step("assign", "GB", "from: bob, to: cy, territory: [GB]"),
         step("assign", "GB", "from: bob, to: cy, territory: [CH]") + " => only-at-wipo",
