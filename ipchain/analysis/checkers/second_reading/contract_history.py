@@ -66,6 +66,7 @@ def note_entry(case: EntryContext, *, is_named: bool) -> None:
         if isinstance(act, acts.Assign) and is_followed:
             day = act.signed_on or case.request_day or case.day
             sale = Sale(case.event.entry, act.assignor, act.assignee, {case.office}, contract_day=day)
+            sale.request = (case.office, case.event.reference)
             _ensure_history(record).sales.append(sale)
         elif isinstance(act, acts.EndLicence | acts.Discharge):
             _note_end(act, case)

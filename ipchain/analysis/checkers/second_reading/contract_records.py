@@ -71,6 +71,7 @@ class Sale(Struct):
     recorded_at: set[OfficeId]
     is_split_off: bool = False
     contract_day: int = 0
+    request: RequestId | None = None
 
 
 class ChangeRequest(NamedTuple):

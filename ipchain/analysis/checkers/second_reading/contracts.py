@@ -48,7 +48,7 @@ def prepare_entry(case: EntryContext) -> None:
     elif isinstance(act, EndLicence | Discharge):
         reading = ContractReading(ending_contracts=_find_ending_contracts(act, main_case))
     elif isinstance(act, Record) and has_one_title:
-        reading = read_forwarded_recordal(main_case)
+        reading = _read_forwarded_recordal(main_case)
     else:
         return
     for context in (case, *case.variants):
@@ -339,7 +339,7 @@ def _list_unrecorded_sales(case: EntryContext) -> list[Sale]:
     return [sale for sale in get_history(case.record).sales if case.office not in sale.recorded_at]
 
 
-def read_forwarded_recordal(case: EntryContext) -> ContractReading:
+def _read_forwarded_recordal(case: EntryContext) -> ContractReading:
     """Limit a forwarded recordal to the changes of owner up to the assignment that it follows."""
     history = get_history(case.record)
     sale_count = history.sale_counts.get(case.first_request)

@@ -8,7 +8,6 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.analysis.checkers.second_reading import contracts
 from ipchain.analysis.checkers.second_reading.contract_history import get_history, list_descendants, list_named_family
 from ipchain.analysis.checkers.second_reading.contract_records import ContractReading
 from ipchain.analysis.checkers.second_reading.dealing_refusals import check_orders_and_consents
@@ -114,8 +113,14 @@ def _awaits_recordal(cell: Cell, case: EntryContext) -> bool | None:
     if contract := case.reading.contract:
         sales = (sale for sale in get_history(record).sales if sale.entry == contract.key)
         return is_pending if any(case.office not in sale.recorded_at for sale in sales) else False
-    reasons = contracts.read_forwarded_recordal(replace(case, record=record)).reasons
-    return False if any(applies for _, applies in reasons) else is_pending
+    if not case.identity.first_reference:
+        return is_pending
+
+    # A forwarded recordal follows its own assignment. It may record earlier ones with it.
+    sales = (sale for sale in get_history(record).sales if sale.request == case.first_request)
+    if any(case.office not in sale.recorded_at for sale in sales):
+        return is_pending
+    return False if is_pending is False else None
 
 
 def _check_refusal(scope: Scope, table: list[Cell], case: EntryContext) -> str:

@@ -44,6 +44,9 @@ def is_misdirected(act: acts.Action, case: EntryContext) -> bool:
         return False
     if not case.book.has_one_title:
         return _is_misdirected_in_own_register(act, case)
+    if isinstance(act, acts.Pay) and act.duty == "royalty" and case.book.resolves_scope:
+        # A licence of several divisions has its account in one, which need not lie below the named right.
+        return act.right.partition("/")[0] != case.original_record.name
     is_redirected = case.event.right != act.right
     if is_redirected and not (case.book.has_clause(DIVISIONS) and case.event.right.startswith(f"{act.right}/")):
         return True

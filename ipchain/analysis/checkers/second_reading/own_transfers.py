@@ -423,7 +423,9 @@ def _build_requests(change: OwnerChange, family: list[RightState], case: EntryCo
         if scope.is_held is None:
             return None
         sales = _cut_sale(act, scope.cells, table, case) if scope.is_held else []
-    sales = sales or [replace(act, right=RightId(_find_division(change, family, case).name))]
+    if not sales:
+        territory = () if change.is_award else act.territory  # an award splits off classes, but never an office
+        sales = [replace(act, right=RightId(_find_division(change, family, case).name), territory=territory)]
 
     requests = [_build_request(sale, case) for sale in sales]
     return None if None in requests else list(filter(None, requests))

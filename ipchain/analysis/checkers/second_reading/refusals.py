@@ -166,7 +166,7 @@ def _lacks_live_part(case: EntryContext) -> bool | None:
     if case.state_before in LIVE_STATES:
         return False
     family = list_descendants(case.original_record, case.book)
-    if case.office == WIPO and any(member.treaty_route for member in family):
+    if is_for_international_register(case.act, case) and any(member.treaty_route for member in family):
         return False
     liveness = {case.book.is_live_on(member, case.office, case.day) for member in family}
     if True in liveness:
