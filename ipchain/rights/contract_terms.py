@@ -23,8 +23,8 @@ class Recordal(Struct, frozen=True, array_like=True):
 
     `contract` is its stated name, or one that the ledger derived. `terms` is the result of `digest_terms`. `signed_on`
     is the ordinal of the day that the request stated, or 0, and `concluded_on` the day from which the contract counts.
-    Other offices record an assignment on `right`; for a request that was judged by slices, that is the right which it
-    named, unless it is a sale that states its scope. The last three fields are those of its `ContractIdentity`.
+    Other offices record an assignment on `right`; for a contract that can span divisions, that is the right which its
+    request named, unless it is a sale that states its scope. The last three fields are those of its `ContractIdentity`.
     """
 
     office: OfficeId

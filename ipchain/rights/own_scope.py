@@ -24,6 +24,7 @@ from ipchain.rights.holdings import (
     list_kept_holdings,
 )
 from ipchain.rights.interests import Disposal, check_consent
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.own_divisions import Dealing
 from ipchain.rights.recorded_act import RecordedAct, Transfer
 from ipchain.rights.resolved_scope import cut_sale, list_named_holdings, map_territory, resolve_licence, resolve_scope
@@ -96,6 +97,19 @@ def find_territory(
     offices |= collect_offices(scope)  # by this register, the seller has them in any case
     all_holdings = list_holdings(list_family(scope[0].right, case.ledger.right), case.today)
     return () if offices == collect_offices(all_holdings) else tuple(sorted(offices))
+
+
+def find_awarded_right(award: RecordedAct, right: Right, case: RuleContext) -> Right | None:
+    """Find the right on which this office follows an award: the given one, if it has an office that the award covers.
+
+    WIPO may have split those designations off for another contract. None if no single division has them.
+    """
+    own_holdings = list_kept_holdings(list_holdings(list_family(right, case.ledger.right), case.today), case.office)
+    covered_holdings = limit_holdings(own_holdings, dict(award.coverage), get_changed_goods(award))
+    rights = {holding.right.id: holding.right for holding in covered_holdings}
+    if case.office != INTERNATIONAL_BUREAU or right.id in rights:
+        return right
+    return next(iter(rights.values())) if len(rights) == 1 else None
 
 
 def keep_as_written(ruling: Ruling, act: Dealing, contract: str, transfers: Sequence[Transfer]) -> Ruling:

@@ -6,7 +6,7 @@ from typing import Any, cast
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId, PartyId, RightId
-from ipchain.rights.actions import Action, Record, Surrender
+from ipchain.rights.actions import Action, Surrender
 from ipchain.rights.competent_register import build_part_at_wipo
 from ipchain.rights.contracts import RightRule
 from ipchain.rights.family import list_family
@@ -103,7 +103,7 @@ def _find_stand_in(actions: Sequence[Action], case: RuleContext, family: Sequenc
     # WIPO keeps the international registration, whichever division has the designations.
     rights = list_family(family[0], case.ledger.right) if case.office == INTERNATIONAL_BUREAU else family
     for right in sorted(rights, key=lambda right: right.id not in names):
-        part = right.find_part(case.office, case.today) or build_part_at_wipo(Record(right.id), case, right)
+        part = right.find_part(case.office, case.today) or build_part_at_wipo(actions[0], case, right)
         if part is not None and part.is_live:
             return part.with_orders(())
     return None

@@ -92,10 +92,7 @@ class Story(StandaloneRegisters):
         )
 
     def sum_debts(self):
-        rights = self.registers.list_right_ids()
-        groups = (
-            self.registers.list_accounts(right, office, self.today) for right in rights for office in ("GB", "JP")
-        )
+        groups = (self.registers.list_accounts("nova", office, self.today) for office in ("GB", "JP"))
         return sum(amount for group in groups for account in group for _, amount in account.owed)
 
 
@@ -391,6 +388,27 @@ def test_only_wipo_enters_the_sale_of_a_designation_that_is_a_whole_division():
         step("assign", "GB", "from: bob, to: cy, territory: [GB]"),
         step("assign", "GB", "from: bob, to: cy, territory: [CH]") + " => only-at-wipo",
     )
+
+
+def test_wipo_records_no_pledge_of_a_divided_mark_without_a_part():
+    Story(
+        step("extend", "GB", "to: [CH], route: madrid"),
+        step("assign", "IB", "from: ann, to: bob, territory: [CH], part_of: [25]"),
+        step("pledge", "IB", "from: ann, to: bank") + " => no-part-here",
+    )
+
+
+def test_a_sale_back_of_another_class_does_not_separate_two_sales():
+    sale = step("assign", "GB", "from: ann, to: bob, part_of: [9, 25], share: 25 %, signed: 2029-01-04")
+    class_sale = step("assign", "GB", "from: ann, to: bob, part_of: [25], share: 25 %, signed: 2029-01-04")
+    sale_back = step("assign", "GB", "from: bob, to: ann, part_of: [9], share: 25 %")
+    Story(sale, class_sale, sale_back, class_sale + " => already-recorded")
+
+
+@pytest.mark.parametrize("offices", [("GB", "JP"), ("JP", "GB")])
+def test_a_licence_that_an_office_outside_its_territory_records_has_one_royalty(offices):
+    requests = (step("license", office, f"from: ann, to: lea, territory: [GB], {ROYALTY}") for office in offices)
+    assert Story(*TWO_TERRITORIES, *requests, "jump: 13 months", mode="separate").sum_debts() == 1000
 
 
 def test_a_cross_checked_office_refuses_a_licence_of_a_territory_that_was_sold():
