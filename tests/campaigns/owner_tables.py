@@ -130,6 +130,8 @@ class Run:
     def compare_summary(self):
         question = self._read_json("summary.json")["answer"]["questions"][0]
         yield from self._compare_titles(question["value"])
+        if question["table"] is None and any(row["state"] == "surrendered" for row in self.rights):
+            return  # an answer about an ended division is prose
         for office in OFFICES:
             text = " ".join(json.dumps(row["value"]) for row in question["table"]["rows"] if row["office"] == office)
             if {party for party in OWNERS if party in text} != list_owners_at(office, self.story.owners):
