@@ -574,7 +574,7 @@ def fits_owners(extract, body, act):
 
 
 def may_be_reached(offices, verb, act):
-    """True if the act can reach a division with these offices, although it was filed at another."""
+    """True if the act can reach a right with these offices, although it was filed at another."""
     if verb == "assign":
         return not act.ordered and not act.territory
     if verb != "license" or act.ordered:
@@ -587,7 +587,7 @@ def fits_statuses(extract, body, act):
     """True if the statuses are possible after this act."""
     offices = [office for office, _ in extract.statuses]
     if is_through_named_division(extract, body.verb, act):
-        if body.office not in offices:
+        if body.office not in {*offices, "IB"}:
             return False
     elif extract.tag == 468:
         return body.office not in offices and may_be_reached(offices, body.verb, act)
@@ -598,6 +598,8 @@ def fits_statuses(extract, body, act):
             return offices == [body.office]
         case "assign" if act.territory:
             return True
+        case "assign" | "license" if body.office == "IB" and not act.ordered:
+            return body.office in offices or may_be_reached(offices, body.verb, act)
         case "answer" if is_live_here:
             return act.accept
         case "refuse" if is_live_here:

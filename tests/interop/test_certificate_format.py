@@ -35,7 +35,7 @@ from tests.campaigns.damaged_certificates import (
     vectors,
 )
 from tests.campaigns.honest_extracts import check_extracts, draw_divided_scenarios, draw_scenarios
-from tests.maintenance.certificate_vectors import of_divisions, only
+from tests.maintenance.certificate_vectors import of_divisions, of_wipo, only
 from tests.support.paths import ROOT
 
 PAGE = EXAMPLE.parents[1] / "docs" / "reference" / "certificate-format.md"
@@ -170,13 +170,13 @@ def test_an_issuer_that_names_no_other_division_is_found(monkeypatch):
 
 
 @pytest.mark.slow
-def test_offices_still_issue_the_vectors_across_divisions():
-    for name, certificate, keys, answer in of_divisions():
+def test_offices_still_issue_the_vectors_without_a_status_at_the_office_of_the_entry():
+    for name, certificate, keys, answer in (*of_divisions(), *of_wipo()):
         files = (format_certificate(certificate), format_keys_file(keys))
         verification = verify_certificate(*files)
 
         assert (verification.verdict, verification.reason) == answer_of_example(*files) == answer, name
-        assert certificate.extract.other_division, name
+        assert hasattr(certificate.extract, "other_division") == name.startswith(DIVISION_CASES), name
 
 
 @pytest.mark.parametrize(

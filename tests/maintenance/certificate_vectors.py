@@ -33,8 +33,8 @@ from ipchain.simulator.certificates import export_certificates
 from tests.campaigns.damaged_certificates import ENTRY, VECTORS, Copy, files_of, files_of_byte_case, vectors
 from tests.support.interop.derived_vectors import (
     derive_byte_cases,
-    derive_division_cases,
     derive_extract_cases,
+    derive_other_office_cases,
     derive_text_cases,
 )
 from tests.support.paths import ROOT
@@ -178,6 +178,16 @@ def of_divisions():
     (run,) = export_certificates(scenario, "mark", "JP")
     yield "across divisions: a run's parent", run.file, run.keys, DEMONSTRATION
     yield "across divisions: a real parent", *only(scenario, "mark", "JP"), ("not-genuine", "extract-of-another-right")
+
+
+def of_wipo():
+    extension = "extend: {right: mark, at_office: EM, to: [JP], route: madrid}"
+    for name, act in (
+        ("sale", "assign: {right: mark, at_office: IB, from: ann, to: bob}"),
+        ("licence", "license: {right: mark, at_office: IB, from: ann, to: bob, territory: [JP]}"),
+    ):
+        steps = [f"at: 1 s, {filing('mark')}", extension, "jump: 2 years", act]
+        yield f"at WIPO: {name}", *only(story("raft", steps, offices="[EM, IB, JP]"), "mark"), GENUINE
 
 
 def of_key_changes():
@@ -368,7 +378,7 @@ def secret_keys(public_keys):
 
 def issue_cases(release):
     cases = {}
-    for make in (of_models, of_acts, of_decisions, of_key_changes, of_refoundings, of_runs, of_divisions):
+    for make in (of_models, of_acts, of_decisions, of_key_changes, of_refoundings, of_runs, of_divisions, of_wipo):
         cases |= {
             name: (format_certificate(file), format_keys_file(keys), answer) for name, file, keys, answer in make()
         }
@@ -387,7 +397,7 @@ def main(release):
     secrets = secret_keys([one for _, keys, _ in cases.values() for one in json.loads(keys)["keys"]])
     cases["act: correction"] = with_corrected_words(*cases["act: correction"][:2], secrets)
     derived = [*refusals(cases, secrets), *derive_extract_cases(cases, secrets), *derive_text_cases(cases)]
-    derived += derive_division_cases(cases, secrets)
+    derived += derive_other_office_cases(cases, secrets)
     cases |= {name: rest for name, *rest in derived}
     byte_cases = list(derive_byte_cases(cases))
     for case in byte_cases:

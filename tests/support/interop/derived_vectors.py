@@ -145,9 +145,9 @@ AT_US = {"statuses": [["US", "registered"]]}
 UNEXPLAINED = {"changed_names": None, "other_division": None}
 
 # By the issued vector that they change. Each row: a name, another act or None, the changed fields, and the answer.
-DIVISION_RULES = {
+OTHER_OFFICE_RULES = {
     # Ann licenses `mark` at EM for EM and JP. The extract is of `mark/2`, which has only JP.
-    "licence": (
+    "across divisions: licence": (
         ("no other division is named", None, UNEXPLAINED, AGAINST_ENTRY),
         ("an office outside the territory", None, AT_US, AGAINST_ENTRY),
         ("no office", None, {"statuses": [], "licensees": []}, AGAINST_ENTRY),
@@ -162,7 +162,7 @@ DIVISION_RULES = {
         ("through nothing", None, {"other_division": ""}, AGAINST_ITSELF),
     ),
     # Ann assigns `mark` at JP. The extract is of `mark`, which has EM and US.
-    "sale": (
+    "across divisions: sale": (
         ("no other division is named", None, UNEXPLAINED, AGAINST_ENTRY),
         ("the seller owns it", None, {"owners": ANN}, AGAINST_ENTRY),
         ("a stranger owns it", None, {"owners": [["cem", 1, 1]]}, AGAINST_ENTRY),
@@ -177,13 +177,19 @@ DIVISION_RULES = {
         ("a licence for a third state", license_in("GB", "JP"), {"licensees": ["bob"]}, AGAINST_ENTRY),
     ),
     # Japan's own register has not split off `mark/2`, so it records Ann's sale of that on `mark`.
-    "a run's parent": (
+    "across divisions: a run's parent": (
         ("no other division is named", None, UNEXPLAINED, OTHER_RIGHT),
         ("through a division that the entry does not name", None, {"other_division": "mark/3"}, OTHER_RIGHT),
         ("another family", None, {"right": "marker"}, AGAINST_ITSELF),
         ("a stranger owns it", None, {"owners": [["cem", 1, 1]]}, AGAINST_ENTRY),
         ("no status at the entry's office", None, AT_US, AGAINST_ENTRY),
     ),
+    # WIPO, which has no status, records a sale of `mark`, or its licence for JP.
+    "at WIPO: sale": (
+        ("the seller owns it", None, {"owners": ANN}, AGAINST_ENTRY),
+        ("a pledge", actions.Pledge("mark", "bob", "ann"), {}, AGAINST_ENTRY),
+    ),
+    "at WIPO: licence": (("an office outside the territory", None, AT_US, AGAINST_ENTRY),),
 }
 
 
@@ -238,9 +244,8 @@ def derive_extract_cases(cases, secrets):
         yield name, *build(RENEWAL, {"day": TODAY - extract_lag_days}, proposed_at=proposed_at), answer
 
 
-def derive_division_cases(cases, secrets):
-    for base, rows in DIVISION_RULES.items():
-        name = f"across divisions: {base}"
+def derive_other_office_cases(cases, secrets):
+    for name, rows in OTHER_OFFICE_RULES.items():
         for change, act, fields, answer in rows:
             yield f"{name}, {change}", *rewrite(cases[name], secrets, act, fields), answer
 
