@@ -11,7 +11,6 @@ from fractions import Fraction
 
 from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
 from ipchain.analysis.checkers.second_reading.designations import is_route_closed_to
-from ipchain.analysis.checkers.second_reading.legal_days import NEVER
 from ipchain.analysis.checkers.second_reading.licences import GrantedLicence, build_licence, classes_overlap
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
 from ipchain.analysis.checkers.second_reading.owner_changes import is_within
@@ -343,7 +342,7 @@ def find_unsold_classes(goods: tuple[int, ...], offices: Collection[OfficeId], c
     classes: set[int] = set()
     for office in offices:
         if part := record.parts.get(office):
-            classes |= {number for number in record.nice_classes if part.lost_classes.get(number) != (NEVER, NEVER)}
+            classes |= record.nice_classes - part.sold_classes
         elif office in record.pending_designations:
             classes |= record.nice_classes
     return classes.intersection(goods or classes)

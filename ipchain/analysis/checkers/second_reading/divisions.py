@@ -9,7 +9,6 @@ from typing import Final
 
 from ipchain.analysis.checkers.second_reading.dealing_refusals import is_discharged_by
 from ipchain.analysis.checkers.second_reading.holders import list_divisions
-from ipchain.analysis.checkers.second_reading.legal_days import NEVER
 from ipchain.analysis.checkers.second_reading.owner_changes import is_within
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, RecordBook, RightState
 from ipchain.analysis.checkers.second_reading.scope_table import get_grantor
@@ -113,6 +112,6 @@ def _has_scope(act: acts.Action, record: RightState, case: EntryContext) -> bool
         part = record.parts.get(office)
         if part is None and office not in record.pending_designations:
             return False
-        if part and any(part.lost_classes.get(nice_class) == (NEVER, NEVER) for nice_class in classes):
+        if part and not part.sold_classes.isdisjoint(classes):
             return False
     return classes <= record.nice_classes or not record.nice_classes
