@@ -93,8 +93,8 @@ def test_a_planted_double_effect_breaks_the_invariant(mutant, steps, effect, mon
 @pytest.mark.parametrize(
     ("module", "function", "wrong_result", "steps"),
     [
-        (contracts, "_has_other_terms", False, [SALE, at_gb(SALE).replace("25 %", "50 %")]),
-        (contracts, "_has_other_terms", True, [SALE, at_gb(SALE)]),
+        (contracts, "has_other_terms", False, [SALE, at_gb(SALE).replace("25 %", "50 %")]),
+        (contracts, "has_other_terms", True, [SALE, at_gb(SALE)]),
         (contracts, "has_ended", True, [LICENCE, at_gb(LICENCE)]),
         (payments, "map_paying_offices", {}, [LICENCE, at_gb(LICENCE), at_gb(PAYMENT)]),
         (dealing, "find_recordals_to_end", None, [LICENCE, UNNAMED_LICENCE, END.replace("}", ", contract: licence}")]),

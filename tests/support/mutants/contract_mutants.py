@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from ipchain.rights import contracts
+from ipchain.rights import across_divisions, contracts
 from ipchain.rights.actions import Assign, License, Pay
 from ipchain.scenario.driver.client_retries import ClientRetries
 from tests.support.mutants.mutant import Mutant, around, put
@@ -15,9 +15,9 @@ def _never_match(act_type):
     return around(contracts, "identify_contract", make)
 
 
-def _divide_again(act, request, _recordals, apply_rule):
+def _divide_again(_right, request, _recordals, apply_rule):
     parent = request.family[0]
-    return apply_rule(replace(act, right=parent.id, part_of=parent.nice_classes[:1]), request.case, parent)
+    return apply_rule(replace(request.act, right=parent.id, part_of=parent.nice_classes[:1]), request.case, parent)
 
 
 def _drop_identities(patches):
@@ -33,7 +33,7 @@ DOUBLE_SHARE = _build_mutant("CO1", "each recordal of a sale passes its share", 
 DOUBLE_ROYALTY = _build_mutant("CO2", "each recordal of a licence adds its royalty", _never_match(License))
 DOUBLE_PAYMENT = _build_mutant("CO3", "a payment counts at each office", _never_match(Pay))
 SECOND_DIVISION = _build_mutant(
-    "CO4", "a recordal divides the right", put(contracts, "_record_assignment", _divide_again)
+    "CO4", "a recordal divides the right", put(across_divisions, "record_assignment_on", _divide_again)
 )
 REVIVAL = _build_mutant("CO5", "an ended contract is recorded again", put(contracts, "has_ended", lambda *_: False))
 NO_IDENTITY = _build_mutant("CO6", "a client resubmits without the contract's identity", _drop_identities)

@@ -141,4 +141,6 @@ def _find_second_effect(act: Dealing, contract: Contract | None, case: EntryCont
     event = case.event
     is_new_sale = case.reading.contract is None
     has_lost_part = event.status_before and not event.status_after
-    return "share" if is_new_sale or has_lost_part or not are_same_owners(event.owners, case.record.owners) else ""
+    has_made_division = any(name not in case.book.records for name in event.rights)
+    has_moved_title = not are_same_owners(event.owners, case.record.owners)
+    return "share" if is_new_sale or has_lost_part or has_made_division or has_moved_title else ""
