@@ -173,7 +173,7 @@ class BlockCommitted(Event, frozen=True, tag=True):
 class JudgedSlice(NamedTuple):
     """What a dealing amounts to in one division. Empty `offices` or `classes` stand for all that the division has.
 
-    The other fields are as in `EntryExecuted`.
+    `status_before`, `status_after` and `owners` are those of this division, as in `EntryExecuted`.
     """
 
     right: str
@@ -185,7 +185,7 @@ class JudgedSlice(NamedTuple):
 
 
 class WrittenHolding(NamedTuple):
-    """The live classes of one division at one office after an entry, with their owners of record there."""
+    """The live `classes` of one division at one office after an entry, with their `owners` of record there."""
 
     right: str
     office: OfficeId

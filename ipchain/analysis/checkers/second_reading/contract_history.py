@@ -99,7 +99,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     if contract is None:
         digest = identity.extract_of or digest_terms(act)
         contract = Contract(event.entry, _get_contract_name(case), (), digest, getattr(act, "signed_on", 0) or case.day)
-        contract.right = act.right if case.slice else case.record.name
+        contract.right = act.right if case.slice or not isinstance(act, acts.Assign) else case.record.name
         contract.owners = case.record.owners
         contract.sale_count = len(history.sales)
         changes = case.book.owner_changes.get(case.original_record.name, ())

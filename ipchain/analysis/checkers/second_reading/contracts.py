@@ -323,8 +323,6 @@ def _find_ending_contracts(act: EndLicence | Discharge, case: EntryContext) -> f
 
 def _check_further_assignment(act: Assign, contract: Contract, case: EntryContext) -> Reasons:
     yield "not-a-court", act.ordered and not case.is_signed_by_court
-    if not case.slice and not _names_its_object(act) and contract.key not in get_history(case.record).keys:
-        yield "contract-differs", True  # the sale passed nothing here, and this office has another division
     yield "office-not-concerned", bool(act.territory) and case.office not in {*act.territory, WIPO}
     yield "already-recorded", _is_recorded_here(contract, case)
     yield "already-recorded", all(sale.entry != contract.key for sale in _list_unrecorded_sales(case))

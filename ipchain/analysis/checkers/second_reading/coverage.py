@@ -133,6 +133,8 @@ def _check_refusal(scope: Scope, table: list[Cell], case: EntryContext) -> str:
 
     own_cells = select_own_cells(table, case.office)
     has_live_part = any(cell.is_certain and cell.office in cell.record.parts for cell in own_cells)
+    if case.office == WIPO and isinstance(case.act, acts.Pledge | acts.Surrender):
+        has_live_part = False  # for these it needs a part of its own
     is_found = scope.is_held and has_live_part and any(cell.is_certain for cell in scope.cells)
     return "register-rules.scope-refused" if is_found and event.reason in _REASONS_OF_SCOPE else ""
 
@@ -184,7 +186,9 @@ def _check_other_registers(act: acts.Assign | acts.License, case: EntryContext) 
 
     own_keys = {cell.key for cell in select_own_cells(cells, case.office)}
     if is_licence and contract is None and (own_keys or not is_certain):
-        lacks_office = not {cell.office for cell in cells}.issuperset(offices)
+        grantors_offices = {cell.office for cell in cells}
+        meant_offices = (find_licensed_offices((code,), cells, case) for code in act.territory)
+        lacks_office = any(map(grantors_offices.isdisjoint, meant_offices))
         yield "territory-outside-right", lacks_office if is_certain else None
 
     verb, grantee = ("license", act.licensee) if isinstance(act, acts.License) else ("assign", act.assignee)

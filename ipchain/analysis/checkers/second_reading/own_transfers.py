@@ -352,7 +352,7 @@ def apply_recordal(case: EntryContext) -> None:
     for number, change in enumerate(changes):
         family = contract_history.list_descendants(case.original_record, case.book)
         requests = _build_requests(change, family, case)
-        certain_reasons, doubtful_reasons = _list_obstacles(change, requests or ())
+        certain_reasons, doubtful_reasons = (set(), set()) if requests is None else _list_obstacles(change, requests)
         if certain_reasons:
             continue
         if requests is None or doubtful_reasons:
@@ -423,12 +423,28 @@ def _build_requests(change: OwnerChange, family: list[RightState], case: EntryCo
         if scope.is_held is None:
             return None
         sales = _cut_sale(act, scope.cells, table, case) if scope.is_held else []
+    elif scope_table.is_table_known(case) and case.office == WIPO:
+        name = _find_awarded_division(change, family, case)
+        if not name:
+            return []
+        sales = [replace(act, right=RightId(name), territory=())]
     if not sales:
         territory = () if change.is_award else act.territory  # an award splits off classes, but never an office
         sales = [replace(act, right=RightId(_find_division(change, family, case).name), territory=territory)]
 
     requests = [_build_request(sale, case) for sale in sales]
     return None if None in requests else list(filter(None, requests))
+
+
+def _find_awarded_division(award: OwnerChange, family: list[RightState], case: EntryContext) -> str:
+    """Find the division in which WIPO follows an award. Empty unless just one has designations that it covers."""
+    own_cells = scope_table.select_own_cells(scope_table.build_table(family, case), WIPO)
+    cells = scope_table.select_cells(own_cells, award.covering_acts.keys(), award.act.part_of)
+    names = {cell.record.name for cell in cells}
+    nearest_name = _find_division(award, family, case).name
+    if nearest_name in names:
+        return nearest_name
+    return names.pop() if len(names) == 1 else ""
 
 
 def _cut_sale(
@@ -519,7 +535,7 @@ def _list_parts_in_scope(
 def _list_obstacles(change: OwnerChange, requests: Sequence[EntryContext]) -> tuple[set[str], set[str]]:
     """List the reasons for which a change must be refused here, and those for which it may be."""
     check = _check_award if change.is_award else refusals.list_refusal_reasons
-    reasons: list[tuple[str, bool | None]] = []
+    reasons: list[tuple[str, bool | None]] = [("office-not-concerned", not requests)]
     for request in requests:
         act = request.act
         assert isinstance(act, acts.Assign), act

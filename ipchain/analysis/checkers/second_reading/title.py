@@ -20,6 +20,7 @@ Whether the law allowed the transfer is decided in `ipchain.rights`.
 from collections.abc import Mapping
 from typing import Final
 
+from ipchain.analysis.checkers.second_reading.effects import has_nothing_to_award
 from ipchain.analysis.checkers.second_reading.holders import is_name_change
 from ipchain.analysis.checkers.second_reading.owner_changes import list_changes
 from ipchain.analysis.checkers.second_reading.record import UNSEEN, EntryContext
@@ -145,7 +146,8 @@ def _find_violation(case: EntryContext, before: Owners, after: Owners) -> str:
         )
     elif isinstance(act, Decide) and act.upheld and subject and subject.first.ground == "title":
         claimant = subject.first.challenger
-        is_as_requested = are_same_owners(after, ((claimant, 1, 1),)) or (is_unchanged and subject.may_be_partial)
+        may_keep_owners = subject.may_be_partial or has_nothing_to_award(case)
+        is_as_requested = are_same_owners(after, ((claimant, 1, 1),)) or (is_unchanged and may_keep_owners)
     elif isinstance(act, Correct) and act.field == "owner":
         return "" if are_shares_complete(after) else "one-owner.shares"  # `register-rules` traces who gets them
     elif event.verb not in {"register", "assign"} or isinstance(act, Record):
