@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from ipchain.foundation.names import OfficeId
 from ipchain.rights.actions import Assign, License, Pledge
 from ipchain.rights.divisions import get_grantor
-from ipchain.rights.family import RightLookup, list_family
+from ipchain.rights.family import RightLookup, is_at, list_family
 from ipchain.rights.holdings import (
     Holding,
     collect_classes,
@@ -173,7 +173,8 @@ def check_other_registers(
     """Refuse a dealing that an order or a missing consent forbids in another office's register, in any division."""
     family = {holding.right.id: holding.right for holding in holdings}.values()
     parties = collect_parties(act, case, family) | collect_owners(holdings)
-    case = replace(case, slice=SliceContext(stand_in=None, territory=(), parties=parties))
+    local_rights = frozenset(right.id for right in family if is_at(case.office, right, case.today))
+    case = replace(case, slice=SliceContext(None, (), parties, local_rights))
     if isinstance(act, Assign):
         disposal = Disposal("assign", (act.assignor, act.assignee), ())
     else:

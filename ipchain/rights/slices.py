@@ -9,7 +9,7 @@ from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.rights.actions import Action, Surrender
 from ipchain.rights.competent_register import build_part_at_wipo
 from ipchain.rights.contracts import RightRule
-from ipchain.rights.family import list_family
+from ipchain.rights.family import is_at, list_family
 from ipchain.rights.interests import collect_interested_parties
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.parts import RegisterPart
@@ -63,6 +63,7 @@ def judge_slices(
         stand_in=None if isinstance(actions[0], Surrender) else stand_in,
         territory=tuple(sorted(territory)),
         parties=collect_parties(actions[0], case, family).union(parties),
+        local_rights=frozenset(right.id for right in family if is_at(case.office, right, case.today)),
     )
 
     ledger = _Overlay(case.ledger)
