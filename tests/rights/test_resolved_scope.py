@@ -20,7 +20,7 @@ MODES = ("one-title", *OWN_REGISTERS)
 HEAD = """\
 ipchain: 1
 title: A divided mark
-offices: {{GB: {{}}, JP: {{}}, EM: {{}}, CH: {{}}, IB: {{}}, QP: {{name: Court, role: court, near: GB}}}}
+offices: {{GB: {{}}, JP: {{}}, EM: {{}}, CH: {{}}, CN: {{}}, DE: {{}}, IB: {{}}, QP: {{name: Court, role: court, near: GB}}}}
 parties: [ann, bob, cy, dan, lea, sub, bank]
 calendar: 2027-01-04
 registers: {mode}
@@ -409,6 +409,26 @@ def test_a_sale_back_of_another_class_does_not_separate_two_sales():
 def test_a_licence_that_an_office_outside_its_territory_records_has_one_royalty(offices):
     requests = (step("license", office, f"from: ann, to: lea, territory: [GB], {ROYALTY}") for office in offices)
     assert Story(*TWO_TERRITORIES, *requests, "jump: 13 months", mode="separate").sum_debts() == 1000
+
+
+def test_a_record_does_not_associate_a_mark_with_the_right_that_it_has_just_left():
+    story = Story(
+        step("extend", "GB", "to: [CN], route: direct"),
+        step("assign", "GB", "from: ann, to: bob, part_of: [25]"),
+        step("assign", "GB", "from: bob, to: ann, part_of: [25]"),
+        step("assign", "GB", "from: ann, to: cy"),
+        step("record", "CN"),
+        mode="separate",
+    )
+    assert story.map_owners("CN") == {9: "cy", 25: "cy"}
+
+
+def test_a_state_means_the_national_part_although_the_licensed_class_was_sold_there():
+    Story(
+        step("extend", "GB", "to: [DE], route: direct"),
+        step("assign", "DE", "from: ann, to: bob, territory: [DE], part_of: [25]"),
+        step("license", "DE", "from: ann, to: lea, territory: [DE], part_of: [25]") + " => goods-outside-right",
+    )
 
 
 def test_a_cross_checked_office_refuses_a_licence_of_a_territory_that_was_sold():
