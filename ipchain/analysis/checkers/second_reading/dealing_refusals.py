@@ -431,7 +431,7 @@ def check_orders_and_consents(
     consenting = {*act.consent, *(parties or owners)}
     acting_owners = set(parties[:1] or owners)
     consent_rules = (verb, "exclusive_license") if getattr(act, "exclusive", False) else (verb,)
-    is_abroad = case.slice is not None and not _is_in_register(case)
+    is_abroad = case.slice is not None and not is_in_register(case)
     for office in offices:
         if act.ordered and office == case.office:
             continue
@@ -475,7 +475,7 @@ def check_orders_and_consents(
         yield "consent-missing", any(case.get_fact(path, office) for path in fact_paths)
 
 
-def _is_in_register(case: EntryContext) -> bool:
+def is_in_register(case: EntryContext) -> bool:
     """Return whether the right has, had or awaits a part in the entry's register, or designations that WIPO keeps."""
     record = case.record
     designations = (*record.parts.values(), *record.pending_designations.values())

@@ -7,7 +7,7 @@ judged on several is checked in `coverage`.
 from collections.abc import Iterator
 from typing import Final
 
-from ipchain.analysis.checkers.second_reading.dealing_refusals import is_discharged_by
+from ipchain.analysis.checkers.second_reading.dealing_refusals import is_discharged_by, is_in_register
 from ipchain.analysis.checkers.second_reading.holders import list_divisions
 from ipchain.analysis.checkers.second_reading.owner_changes import is_within
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, RecordBook, RightState
@@ -62,6 +62,10 @@ def is_misdirected(act: acts.Action, case: EntryContext) -> bool:
     # A deposited proof of use is read as a use, but stays on the right that it names.
     if not isinstance(act, _ACTS_ON_SCOPE) or case.event.verb in acts.DEPOSIT_VERBS:
         return False
+
+    needs_part_at_wipo = case.office == WIPO and not isinstance(act, acts.Assign | acts.License)
+    if needs_part_at_wipo and not is_redirected and not case.state_before and is_in_register(case):
+        return False  # WIPO keeps its designations, although only a division may have a part there
 
     fitting = [member for member in family if _has_scope(act, member, case)]
     if fitting and fitting[0] is family[0]:
