@@ -121,7 +121,8 @@ def _change_own_title(act: acts.Action, case: EntryContext) -> None:
 
     if isinstance(act, acts.Assign):
         change = case.reading.change
-        assert change is not None, case.event
+        if change is None:
+            return  # no earlier entry has made this right, which `register-rules` reports
         sale = act
     else:
         assert isinstance(act, acts.Decide), case.event

@@ -13,7 +13,7 @@ from ipchain.analysis.checkers.second_reading.contract_history import list_desce
 from ipchain.analysis.checkers.second_reading.designations import is_route_closed_to
 from ipchain.analysis.checkers.second_reading.licences import GrantedLicence, build_licence, classes_overlap
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
-from ipchain.analysis.checkers.second_reading.owner_changes import is_within
+from ipchain.analysis.checkers.second_reading.owner_changes import is_within, list_entered_changes
 from ipchain.analysis.checkers.second_reading.payments import find_end_of_protection
 from ipchain.analysis.checkers.second_reading.proceedings import list_non_use_challenges
 from ipchain.analysis.checkers.second_reading.record import (
@@ -431,7 +431,7 @@ def check_orders_and_consents(
     consenting = {*act.consent, *(parties or owners)}
     acting_owners = set(parties[:1] or owners)
     consent_rules = (verb, "exclusive_license") if getattr(act, "exclusive", False) else (verb,)
-    is_abroad = case.slice is not None and not is_in_register(case)
+    is_abroad = case.slice is not None and not case.slice.status_before and not is_in_register(case)
     for office in offices:
         if act.ordered and office == case.office:
             continue
@@ -496,17 +496,18 @@ def _has_stranger(parties: set[str], case: EntryContext) -> bool | None:
     if not strangers or case.slice is None:
         return bool(strangers)
 
-    former_parties: set[str] = set()  # or those whose claim this register may not see
+    # These may have a part that has ended, or that only another register shows.
+    possible_parties: set[str] = {change.act.assignee for change in list_entered_changes(case)}
     for division in list_descendants(case.original_record, case.book):
         if division.contents_untracked_reason:
             return None
         is_named = case.submitted_act is not None and is_within(division.name, case.submitted_act.right)
         if is_named and (case.book.has_one_title or case.office in division.titles):
             strangers -= division.get_owner_names_at(case.office)
-        former_parties.update(division.owner_names, *map(division.get_owner_names_at, division.titles))
-        former_parties.update(licence.act.licensee for licence in division.licences)
-        former_parties.update(interest.holder for interest in division.interests)
-    if strangers - former_parties:
+        possible_parties.update(division.owner_names, *map(division.get_owner_names_at, division.titles))
+        possible_parties.update(licence.act.licensee for licence in division.licences)
+        possible_parties.update(interest.holder for interest in division.interests)
+    if strangers - possible_parties:
         return True
     return None if strangers else False
 

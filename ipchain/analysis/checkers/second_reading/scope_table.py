@@ -154,9 +154,16 @@ def find_licensed_offices(territory: Collection[OfficeId], table: Sequence[Cell]
     live_offices = {cell.office for cell in table}
     offices = set()
     for code in territory:
-        regions = {office for office in live_offices if code in case.book.member_states.get(office, ())}
+        regions = {cell.office for cell in table if _stands_for_state(cell, code, case)}
         offices |= {code, *(regions & {case.office})} if code in live_offices else regions or {code}
     return offices
+
+
+def _stands_for_state(cell: Cell, state: OfficeId, case: EntryContext) -> bool:
+    """Return whether a state's code means this regional cell. Elsewhere, it means its division's national part."""
+    if state not in case.book.member_states.get(cell.office, ()):
+        return False
+    return cell.office == case.office or not case.book.is_live_on(cell.record, state, case.day)
 
 
 def _find_offices_of_licence(act: acts.License, table: Sequence[Cell], case: EntryContext) -> set[OfficeId]:
