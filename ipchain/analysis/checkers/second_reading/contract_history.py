@@ -107,7 +107,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
         case.book.contracts.setdefault(case.original_record.name, []).append(contract)
 
     is_extract = bool(identity.extract_of)
-    if not is_extract:
+    if not is_extract and not contract.terms:  # an own register may match a request that names other offices
         contract.terms = list_terms(act)
     contract.stated_day = contract.stated_day or case.stated_signing_day
     contract.requests.add(case.first_request)

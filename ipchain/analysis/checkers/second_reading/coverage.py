@@ -201,7 +201,9 @@ def _check_other_registers(act: acts.Assign | acts.License, case: EntryContext) 
         judged = JudgedSlice(cell.record.name, (cell.office,), cell_act.part_of, "", "", owners[cell.key])
         cell_case = replace(case, record=cell.record, live_offices=live_offices, reading=reading, slice=judged)
         for reason, applies in check_orders_and_consents(cell_act, cell_case, verb, (grantor, grantee), live_offices):
-            if applies and reason != "consent-by-stranger" and not (contract and reason == "consent-missing"):
+            if reason == "consent-by-stranger":
+                yield reason, None if applies is not False else False
+            elif applies and not (contract and reason == "consent-missing"):
                 yield reason, True if is_certain else None
 
 

@@ -551,7 +551,9 @@ def _check_award(act: acts.Assign, case: EntryContext) -> Reasons:
     yield "life-cycle", bool(case.state_before) and case.state_before not in LIVE_STATES
     own_parts = list_own_parts(act.part_of, case.live_offices, case)
     yield "frozen", any(record.parts[office].frozen_by for office in case.checked_offices - {case.office})
-    yield "goods-outside-right", bool(act.part_of) and not own_parts
+    has_part = case.office in record.parts or case.office == WIPO
+    keeps_classes = not has_part or bool(case.remaining_classes.difference(act.part_of))
+    yield "goods-outside-right", bool(act.part_of) and keeps_classes and not own_parts
     is_partial = act.part_of and any(
         record.find_remaining_classes(office).difference(act.part_of) for office in own_parts
     )

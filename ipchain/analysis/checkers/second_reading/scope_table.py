@@ -200,7 +200,9 @@ def _has_all_stated(act: Disposal, offices: set[OfficeId], named_cells: list[Cel
     if not offices or not act.part_of:
         return True
     if isinstance(act, acts.License):
-        return len(cells) == len(offices) * len(set(act.part_of))
+        pairs = {(cell.office, cell.nice_class) for cell in cells}  # a part that was sold may have been filed anew
+        if len(pairs) < len(offices) * len(set(act.part_of)):
+            return False
     return len(cells) == len(named_cells)
 
 
