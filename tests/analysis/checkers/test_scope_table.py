@@ -55,9 +55,12 @@ LATE_RECORDAL = [
 JAPAN_BOUGHT_BACK = [SALE_OF_JAPAN, deal("assign", "JP", "Cy", "Ann", territory="[JP]")]
 
 
+def write_story(steps, registers):
+    return OPENING + "".join(f"  - {step}\n" for step in steps) + f"registers: {registers}\n"
+
+
 def build_scenario(steps, registers="one-title"):
-    text = OPENING + "".join(f"  - {step}\n" for step in steps) + f"registers: {registers}\n"
-    scenario, problems = parse(text, "divisions")
+    scenario, problems = parse(write_story(steps, registers), "divisions")
     assert scenario is not None, problems
     return scenario
 
@@ -172,3 +175,30 @@ def test_an_edition_without_own_titles_is_never_tried_with_them():
     scenario, _ = parse(OPENING + "recordal: each-office\n", "divisions")
     assert not scenario.has_one_title
     assert apply_older_law(scenario, "2027-01").has_one_title
+
+
+def win_title(office, party, classes):
+    return [
+        request("challenge", office, by=party, ground="title", part_of=classes),
+        request("decide", office, upheld="yes"),
+    ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("law", ["2027-05", "2027-06"])
+@pytest.mark.parametrize(
+    "steps",
+    [
+        [*win_title("GB", "Bob", [25]), *win_title("JP", "Cy", [9, 25]), request("record", "CH")],
+        [
+            deal("assign", "GB", "Ann", "Bob", share="25 %", territory="[GB, JP, CH]", contract="sale"),
+            deal("assign", "JP", "Ann", "Bob", share="25 %"),
+            deal("assign", "CH", "Ann", "Bob", share="25 %", territory="[GB, JP, CH]", contract="sale"),
+        ],
+    ],
+    ids=["award-of-a-class-that-has-left", "named-sale-after-an-unnamed-request"],
+)
+def test_a_right_ruling_of_an_own_register_raises_no_alarm(steps, law):
+    scenario, _ = parse(write_story(steps, "cross-checked") + f"law: {law}\n", "divisions")
+    assert not list_entries(scenario)[-1].reason
+    assert not map_violations(scenario)

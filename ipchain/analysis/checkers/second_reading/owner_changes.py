@@ -15,7 +15,7 @@ from ipchain.analysis.checkers.second_reading.licences import classes_overlap
 from ipchain.analysis.checkers.second_reading.record import LIVE_STATES, WIPO, EntryContext, RightState
 from ipchain.analysis.checkers.second_reading.shares import Owners, find_owners_after_sale, sum_shares_by_party
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.actions import Assign, License, Pledge
+from ipchain.rights.actions import Assign, Decide, License, Pledge
 
 Grant = Assign | License | Pledge
 
@@ -112,7 +112,8 @@ def is_within(name: str, ancestor: str) -> bool:
 def find_covered_registers(territory: Sequence[OfficeId], case: EntryContext) -> frozenset[OfficeId]:
     """Find the registers in a territory that had the right or its application on the day of the request."""
     book = case.book
-    requested_on = min(case.request_day or case.day, case.day)
+    is_award = isinstance(case.act, Decide)  # which has no request, and counts from the day of the decision
+    requested_on = case.day if is_award else min(case.request_day or case.day, case.day)
     offices = set()
     for member in list_descendants(case.original_record, book):
         for office in member.titles.keys() - {WIPO}:
