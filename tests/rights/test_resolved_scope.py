@@ -20,7 +20,8 @@ MODES = ("one-title", *OWN_REGISTERS)
 HEAD = """\
 ipchain: 1
 title: A divided mark
-offices: {{GB: {{}}, JP: {{}}, EM: {{}}, CH: {{}}, CN: {{}}, DE: {{}}, IB: {{}}, QP: {{name: Court, role: court, near: GB}}}}
+offices:
+  {{GB: {{}}, JP: {{}}, EM: {{}}, CH: {{}}, CN: {{}}, DE: {{}}, IB: {{}}, QP: {{name: Court, role: court, near: GB}}}}
 parties: [ann, bob, cy, dan, lea, sub, bank]
 calendar: 2027-01-04
 registers: {mode}
