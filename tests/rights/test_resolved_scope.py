@@ -10,6 +10,7 @@ import pytest
 import ipchain
 from ipchain.rights.family import walk_family
 from ipchain.rights.holdings import list_holdings
+from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story
@@ -210,6 +211,32 @@ def test_equal_sales_of_a_division_and_of_its_parent_are_two_contracts(mode):
     terms = "from: ann, to: cy, signed: 2029-01-04"
     story = Story(*TWO_CLASSES, step("assign", "GB", terms, "nova/2"), step("assign", "GB", terms), mode=mode)
     assert story.map_owners("GB") == {9: "cy", 25: "cy"}
+
+
+def test_the_effect_of_a_sale_at_an_office_does_not_depend_on_a_division_abroad():
+    resale = "from: bob, to: cy, territory: [GB, JP], contract: x"
+    story = Story(
+        step("assign", "JP", "from: ann, to: bob, territory: [JP]"),
+        step("assign", "GB", "from: ann, to: bob, territory: [GB], part_of: [25]"),
+        *sell(resale, ["GB", "JP"]),
+    )
+    effects = {view.reference: view.effect.has_effect for view in story.registers.list_effects("JP", story.today)}
+    assert effects["s3"] == "yes"
+
+
+def test_a_sale_of_classes_is_recorded_after_the_members_adopt_the_edition():
+    sale = "from: ann, to: bob, part_of: [25], contract: x"
+    text = HEAD.format(mode="one-title") + "".join(f"  - {request}\n" for request in sell(sale, ["GB", "JP"]))
+    scenario, _ = parse(text + "law: 2027-05\n", "story")
+    story = StandaloneRegisters(scenario, [office.code for office in scenario.offices])
+    *earlier_steps, recordal = scenario.steps
+    for earlier_step in earlier_steps:
+        story.execute_step(earlier_step)
+    story.registers.change_law(load_profiles_under("2027-06", ["GB", "JP", "EM"]))
+    story.execute_step(recordal)
+
+    assert story.executed_entries[-1][1].reason == ""
+    assert name(dict(story.registers.build_view("nova/2", story.today).owners_in_law)["JP"]) == "bob"
 
 
 def test_a_closed_edition_still_passes_one_division():
