@@ -224,6 +224,14 @@ def test_the_effect_of_a_sale_at_an_office_does_not_depend_on_a_division_abroad(
     assert effects["s3"] == "yes"
 
 
+def test_a_sale_of_classes_takes_effect_by_its_recordal_on_a_later_division():
+    sale = "from: ann, to: bob, part_of: [25], contract: x"
+    resale = step("assign", "GB", "from: bob, to: cy, territory: [GB, JP]")
+    story = Story(step("assign", "GB", sale), resale, step("assign", "JP", sale))
+    effects = {view.reference: view.effect.has_effect for view in story.registers.list_effects("JP", story.today)}
+    assert (effects["s1"], effects["s2"]) == ("yes", "no")
+
+
 def test_a_sale_of_classes_is_recorded_after_the_members_adopt_the_edition():
     sale = "from: ann, to: bob, part_of: [25], contract: x"
     text = HEAD.format(mode="one-title") + "".join(f"  - {request}\n" for request in sell(sale, ["GB", "JP"]))
