@@ -41,7 +41,7 @@ def _keep_seller(split_off_offices):
 
 
 def _ignore_further_freezes(is_frozen):
-    return lambda act, case, parts: not case.is_further_slice and is_frozen(act, case, parts)
+    return lambda act, case, parts: (case.slice is None or case.slice.is_first) and is_frozen(act, case, parts)
 
 
 def _cut_record_short(cut_own_sale):
