@@ -28,7 +28,7 @@ def caption_step(
     step: Step, scenario: Scenario, names: RunNames, ballot_outcomes: BallotOutcomes | None = None
 ) -> LocalizedText:
     """Return the caption of a step. With `ballot_outcomes`, a generated one lists only the counted ballots."""
-    generated = names.build_localized_text(partial(format_caption_of_step, step))
+    generated = _generate_as_written(step, names)
     caption = _choose(generated, step.say, scenario)
     if caption.own or not ballot_outcomes or not isinstance(step.act, Vote):
         return caption
@@ -65,6 +65,16 @@ def caption_added_steps(run: RunFacts, steps: Sequence[Step]) -> LocalizedText:
 def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> LocalizedText:
     """Return the caption of a fault."""
     return _choose(names.build_localized_text(partial(format_fault_caption, fault)), fault.say, scenario)
+
+
+def _generate_as_written(step: Step, names: RunNames) -> LocalizedText:
+    """Generate a step's caption. If the ledger took it to a division, use the name by which it was written."""
+    generated = names.build_localized_text(partial(format_caption_of_step, step))
+    parent, _, _ = step.right.rpartition("/")
+    if generated.en == step.say or not parent:
+        return generated
+    with_parent = _generate_as_written(step.with_right(parent), names)
+    return with_parent if with_parent.en == step.say else generated
 
 
 def _choose(generated: LocalizedText, authored: str, scenario: Scenario) -> LocalizedText:

@@ -12,6 +12,7 @@ import ipchain
 from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.report.answers.figures import get_outcomes
+from ipchain.report.captions import caption_finished_step
 from ipchain.report.data.tracks import TrackBuilder, find_change_at
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.checking.warning_codes import fails_strict
@@ -254,6 +255,32 @@ def test_a_class_that_was_sold_at_one_office_is_not_called_lost():
 
     assert not any(pattern("law.line-classes-lost", count=1).search(line.became.en) for line in answer.steps)
     assert not any(pattern("law.keeps-classes", count=1).search(remark.en) for remark in answer.remarks)
+
+
+@pytest.mark.parametrize("mode", ["one-title", "separate"])
+def test_each_division_of_a_joint_resale_has_that_sale_as_its_ground(mode):
+    terms = "from: Bob, to: Cy, territory: [GB, JP], signed: 2030-02-01"
+    resales = (step("2030-02-05", "assign", office, terms) for office in ("GB", "JP"))
+    answer = run(JAPAN, UK_CLASS, *resales, more=f"registers: {mode}").answer
+    grounds = {(row.office, row.value.en): row.ground and row.ground.en for row in answer.questions[0].table.rows}
+    unassigned = {wording("case-note.ground-remainder"), wording("case-note.ground-never-assigned")}
+
+    assert grounds["GB", "Ann"] in unassigned
+    assert {grounds["GB", "Cy"], grounds["JP", "Cy"]}.isdisjoint({None, *unassigned})
+    assert sum(bool(pattern("answer.offices-sold").search(remark.en)) for remark in answer.remarks) == 1
+
+
+def test_the_caption_of_a_step_on_a_division_is_translated():
+    facts = read_facts(JAPAN, step("2030-02-05", "license", "JP", "from: Bob, to: Dee, territory: [JP]", name="act"))
+
+    assert facts.steps["act"].right == "nova/2"
+    assert not caption_finished_step(facts, facts.steps["act"]).own
+
+
+def test_the_table_of_owners_outlives_a_division():
+    table = run(JAPAN, step("2030-02-05", "surrender", "JP", "by: Bob")).answer.questions[0].table
+
+    assert {row.office: row.value.en for row in table.rows} == {"GB": "Ann", "CH": "Ann"}
 
 
 def test_an_entry_is_in_the_history_of_every_division_that_it_wrote():

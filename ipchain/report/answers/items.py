@@ -208,11 +208,14 @@ def _describe_lost_classes(run: RunFacts, items: ItemsShown) -> Iterator[Sentenc
 def _describe_assigned_territories(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
     """Name the registers that the right has left through an assignment for part of its territory."""
     remaining_offices = {office for office, _ in items.classes}
-    sales = [(sale.assignee, sale.territory) for sale in _find_recorded_assignments(run, items)]
-    for assignee, territory in sales if run.scenario.has_one_title else dict.fromkeys(sales):
-        assigned_offices = [office for office in territory if office not in remaining_offices]
+    for change in run.law.state.changes[items.right]:
+        step = run.steps.get(change.entry.reference)
+        if change.before is None or step is None or not isinstance(step.act, Assign):
+            continue
+        lost_offices = {part.office for part in change.before.parts} - {part.office for part in change.after.parts}
+        assigned_offices = [office for office in step.act.territory if office in lost_offices - remaining_offices]
         if assigned_offices:
-            facts = {"right": run.names.right(items.right), "to": run.names.party(assignee)}
+            facts = {"right": run.names.right(items.right), "to": run.names.party(step.act.assignee)}
             yield answer_clause("offices-sold", offices=run.names.offices(assigned_offices), **facts)
 
 

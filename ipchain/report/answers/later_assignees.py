@@ -275,9 +275,7 @@ def _list_assignments(run: RunFacts, step: Step) -> list[Step]:
     """List the assignments on the dealing's ledger, of its right and of the divisions that were split off after it."""
     family = (right.id for right in run.law.list_with_divisions(step.right))
     right_ids = [right_id for right_id in family if right_id == step.right or _was_split_off_after(run, right_id, step)]
-    others = (
-        other for right_id in right_ids for other in run.requests.list_steps_on(right_id) if other.ledger == step.ledger
-    )
+    others = (other for other in run.requests.list_steps_on_any(right_ids) if other.ledger == step.ledger)
     others = (other for other in others if not run.law.is_further_request(other.id))
     # A court's order settles all earlier claims.
     return [other for other in others if isinstance(other.act, Assign) and not other.act.ordered]

@@ -6,6 +6,7 @@ assignment was forged, or that ledgers disagree.
 
 from collections.abc import Iterator, Sequence
 from datetime import date
+from itertools import accumulate
 
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
@@ -104,11 +105,12 @@ def _is_title_contested(run: RunFacts, right: Right, office: OfficeId, owners_in
 
 
 def list_assignments(run: RunFacts, right: Right) -> list[Step]:
-    """List the steps that assign this right, or the right from which it was divided."""
-    parent_id = right.id.partition("/")[0]
-    right_ids = dict.fromkeys((parent_id, right.id))
-    steps = (step for right_id in right_ids for step in run.requests.list_steps_on(right_id))
-    return [step for step in steps if step.verb == "assign" and not run.law.is_further_request(step.id)]
+    """List the steps that assign this right, or a right from which it was divided."""
+    lineage = accumulate(right.id.split("/"), "{}/{}".format)
+    requests = (step for step in run.requests.list_steps_on_any(lineage) if step.verb == "assign")
+    # Another office may have first entered the contract on another division.
+    contract_ids = dict.fromkeys(run.law.get_contract_step_id(step.id) for step in requests)
+    return sorted((run.steps[step_id] for step_id in contract_ids if step_id in run.steps), key=lambda step: step.line)
 
 
 def list_assignment_effects(run: RunFacts, right: Right, office: str) -> list[EffectShown]:

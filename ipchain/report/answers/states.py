@@ -133,7 +133,7 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
 
 def list_licence_caveats(run: RunFacts, right_id: str, parties: Collection[str]) -> list[Sentence]:
     """Say where the licences of these parties lack effect, and which sub-licences may have outlived their head."""
-    steps = [step for right in run.law.list_with_divisions(right_id) for step in run.requests.list_steps_on(right.id)]
+    steps = run.requests.list_steps_on_any(right.id for right in run.law.list_with_divisions(right_id))
     caveats = (*_describe_ineffective_licences(run, steps, parties), *_describe_unknown_survival(run, right_id))
     return list(dict.fromkeys(caveats))
 

@@ -35,7 +35,7 @@ def tabulate_answer(run: RunFacts, question: Question, reply: QuestionReply) -> 
         return None
 
     stated_grounds: list[Sentence] = []
-    if question.kind == "owner" and all(title["in_law"] for title in reply.value.values()):
+    if question.kind == "owner" and any(title["in_law"] for title in reply.value.values()):
         table = JurisdictionTable(subject="owner", rows=tuple(table_rows.list_owner_rows(run, reply)))
     elif question.kind == "legal_effect":
         rows = tuple(table_rows.list_effect_rows(run, question, reply))

@@ -275,6 +275,7 @@ def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners
         foreign_ids = _find_assignments_of_other_divisions(run, right)
     else:
         foreign_ids = _find_transfers_of_other_divisions(run, right, office)
+    foreign_ids -= _find_steps_that_passed_title(run, right, office)
     all_rows = [row for row in list_assignment_effects(run, right, office) if row.act not in foreign_ids]
     rows = [row for row in all_rows if effects.has_reportable_effect(run, row.act)]
     rows = [row for row in rows if effects.counts_without_entry(run, row) or not effects.is_refused_at_office(run, row)]
@@ -325,13 +326,25 @@ def _is_corrected(run: RunFacts, right: Right, owners: Owners) -> bool:
     return any(correction.owner == party for correction in all_corrections for party, _, _ in owners)
 
 
+def _find_steps_that_passed_title(run: RunFacts, right: Right, office: OfficeId) -> set[str]:
+    """Find the contracts that split off this division or changed its owners here, whichever right they named."""
+    return {
+        run.law.get_contract_step_id(change.entry.reference)
+        for change in run.law.state.changes[right.id]
+        if change.before is None or change.before.get_title_at(office) != change.after.get_title_at(office)
+    }
+
+
 def _find_assignments_of_other_divisions(run: RunFacts, right: Right) -> set[str]:
-    """Find the assignments that split off another division, and those of the parent after this one had left it."""
+    """Find the assignments that split off or passed another division, and those of the parent after this one left."""
     step_ids = set()
+    own_entries = {entry_at.entry for entry_at in right.history}
     for ledger in run.ledgers.values() or (run,):
         has_left_parent = False
         for act in ledger.law.ledger_state.list_dealings_in_family(right.id):
             is_own_origin = f"{right.id}/".startswith(f"{act.divided_right}/")
+            if not act.refusal and not run.ledgers and not act.pending_on and act.entry not in own_entries:
+                step_ids.add(act.reference)
             is_on_parent = act.reference in run.steps and run.steps[act.reference].right != right.id
             if (act.divided_right and not is_own_origin) or (has_left_parent and is_on_parent):
                 step_ids.add(act.reference)

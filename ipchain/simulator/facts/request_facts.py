@@ -1,7 +1,7 @@
 """Derives what became of a run's steps and requests, and of the entries that they made."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cached_property
 from operator import itemgetter
@@ -92,12 +92,25 @@ class RequestFacts:
         }
 
     def list_steps_on(self, right: str) -> Sequence[Step]:
-        """List the steps that name this right, in the order of the scenario file."""
+        """List the steps that name this right or were judged on it, in the order of the scenario file."""
         return self._steps_by_right.get(right, ())
+
+    def list_steps_on_any(self, rights: Iterable[str]) -> list[Step]:
+        """List the steps on each of these rights in turn. One that was judged on several is listed once."""
+        return list({step.id: step for right in rights for step in self.list_steps_on(right)}.values())
 
     @cached_property
     def _steps_by_right(self) -> Mapping[str, Sequence[Step]]:
-        return group_by(self.steps.values(), lambda step: step.right)
+        judged_rights: dict[str, list[str]] = {}
+        if any(step.may_divide_right for step in self._scenario.whole.steps):
+            for _, entry in self.entries.values():
+                judged_rights.setdefault(entry.reference, []).extend(right for right, *_ in entry.slices)
+
+        steps_by_right: dict[str, list[Step]] = {}
+        for step in self.steps.values():
+            for right in dict.fromkeys((step.right, *judged_rights.get(step.id, ()))):
+                steps_by_right.setdefault(right, []).append(step)
+        return steps_by_right
 
     def list_steps_referring_to(self, step: str) -> Sequence[Step]:
         """List the steps that refer to the certificate, text, entry or motion of this step."""
