@@ -119,13 +119,20 @@ class Run:
             if not isinstance(owed, dict) or owed["owes"] != [[licence.scope.grantor, due_eur, "EUR"]]:
                 yield f"{licence.step} {owed}, not {due_eur}"
 
-    def compare_effects(self):
+    def compare_licence_effects(self):
         for licence in self.story.licences:
-            expected = "ended" if licence.ended_on else "in-effect"
-            effects = self.result.ask("legal_effect", licence.step).value
-            offices = [office for office in licence.scope.offices if (licence.step, office) not in self.story.outranked]
-            if not isinstance(effects, dict) or any(effects.get(office) != expected for office in offices):
-                yield f"{licence.step} {effects}"
+            yield from self._compare_effects(licence.step, licence.scope, "ended" if licence.ended_on else "in-effect")
+
+    def compare_sale_effects(self):
+        for step, sale in self.story.sales.items():
+            if all(self.story.owners[pair] for pair in sale.scope.pairs):  # else a surrender has ended some of it
+                yield from self._compare_effects(step, sale.scope, "in-effect")
+
+    def _compare_effects(self, step, scope, expected):
+        effects = self.result.ask("legal_effect", step).value
+        offices = [office for office in scope.offices if (step, office) not in self.story.outranked]
+        if not isinstance(effects, dict) or any(effects.get(office) != expected for office in offices):
+            yield f"{step} {effects}"
 
     def compare_summary(self):
         question = self._read_json("summary.json")["answer"]["questions"][0]
@@ -167,7 +174,8 @@ PLACES = {
     "licences": Run.compare_licences,
     "pledges": Run.compare_pledges,
     "royalties": Run.compare_royalties,
-    "effects": Run.compare_effects,
+    "effects of licences": Run.compare_licence_effects,
+    "effects of sales": Run.compare_sale_effects,
     "summary": Run.compare_summary,
     "map": Run.compare_map,
     "timeline": Run.compare_timeline,

@@ -123,6 +123,7 @@ class Story:
         self.classes = [9, 25, 35] if "three-classes" in self.features else [9, 25]
         self.pairs = list(itertools.product(OFFICES, self.classes))
         self.owners = {pair: {"Alder": Fraction(1)} for pair in self.pairs}
+        self.sales = {}
         self.licences = []
         self.pledges = {}
         self.snapshots = []
@@ -214,7 +215,7 @@ class Story:
             self.outranked |= {(request.dealing, office) for request in self._waiting[office]}
             self.owners[pair] = apply_sale(self.owners[pair], sale)
             self._lots[pair] += (number,)
-        self._last_sale = sale
+        self.sales[f"d{number}"] = self._last_sale = sale
         self._request(f"d{number}", "assign", act, scope, sale)
 
     def _draw_sale(self, scope):
