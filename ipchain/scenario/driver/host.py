@@ -60,6 +60,10 @@ class FaultInjector(Protocol):
         """Crash the office when it next reaches this point."""
         ...
 
+    def has_crash_point(self, office: OfficeId) -> bool:
+        """Return whether the office has a crash point that it has not reached yet."""
+        ...
+
     def clear_crash_point(self, office: OfficeId) -> bool:
         """Remove the crash point and return whether it was reached."""
         ...

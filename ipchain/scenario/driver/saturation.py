@@ -58,7 +58,7 @@ class BusyTime:
         return self.free_at
 
     def abort(self, now: Micros) -> None:
-        """Drop the work that remains, because the office has crashed."""
+        """Drop the work that remains, as at a crash or at the end of a fault that slowed it."""
         self._periods = self.list_periods(now)
         self._peak = (0, self._since, 0)
         self._begin_period(now)

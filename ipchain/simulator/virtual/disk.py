@@ -3,6 +3,8 @@
 Records go into a cache and become durable together at the next sync. Scenarios with disk faults use `faulty_disk`.
 """
 
+from typing import Literal
+
 from ipchain.consensus.core import Record
 from ipchain.foundation.names import Micros
 
@@ -10,18 +12,22 @@ from ipchain.foundation.names import Micros
 class Disk:
     """The records of one office, oldest first. A sync takes `sync_us`; if that is 0, a record is durable at once."""
 
-    __slots__ = ("_cache", "durable_records", "is_full", "sync_us")
+    __slots__ = ("_cache", "durable_records", "sync_us", "write_faults")
 
     def __init__(self, sync_us: Micros = 0) -> None:
         self.durable_records: list[Record] = []
         self._cache: list[Record] = []
         self.sync_us = sync_us
-        self.is_full = False
-        """While True, a write crashes the office."""
+        self.write_faults: set[Literal["full", "failing", "lost"]] = set()
+        """While there is any, a write crashes the office."""
 
     def write(self, record: Record) -> None:
         """Add a record to the cache. A crash before `sync` loses it."""
         self._cache.append(record)
+
+    def begin_sync(self) -> Micros:
+        """Return how long a sync takes that begins now."""
+        return self.sync_us
 
     def sync(self) -> None:
         """Make the cached records durable, in the order of writing."""

@@ -68,11 +68,14 @@ class SimulatedFaultInjector:
         """Crash the office when it next reaches this point."""
         self._hosts[office].crash_point = at
 
+    def has_crash_point(self, office: OfficeId) -> bool:
+        """Return whether the office has a crash point that it has not reached yet."""
+        return self._hosts[office].crash_point is not None
+
     def clear_crash_point(self, office: OfficeId) -> bool:
         """Remove the crash point and return whether it was reached."""
-        host = self._hosts[office]
-        was_reached = host.crash_point is None
-        host.crash_point = None
+        was_reached = not self.has_crash_point(office)
+        self._hosts[office].crash_point = None
         return was_reached
 
     def slow_down(self, office: OfficeId, each_us: Micros) -> int:

@@ -53,7 +53,6 @@ class FaultyDisk(Disk):
         "_damaged_records",
         "_genesis",
         "_head",
-        "_is_lost",
         "_normal_sync_us",
         "_quarantine_reasons",
         "_records_by_hash",
@@ -85,16 +84,19 @@ class FaultyDisk(Disk):
         """The true contents while the disk ignores syncs, or the snapshot that it will be rolled back to."""
         self._quarantine_reasons: tuple[str, ...] = ()
         self._damaged_records: dict[int, DamagedRecord] = {}
-        self._is_lost = False
         self.has_lost_synced_records = False
         """Set when the disk loses synced records. Recovery clears it."""
 
     # ---- writing and reading ---------------------------------------------------------------------
 
+    def begin_sync(self) -> Micros:
+        """Return how long a sync takes that begins now, and count it if it is slow."""
+        self.hit_counts["slow"] += "slow" in self._active_faults
+        return self.sync_us
+
     def sync(self) -> None:
         """Make the cached records durable and update the witness."""
         self._syncs.append(self._cache.copy())
-        self.hit_counts["slow"] += "slow" in self._active_faults
         super().sync()
 
     def crash(self) -> int:
@@ -105,7 +107,7 @@ class FaultyDisk(Disk):
         broken_promises: list[DiskFaultMode] = [how for how in self._snapshots if how != "rolled-back"]
         for how in broken_promises:
             self._revert_to_snapshot(how)
-        if unsynced and not broken_promises and ("failing" in self._active_faults or not self.is_full):
+        if unsynced and not broken_promises and ("failing" in self._active_faults or not self.write_faults):
             lost = self._tear_writes(unsynced)
         for how in self._active_faults.keys() & {"failing", "lost"}:
             self.hit_counts[how] += 1
@@ -124,11 +126,12 @@ class FaultyDisk(Disk):
     def open(self) -> Diagnosis:
         """Verify the contents and act on the diagnosis. `durable_records` then holds the verified records."""
         self._write_out()
-        if self._is_lost or "unreadable" in self._active_faults:
-            self.hit_counts["unreadable"] += 1
-            if self._is_lost:
-                self.durable_records = []
-            return diagnose(StoreFindings(obstacle=StoreState.ABSENT if self._is_lost else StoreState.MALFORMED))
+        self.hit_counts["unreadable"] += "unreadable" in self._active_faults
+        if "lost" in self.write_faults:
+            self.durable_records = []
+            return diagnose(StoreFindings(obstacle=StoreState.ABSENT))
+        if "unreadable" in self._active_faults:
+            return diagnose(StoreFindings(obstacle=StoreState.MALFORMED))
         sectors = self._sectors
         chain_check = check_chain(sectors.iter_rows(), self._genesis, witness=sectors.witness)
         state: WitnessState = "valid" if sectors.witness is not None else "missing"
@@ -168,7 +171,8 @@ class FaultyDisk(Disk):
         self._sectors.witness = (0, self._genesis)
         self._snapshots = {how: self._sectors.copy() for how in self._snapshots}
         self.durable_records, self._quarantine_reasons = [], ()
-        self.is_full = self._is_lost = self.has_lost_synced_records = False
+        self.write_faults.clear()
+        self.has_lost_synced_records = False
 
     def quarantine(self, row: str) -> None:
         """Put the store in quarantine from the next start on."""
@@ -205,10 +209,8 @@ class FaultyDisk(Disk):
         match how:
             case "slow":
                 self.sync_us = max(self._normal_sync_us, MIN_SLOW_SYNC_US) * SLOW_FACTOR
-            case "failing":
-                self.is_full = True
-            case "lost":
-                self.is_full = self._is_lost = True
+            case "failing" | "lost":
+                self.write_faults.add(how)
             case "lying" | "lose-last-writes" | "rolled-back":
                 self._snapshots.setdefault(how, self._sectors.copy())
             case "corrupt" | "zeroed" | "stale" | "misdirected" | "unwitnessed":
@@ -232,7 +234,7 @@ class FaultyDisk(Disk):
         if how == "slow":
             self.sync_us = self._normal_sync_us
         elif how == "failing":
-            self.is_full = self._is_lost
+            self.write_faults.discard(how)
         return hits
 
     def count_hits(self, how: DiskFaultMode) -> int:

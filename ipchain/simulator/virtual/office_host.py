@@ -394,10 +394,10 @@ class OfficeHost:
                 disk = self.disk
                 if self.recording is not None:
                     self.recording.record_write(self.office_id)
-                if self._record_sizes is not None and not disk.is_full:
+                if self._record_sizes is not None and not disk.write_faults:
                     self._written_bytes.append(self._record_sizes.measure(effect.record))
                     self._written_at.append(now)
-                if disk.sync_us or disk.is_full or held_outputs is not None:
+                if disk.sync_us or disk.write_faults or held_outputs is not None:
                     held_outputs = self._group_commit.add_record(effect.record)
                 else:
                     disk.durable_records.append(effect.record)
@@ -452,11 +452,29 @@ class OfficeHost:
         disk = self.disk
         if not self._group_commit.unwritten_records or not self._group_commit.write(now, disk):
             return
-        if disk.is_full:
+        if disk.write_faults:
             self.crash(now, "write-failed")
             return
-        self._disk_time.add_sync(now, disk.sync_us)
-        self._scheduler.put(now + disk.sync_us, self._sync_receiver, self.start_number, NOTHING)
+        sync_us = disk.begin_sync()
+        self._disk_time.add_sync(now, sync_us)
+        self._scheduler.put(now + sync_us, self._sync_receiver, self.start_number, NOTHING)
+
+    def shorten_sync(self, now: Micros) -> None:
+        """Let a running sync take no longer than one that begins now. Only an action of the scheduler may call this."""
+        if self._shorten_wait(self._sync_receiver, now + self.disk.sync_us):
+            self._disk_time.abort(now)
+            self._disk_time.add_sync(now, self.disk.sync_us)
+
+    def shorten_work(self, until: Micros) -> None:
+        """End the processor's current work by this time. Only an action of the scheduler may call this."""
+        self._shorten_wait(self._work_receiver, until)
+
+    def _shorten_wait(self, receiver: "_WaitReceiver", until: Micros) -> bool:
+        """End the wait by this time, and return whether it would have lasted longer."""
+        late_entries = self._scheduler.remove(lambda entry: entry[1] is receiver and entry[0] > until)
+        for _, _, start_number, rest in late_entries:
+            self._scheduler.put(until, receiver, start_number, rest)
+        return bool(late_entries)
 
     def _finish_sync(self, now: Micros, start_number: int, _rest: Effects) -> None:
         """Release the outputs of the group that is now durable, and write the next group."""

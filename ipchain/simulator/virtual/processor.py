@@ -53,6 +53,11 @@ class Processor:
         self._processing_us = scenario.network.processing_us
         self._extra_us: Micros = 0
         self._slowed_count = 0
+        self._pending_extra_us: Micros = 0
+        """What a fault has added to `_pending_cost_ps`."""
+        self._work_us: Micros = 0
+        self._work_extra_us: Micros = 0
+        """What a fault has added to `_work_us`, the length of the latest work."""
         self._signatures = SignatureCount()
         self._charged_signatures = SignatureCount()
         self._reported_signatures = SignatureCount()
@@ -89,6 +94,7 @@ class Processor:
         if host.recording is not None:
             host.recording.record_receipt(now, sender, host.office_id, message)
         self._slowed_count += self._extra_us > 0
+        self._pending_extra_us = self._extra_us
         self._pending_cost_ps += (self._processing_us + self._extra_us) * PICOS_PER_MICRO + self._cost(
             "receive", message
         )
@@ -104,10 +110,21 @@ class Processor:
         return effects or _ONLY_WORK
 
     def slow_down(self, each_us: Micros) -> int:
-        """Set the extra time per message. Returns how many messages were slowed since the last call."""
+        """Set the extra time per message, and return how many messages were slowed since the last call.
+
+        The message in progress takes no longer than one that begins now.
+        """
         slowed_count = self._slowed_count
         self._slowed_count = 0
         self._extra_us = each_us
+
+        now = self._scheduler.now
+        if each_us < self._work_extra_us:
+            self._work_us -= self._work_extra_us - each_us
+            self._work_extra_us = each_us
+            if now + self._work_us < self._busy_until:
+                self.stop(now)
+                self._host.shorten_work(self._occupy(now, self._work_us))
         return slowed_count
 
     # ---- effects ---------------------------------------------------------------------------------
@@ -157,13 +174,19 @@ class Processor:
 
     def begin(self, now: Micros, work: ProcessorWork) -> Micros:
         """Begin this work, and return when it ends."""
-        self._busy_us += work.duration_us
-        self._busy_time.occupy(now, work.duration_us)
-        self._busy_until = now + work.duration_us
+        self._work_us = work.duration_us
+        self._work_extra_us = self._pending_extra_us
+        self._pending_extra_us = 0
+        return self._occupy(now, work.duration_us)
+
+    def _occupy(self, now: Micros, duration_us: Micros) -> Micros:
+        self._busy_us += duration_us
+        self._busy_time.occupy(now, duration_us)
+        self._busy_until = now + duration_us
         return self._busy_until
 
     def stop(self, now: Micros) -> None:
-        """Abort the work in progress, because the office has crashed."""
+        """Abort the work in progress."""
         self._busy_us -= max(0, self._busy_until - now)
         self._busy_until = now
         self._busy_time.abort(now)

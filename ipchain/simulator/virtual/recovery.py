@@ -433,7 +433,10 @@ class Recovery:
     def break_disk(self, now: Micros, office: OfficeId, how: DiskFaultMode) -> None:
         """Begin a disk fault."""
         host = self._hosts[office]
-        self._disks[office].begin_fault(how)
+        disk = self._disks[office]
+        disk.begin_fault(how)
+        if how == "lost" and host.office is None:
+            disk.hit_counts[how] += 1  # a running office is hit when it next writes or stops
         if how == "unreadable" and host.office is not None:
             self._start_again(now, host)
 
@@ -442,9 +445,13 @@ class Recovery:
 
         If the damage shows only at a start, the office is stopped; the caller starts it.
         """
+        host = self._hosts[office]
         if how not in {"slow", "failing"}:
-            self._hosts[office].crash(now, "disk-fault")
-        return self._disks[office].end_fault(how)
+            host.crash(now, "disk-fault")
+        hit_count = self._disks[office].end_fault(how)
+        if how == "slow" and host.office is not None:
+            host.shorten_sync(now)
+        return hit_count
 
     def count_disk_fault_hits(self, office: OfficeId, how: DiskFaultMode) -> int:
         """Count how often disk faults of this kind have had an effect since the run began."""

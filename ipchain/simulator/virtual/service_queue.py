@@ -29,12 +29,14 @@ class Receiver(Protocol):
 class ServiceQueue:
     """Receives the messages for one office. `processing_us` is the time for each.
 
-    `on_work` is called with the arrival and the processing time of each message that takes any.
+    `on_work` is called with the arrival and the processing time of each message that takes any. `on_abort` is called
+    when the remaining work is dropped, to be priced again.
     """
 
     __slots__ = (
         "_extra_us",
         "_free_at",
+        "_on_abort",
         "_on_work",
         "_processing_us",
         "_receiver",
@@ -50,9 +52,11 @@ class ServiceQueue:
         inside: Receiver,
         processing_us: Micros,
         on_work: Callable[[Micros, Micros], None] | None = None,
+        on_abort: Callable[[Micros], None] | None = None,
     ) -> None:
         self.office_id = office_id
         self._on_work = on_work
+        self._on_abort = on_abort
         self._scheduler = scheduler
         self._receiver = inside
         self._processing_us = processing_us
@@ -62,19 +66,42 @@ class ServiceQueue:
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Deliver the message after those before it, and after its own processing time."""
+        self._slowed_count += self._extra_us > 0
+        self._enqueue(now, self._processing_us + self._extra_us, sender, message)
+        return NOTHING
+
+    def _enqueue(self, now: Micros, work_us: Micros, sender: OfficeId, message: Message) -> None:
         if self._free_at < now:  # noqa: PLR1730 - `max` is a slow call
             self._free_at = now
-        work_us = self._processing_us + self._extra_us
         self._free_at += work_us
         if work_us and self._on_work is not None:
             self._on_work(now, work_us)
-        self._slowed_count += self._extra_us > 0
         self._scheduler.put(self._free_at, self._receiver, sender, message)
-        return NOTHING
 
     def slow_down(self, each_us: Micros) -> int:
-        """Set the extra time per message. Returns how many messages were slowed since the last call."""
+        """Set the extra time per message, also for those that wait. Return how many were slowed since the last call.
+
+        Only an action of the scheduler may change the time.
+        """
         slowed_count = self._slowed_count
         self._slowed_count = 0
-        self._extra_us = each_us
+        if each_us != self._extra_us:
+            self._extra_us = each_us
+            self._reprice_backlog(self._scheduler.now)
         return slowed_count
+
+    def _reprice_backlog(self, now: Micros) -> None:
+        """Give the waiting messages the current time each. The one in progress takes no longer than that."""
+        if self._free_at <= now:
+            return
+        self._free_at = now
+        if self._on_abort is not None:
+            self._on_abort(now)
+
+        backlog = self._scheduler.remove(lambda entry: entry[1] is self._receiver)
+        if not backlog:
+            return  # a partition has dropped it
+        (done_at, _, sender, message), *waiting = backlog
+        self._enqueue(now, min(done_at - now, self._processing_us + self._extra_us), sender, message)
+        for _, _, sender, message in waiting:
+            self.receive(now, sender, message)

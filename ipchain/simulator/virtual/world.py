@@ -86,10 +86,12 @@ def choose_scheduler(scenario: Scenario) -> Scheduler:
     return HeapScheduler() if scenario.skip_quiet or len(scenario.offices) <= _FEW_OFFICES else Scheduler()
 
 
-def _count_work(host: OfficeHost, busy_time: BusyTime, now: Micros, work_us: Micros) -> None:
-    """Count the processing of a message, unless its office is down: the service queue outlives a crash."""
-    if host.office is not None:
-        busy_time.occupy(now, work_us)
+def _build_service_queue(scheduler: Scheduler, host: OfficeHost, each_us: Micros, busy_time: BusyTime) -> ServiceQueue:
+    def count_work(now: Micros, work_us: Micros) -> None:
+        if host.office is not None:  # the queue outlives a crash
+            busy_time.occupy(now, work_us)
+
+    return ServiceQueue(scheduler, host.office_id, host, each_us, count_work, busy_time.abort)
 
 
 class SimulatedWorld:
@@ -164,13 +166,7 @@ class SimulatedWorld:
         if not queues and service_queue.needs_service_queue(scenario):
             each_us = scenario.network.processing_us
             queues = {
-                office: ServiceQueue(
-                    self.scheduler,
-                    office,
-                    host,
-                    each_us,
-                    partial(_count_work, host, saturation.track("processor", office)),
-                )
+                office: _build_service_queue(self.scheduler, host, each_us, saturation.track("processor", office))
                 for office, host in self.hosts.items()
             }
         for host in self.hosts.values():
@@ -460,11 +456,11 @@ class SimulatedWorld:
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
         """Make the office's next write fail, which stops it."""
-        self.hosts[office].disk.is_full = True
+        self.hosts[office].disk.write_faults.add("full")
 
     def free_disk_space(self, _now: Micros, office: OfficeId) -> None:
-        """Allow writes again."""
-        self.hosts[office].disk.is_full = False
+        """Allow writes again, unless another fault prevents them."""
+        self.hosts[office].disk.write_faults.discard("full")
 
     def set_clock(self, now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
         """Give the office's clock these errors."""
