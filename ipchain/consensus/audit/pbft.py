@@ -14,7 +14,7 @@ from ipchain.consensus.audit.auditor import (
     require,
     weak_quorum_size,
 )
-from ipchain.consensus.block_timing import AHEAD_US
+from ipchain.consensus.block_timing import AHEAD_US, BEHIND_US
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.pbft import statements
 from ipchain.consensus.pbft.epochs import EPOCH_STRIDE, interval_for
@@ -373,7 +373,8 @@ class PbftAuditor(Auditor):
             is_prepared = sequence in self._prepared and self._prepared[sequence].view == self._view
             require(len(prepares) < self._quorum_size - 1 or is_prepared, "pbft.quorum-makes-prepared")
         elif votes[PrePrepare, sequence, digest] and type(self.message) is PrePrepare and self.message.batch.entries:
-            require(sequence in self._accepted, "pbft.proposal-is-accepted")
+            is_timely = -BEHIND_US <= self.message.batch.proposed_at - self.wall_time <= AHEAD_US
+            require(sequence in self._accepted or not is_timely, "pbft.proposal-is-accepted")
 
     def _check_view_progress(self, message: ViewChange | NewView) -> None:
         if self.has_rejected_input:

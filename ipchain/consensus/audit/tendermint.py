@@ -356,8 +356,11 @@ class TendermintAuditor(Auditor):
         # Any proposal may have brought the body; the digest does not cover the signatures of entries.
         proposal_lists = self._received[proposal.height].proposals.values()
         bodies = (received.batch for proposals in proposal_lists for received in proposals)
+        # An office whose clock is wrong allows for that, by the dates that a quorum has accepted.
+        is_in_future = batch.proposed_at > max(self.wall_time + AHEAD_US, self._previous_time + 1)
         return (
             any(self.is_valid_batch(body, proposal.digest, self._settings.block_size) for body in (batch, *bodies))
             and (batch.digest, batch.proposer) == (proposal.digest, proposer)
-            and self._previous_time < batch.proposed_at <= max(self.wall_time + AHEAD_US, self._previous_time + 1)
+            and self._previous_time < batch.proposed_at
+            and not (is_in_future and self._clocks_are_right)
         )
