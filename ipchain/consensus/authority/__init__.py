@@ -6,6 +6,6 @@ block during a partition. Here it stays final, because an office that abandons a
 
 The constants `TURN`, `RESEND`, `CATCH_UP` and `GO_ON` in `settings` are the names of timers, which `core` handles.
 
-Read in this order: `messages`, `rotation`, `finality`, `fork_choice`, `replica`, `signing`, `lap_change`, `deciding`,
-`catch_up`, `core`.
+Read in this order: `messages`, `rotation`, `finality`, `fork_choice`, `replica`, `signing`, `lap_change`,
+`readmission`, `deciding`, `catch_up`, `core`.
 """

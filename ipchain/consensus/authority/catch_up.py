@@ -28,10 +28,9 @@ OVERRULED: Final = "more than half decided otherwise than this ledger says"
 
 
 class CatchUpSession:
-    """The peers' reported positions, and this office's open request for decisions."""
+    """Records the peers' reported positions, and holds this office's open request for decisions."""
 
     __slots__ = (
-        "_claims",
         "_finalizer",
         "_laps",
         "_replica",
@@ -47,7 +46,6 @@ class CatchUpSession:
         self._safety = safety
         self._laps = laps
         self._finalizer = finalizer
-        self._claims: dict[OfficeId, Status] = {}
         self.early: dict[Height, Decided] = {}
         self._window = FetchWindow(replica.seat.history, timing.answer_wait_us(replica.settings))
         self._timer_runs = False
@@ -71,9 +69,10 @@ class CatchUpSession:
             or message.gave_up >= message.awaited
             or sender not in replica.committee.membership
             or self._laps.is_backing_off
+            or self._laps.readmission.is_due
         ):
             return False
-        self._claims.pop(sender, None)
+        replica.claims.pop(sender, None)
         replica.ready[sender] = replica.lap
         return True
 
@@ -89,9 +88,9 @@ class CatchUpSession:
         if message.asks or self._laps.is_backing_off:  # the sender may have been unreachable until now
             self._laps.tell(sender, message.turn, out)
         if not self._is_ahead(message):
-            self._claims.pop(sender, None)
+            replica.claims.pop(sender, None)
             return
-        self._claims[sender] = message
+        replica.claims[sender] = message
         is_stalled = now - replica.progress_at >= max(
             timing.answer_wait_us(replica.settings), replica.seat.healthy_wait_us
         )
@@ -111,7 +110,7 @@ class CatchUpSession:
 
     def missing(self, member: OfficeId, out: list[Effect]) -> None:
         """Note that a peer has blocks that this office lacks, and request them unless they arrive soon."""
-        self._claims.setdefault(member, Status(self._replica.chain.turn + 1, 0, 0, 0, asks=False))
+        self._replica.claims.setdefault(member, Status(self._replica.chain.turn + 1, 0, 0, 0, asks=False))
         self._watch(out)
 
     def _watch(self, out: list[Effect], wait_us: Micros = 0) -> None:
@@ -136,15 +135,16 @@ class CatchUpSession:
 
     def _estimate_height(self, member: OfficeId) -> Height:
         """Estimate a peer's height from its status, and from the blocks that wait for their parent."""
-        claim = self._claims.get(member)
+        claim = self._replica.claims.get(member)
         return max(0 if claim is None else claim.committed, self._replica.chain.find_highest_height())
 
     def on_timer(self, now: Micros, out: list[Effect]) -> None:
         """Ask the next office that is ahead, because the gap has not closed or the response has not arrived."""
+        replica = self._replica
         self._timer_runs = False
         last_asked, self.asked = self.asked, None
-        self._claims = {office: claim for office, claim in self._claims.items() if self._is_ahead(claim)}
-        peers_ahead = sorted(self._claims)
+        replica.claims = {office: claim for office, claim in replica.claims.items() if self._is_ahead(claim)}
+        peers_ahead = sorted(replica.claims)
         if peers_ahead:
             later_peers = (office for office in peers_ahead if last_asked is not None and office > last_asked)
             self.fetch(now, next(later_peers, peers_ahead[0]), out)

@@ -8,13 +8,14 @@ Source: our design. In Clique another office signs out of turn and the heavier b
 a final block.
 Bounded: one GiveUp per member.
 
-Not here: the timeout (`core`), and the safety argument (`finality`).
+Not here: the timeout (`core`), the safety argument (`finality`), and an office that gave up alone (`readmission`).
 """
 
 from ipchain.consensus.authority import refusals
 from ipchain.consensus.authority import settings as timing
 from ipchain.consensus.authority.finality import is_number
 from ipchain.consensus.authority.messages import GiveUp, Status
+from ipchain.consensus.authority.readmission import Readmission
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, first_of, lap_of, last_of
 from ipchain.consensus.authority.safety import SafetyRecord
@@ -27,7 +28,7 @@ from ipchain.foundation.trace import TURN_OVER
 class LapChange:
     """The latest GiveUp of each member."""
 
-    __slots__ = ("_begun", "_is_resent", "_replica", "_safety", "_said", "resend_timer_runs")
+    __slots__ = ("_begun", "_is_resent", "_replica", "_safety", "_said", "readmission", "resend_timer_runs")
 
     def __init__(self, replica: Replica, safety: SafetyRecord) -> None:
         self._replica = replica
@@ -35,6 +36,7 @@ class LapChange:
         self._said: dict[OfficeId, GiveUp] = {}
         self._begun = 0
         self._is_resent = False
+        self.readmission = Readmission(replica)
         self.resend_timer_runs = False
 
     def begin_epoch(self) -> None:
@@ -116,6 +118,8 @@ class LapChange:
             if replica.committee.first_signer(replica.lap) == sender:
                 # It needs the GiveUps to open the next lap.
                 self.tell(sender, message.turn - 1, out)
+        elif message.turn >= last_of(replica.lap) and not self.has_given_up:
+            self.readmission.note_request()
 
     def on_status(self, sender: OfficeId, message: Status) -> None:
         """Learn from a status that the sender's lap has begun, and whether the sender takes part."""
@@ -123,6 +127,7 @@ class LapChange:
         if sender not in self._replica.committee.membership or lap > self._replica.lap + EPOCH_LAPS // 2:
             return  # the status belongs to another epoch
         self._begun = max(self._begun, lap)
+        self.readmission.note_status(sender)
         if message.gave_up < message.awaited:
             self._replica.ready[sender] = max(lap, self._replica.ready.get(sender, -1))
 
@@ -174,14 +179,15 @@ class LapChange:
     # ---- after an input --------------------------------------------------------------------------
 
     def review(self, now: Micros, out: list[Effect]) -> None:
-        """Begin the next lap once a majority has abandoned this one. Abandon this lap if it cannot make progress."""
+        """Begin the next lap once a majority has abandoned this one. Abandon a lap that is stuck or lacks an office."""
         replica = self._replica
         if self._begun > replica.lap:
             self._begin(now, self._begun, out)
         while self._said and len(self.gone()) >= replica.committee.majority:
             self._begin(now, replica.lap + 1, out)
         is_lap_skipped = replica.in_turn is None and self._is_before_planned_lap()
-        if (is_lap_skipped or self._cannot_progress()) and replica.is_member and not self.has_given_up:
+        should_end = is_lap_skipped or self._cannot_progress() or self.readmission.should_end_lap(now)
+        if should_end and replica.is_member and not self.has_given_up:
             if is_lap_skipped:
                 replica.trace_turn(TURN_OVER, out)
                 self.resend_timer_runs = False  # the timer of an earlier lap would repeat this GiveUp too soon
@@ -196,7 +202,7 @@ class LapChange:
         awaited = self._replica.in_turn
         if awaited is not None:  # otherwise the lap's first signer was barred, and no office failed
             self._replica.failures += 1
-            if awaited not in self.gone():
+            if awaited not in self.gone() and not self._replica.is_behind:
                 self._replica.penalise(awaited)
         planned_lap = self._replica.planned_lap
         is_planned = planned_lap is not None and lap <= planned_lap
@@ -209,7 +215,11 @@ class LapChange:
         if not gone and replica.in_turn is not None:
             return False
         remaining = [office for office in replica.committee.offices if office not in gone]
-        if len(remaining) < replica.committee.majority or replica.in_turn in gone:
+        if len(remaining) < replica.committee.majority:
+            return True
+        if replica.is_behind:
+            return False
+        if replica.in_turn in gone:
             return True
         # If the lap's first signer is barred, move on to the next lap, provided that a ready member is not barred.
         barred = replica.committee.barred(replica.signers(replica.chain.blocks))

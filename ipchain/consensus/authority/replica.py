@@ -10,7 +10,7 @@ from operator import attrgetter
 from typing import Final
 
 from ipchain.consensus.authority.fork_choice import ForkChoice
-from ipchain.consensus.authority.messages import Header, Signed
+from ipchain.consensus.authority.messages import Header, Signed, Status
 from ipchain.consensus.authority.rotation import Committee, first_of, lap_of, last_of, turn_after
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.core import CoreContext, Effect, Message, Observe
@@ -35,12 +35,14 @@ class Replica:
     - `failures` counts the laps abandoned since the last decision.
     - `progress_at` is when the chain last grew or a lap began, `loaded_at` when a block with entries last arrived.
     - `penalties` gives, per office, the recent laps that failed in its turn and the height at which its penalty ends.
+    - `claims` has the last status of each peer that was ahead of this office.
     - `wants_help_of` tells `core` which peer has data that this office lacks.
     """
 
     __slots__ = (
         "_in_turn", "_position", "_signed_last",
         "chain",
+        "claims",
         "committee",
         "executed",
         "failures",
@@ -67,6 +69,7 @@ class Replica:
         self.lap = 0
         self.last: Header | None = None
         self.ready: dict[OfficeId, int] = {}
+        self.claims: dict[OfficeId, Status] = {}
         self.failures = 0
         self.penalties: dict[OfficeId, tuple[int, Height]] = {}
         self.progress_at: Micros = 0
@@ -106,6 +109,11 @@ class Replica:
         if position != self._position:
             self._position, self._in_turn = position, self.signer_of(self.chain.blocks, self.next_turn)
         return self._in_turn
+
+    @property
+    def is_behind(self) -> bool:
+        """True if a peer has a later block, so that `in_turn` may be out of date."""
+        return any(claim.turn > self.chain.turn for claim in self.claims.values())
 
     @property
     def planned_lap(self) -> int | None:
