@@ -398,6 +398,7 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
 
     `hears` is True while it is connected to the broker. `may_vote` is False in quarantine. `found` is the `StoreState`
     at its start. `keyless` is the role of a key that is revoked or that the office does not hold, or empty.
+    While it has `missing_files`, its role is `paused`, it may not vote, and it knows no leader.
     """
 
     call: int

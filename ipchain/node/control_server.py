@@ -90,6 +90,7 @@ from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.node.input_handlers import find_twin
 from ipchain.node.listening import ACCEPTS_PER_TURN, extend_backlog, stop_listening
 from ipchain.node.reported_transfers import ReportedTransfers
+from ipchain.node.socket_file import SocketFile
 from ipchain.node.storage.backup_file import BackupDamaged
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, seal_confidential_request
@@ -251,6 +252,12 @@ PAGE_EXTRACTS: Final = 500
 MAX_POSTPONED: Final = 10_000
 """Requests that wait while the office catches up."""
 
+_READS_FROM_MEMORY: Final = (
+    GetCertificate, GetCertificateFile, GetProof, GetRight,
+    ReadExtracts, ReadFiling, ReadRegister, ReadRight, ReadRights,
+)  # fmt: skip
+"""Their answers could show, or sign, a block that the office has executed but could not store."""
+
 
 class ControlServer:
     """Open it when the office can answer; close it last."""
@@ -259,6 +266,7 @@ class ControlServer:
         self._node = node
         self._path = folder / SOCKET_NAME
         self._server: asyncio.Server | None = None
+        self._socket_file: SocketFile | None = None
         self._clients = ControlConnections(self._handle, node)
         self._postponed_submissions: list[tuple[ControlConnection, SubmitRequest, bool]] = []
         """Each with whether the endorsement collector has released it."""
@@ -277,6 +285,10 @@ class ControlServer:
                 listener.bind(address)
             # Before `listen`, so that no client can connect earlier.
             self._path.chmod(0o600)
+            earlier_file, self._socket_file = self._socket_file, SocketFile(self._path)
+            if self._server is not None and earlier_file is not None:
+                stop_listening(self._server)
+                earlier_file.remove()
             loop = asyncio.get_running_loop()
             self._server = await loop.create_server(
                 partial(ControlConnection, self._clients), sock=listener, backlog=ACCEPTS_PER_TURN
@@ -288,6 +300,12 @@ class ControlServer:
         except OSError as error:
             listener.close()
             raise ComputerError(f"cannot open the control socket {self._path}: {error.strerror or error}") from error
+
+    async def reopen_if_lost(self) -> None:
+        """Listen again if the socket's file is gone, so that a backup can reach the office. Try again on failure."""
+        with suppress(OSError, ComputerError):
+            if self._socket_file is not None and self._socket_file.prepare_rebind():
+                await self.open()
 
     async def close(self) -> None:
         """Let clients read their pending replies, then close the socket."""
@@ -303,7 +321,9 @@ class ControlServer:
                 await asyncio.gather(*(client.disconnected.wait() for client in tuple(self._clients.connected)))
         for client in tuple(self._clients.connected):
             client.abort()
-        self._path.unlink(missing_ok=True)
+        if self._socket_file is not None:
+            self._socket_file.remove()
+            self._socket_file = None
 
     # ---- notifications ---------------------------------------------------------------------------
 
@@ -332,6 +352,10 @@ class ControlServer:
         """Handle one request. Raises MsgspecError if it cannot be decoded."""
         request = self._decoder.decode(body)
         node = self._node
+        if isinstance(request, _READS_FROM_MEMORY) and node.host is not None and node.host.is_ahead_of_lost_store:
+            client.reply(Refused(request.call, "store-missing", "its store was lost before its last records were safe"))
+            return
+
         match request:
             case Begin(call, started_ns, numerator, denominator):
                 if numerator < 1 or denominator < 1:

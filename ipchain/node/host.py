@@ -281,12 +281,15 @@ class AsyncOfficeHost:
     `rang` receives the due time and the actual time of every timer, to measure lateness.
     `timer_holder` decides which timers wait for a slow link.
     `input_handler` is a wrapper around the office, which gets the inputs in its place.
+    `has_store` is asked before each turn, and so after each sync. While it is False, the host is as if paused, and the
+    last sync does not count. Call `wake` when the store may have returned.
     """
 
     __slots__ = (
         "_clock",
         "_deferred_outputs",
         "_durable_record_count",
+        "_has_store",
         "_is_in_turn",
         "_is_paused",
         "_is_scheduled",
@@ -298,6 +301,7 @@ class AsyncOfficeHost:
         "_record_event",
         "_recorder",
         "_requested_record_count",
+        "_synced_record_count",
         "_timers",
         "_unwritten_records",
         "_writer",
@@ -319,11 +323,13 @@ class AsyncOfficeHost:
         rang: Callable[[Micros, Micros], None] | None = None,
         timer_holder: TimerHolder | None = None,
         input_handler: LiveInputHandler | None = None,
+        has_store: Callable[[], bool] = lambda: True,
     ) -> None:
         self.office = office
         self.input_handler: Final = office if input_handler is None else input_handler
         self._port = port
         self._writer = writer
+        self._has_store = has_store
         self._clock = clock
         self._record_event = leave
         self._on_failure = failed
@@ -335,7 +341,9 @@ class AsyncOfficeHost:
         """Local inputs: the start, fired timers and requests. They are handled before messages."""
         self._unwritten_records: list[Record] = []
         self._requested_record_count = 0
+        self._synced_record_count = 0
         self._durable_record_count = 0
+        """The synced records after which the store was still in its place."""
         self._deferred_outputs: deque[tuple[int, Output]] = deque()
         """Held outputs, each with the number of records that must be durable first."""
         self._is_writing = False
@@ -419,7 +427,12 @@ class AsyncOfficeHost:
     @property
     def unsynced_record_count(self) -> int:
         """The number of records that are not durable yet, and that a crash would lose."""
-        return self._requested_record_count - self._durable_record_count
+        return self._requested_record_count - self._synced_record_count
+
+    @property
+    def is_ahead_of_lost_store(self) -> bool:
+        """True while the store is missing, and the office knows something that was not durable before."""
+        return self._durable_record_count < self._requested_record_count and not self._has_store()
 
     @property
     def pending_input_count(self) -> int:
@@ -430,7 +443,7 @@ class AsyncOfficeHost:
 
     def _run_turn(self) -> None:
         self._is_scheduled = False
-        if self._is_stopped or self._is_paused:
+        if self._is_stopped or self._is_paused or not self._has_store():
             return
         self._is_in_turn = True
         try:
@@ -518,13 +531,14 @@ class AsyncOfficeHost:
         if error is not None:
             self._fail(error)
             return
-        self._durable_record_count += count
+        self._synced_record_count += count
         if not self._is_in_turn:
             # Release at once, not in the next iteration, so that no stop falls between a sync and its outputs.
             self._run_turn()
 
     def _release(self) -> None:
         """Emit, in order, the held outputs whose records are now durable."""
+        self._durable_record_count = self._synced_record_count
         outputs = self._deferred_outputs
         while outputs and outputs[0][0] <= self._durable_record_count and not self._is_stopped:
             self._emit(outputs.popleft()[1])

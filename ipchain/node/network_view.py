@@ -22,7 +22,7 @@ class NetworkView(Struct, frozen=True, kw_only=True):
     - `peers`: all other offices of the consortium file, observers included.
     - `members`: those of the ledger's constitution. `tolerance` has its validators.
     - `peers_up`: the peers that exchange protocol messages with this office.
-    - `non_voting`: of those and this office, the ones that are in quarantine, or are still checking their store.
+    - `non_voting`: of those and this office, the ones that are in quarantine, or lack or still check their store.
     - `heights`: the height that each peer last reported.
     """
 

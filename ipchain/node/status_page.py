@@ -63,7 +63,7 @@ def collect_node_metrics(
         PrometheusMetric("held_entries", "gauge", "Own entries behind an earlier sequence.", _single(status.held)),
         PrometheusMetric("parked_entries", "gauge", "Entries that lack their predecessor.", _single(status.parked)),
         PrometheusMetric("skipped_entries", "gauge", "Pending entries that a block skipped.", _single(status.skipped)),
-        PrometheusMetric("may_vote", "gauge", "0 in quarantine.", _single(status.may_vote)),
+        PrometheusMetric("may_vote", "gauge", "0 in quarantine, or without its store.", _single(status.may_vote)),
         PrometheusMetric("connected", "gauge", "1 while connected to the broker.", _single(port.is_connected)),
         PrometheusMetric("heard", "gauge", "1 while enough peers accept its messages.", _single(status.is_heard)),
         PrometheusMetric(

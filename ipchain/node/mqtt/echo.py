@@ -47,7 +47,7 @@ class PortOwner(Protocol):
         ...
 
     def get_encoded_record_count(self) -> int:
-        """Return the number of durable records, encoded by `encode_record_count`; 0 in quarantine."""
+        """Return the number of durable records, encoded by `encode_record_count`; 0 unless the office votes."""
         ...
 
     def get_height(self) -> int:
