@@ -22,7 +22,7 @@ from ipchain.foundation.names import OfficeId
 from ipchain.node.host import Port
 from ipchain.node.record_writer import OnWritten
 from ipchain.node.wire.node_messages import NODE_MESSAGES
-from ipchain.office.messages import Relay
+from ipchain.office.messages import RELAY_MESSAGES
 
 NON_BINDING_MESSAGES: Final[tuple[type[Message], ...]] = (
     *(message_type for model in MODELS.values() for message_type in model.learner_messages),
@@ -40,19 +40,19 @@ class LearnerWriter:
 
 
 class LearnerPort:
-    """Receives everything and sends only `NON_BINDING_MESSAGES`."""
+    """Receives everything and sends only `NON_BINDING_MESSAGES` and `RELAY_MESSAGES`."""
 
     def __init__(self, port: Port) -> None:
         self._port = port
 
     def send(self, to: OfficeId, message: Message) -> None:
         """Send to one peer, unless the message would be a promise."""
-        if isinstance(message, NON_BINDING_MESSAGES):
+        if isinstance(message, NON_BINDING_MESSAGES) or type(message) in RELAY_MESSAGES:
             self._port.send(to, message)
 
     def broadcast(self, message: Message) -> None:
         """Pass on only entries that were signed and acknowledged before the quarantine, so that they are not lost."""
-        if isinstance(message, Relay):
+        if type(message) in RELAY_MESSAGES:
             self._port.broadcast(message)
 
     def take_message(self) -> tuple[OfficeId, Message] | None:

@@ -6,8 +6,6 @@ Not here: deriving it from a scenario (`ipchain.scenario.commit_times`).
 from msgspec import Struct
 
 from ipchain.foundation.names import Micros
-from ipchain.ledger.block import Batch
-from ipchain.office.mempool import BATCH_BYTES, ENTRY_OVERHEAD_BYTES, MAX_BODY_BYTES
 
 
 class CommitTiming(Struct, frozen=True, kw_only=True):
@@ -30,9 +28,3 @@ class CommitTiming(Struct, frozen=True, kw_only=True):
     def commit_us(self) -> Micros:
         """The time to the commit of an entry that has just missed a block."""
         return self.block_interval_us + self.latency_us
-
-    def has_room(self, batch: Batch) -> bool:
-        """Return whether any further entry would have fitted into this batch."""
-        entry_count = len(batch.entries)
-        size_bytes = batch.entries_bytes + (entry_count + 1) * ENTRY_OVERHEAD_BYTES
-        return entry_count < self.block_size and size_bytes + MAX_BODY_BYTES <= BATCH_BYTES

@@ -1,7 +1,10 @@
 """The messages and records of an office that are not part of the consensus protocol."""
 
+from typing import Final
+
 from msgspec import Struct
 
+from ipchain.foundation.names import Digest
 from ipchain.ledger.block import Batch, Header
 from ipchain.ledger.transaction import SignedTransaction
 
@@ -10,6 +13,22 @@ class Relay(Struct, frozen=True, array_like=True, tag=10):
     """Uncommitted entries, sent to all members because any of them may become the leader."""
 
     entries: tuple[SignedTransaction, ...]
+
+
+class RelayProbe(Struct, frozen=True, array_like=True, tag=19):
+    """The digests of entries that have waited for long. Each also stands for the entries just before it."""
+
+    digests: tuple[Digest, ...]
+
+
+class RelayWanted(Struct, frozen=True, array_like=True, tag=530):
+    """The digests of a `RelayProbe` whose entries the sender lacks. A peer that has them all does not answer."""
+
+    digests: tuple[Digest, ...]
+
+
+RELAY_MESSAGES: Final = frozenset({Relay, RelayProbe, RelayWanted})
+"""The types of the messages that take entries to the mempools."""
 
 
 class Inquiry(Struct, frozen=True, array_like=True, tag=11):

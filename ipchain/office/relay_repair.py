@@ -14,6 +14,7 @@ from ipchain.consensus.core import NOTHING, Core, Effect, Send, SetTimer
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.config import OfficeConfig
+from ipchain.office.mempool import Mempool
 from ipchain.office.messages import Relay
 from ipchain.office.ordered_mempool import OrderedMempool
 from ipchain.office.relay import MAX_RELAYED_ENTRIES
@@ -22,6 +23,18 @@ GAP_TIMER: Final = "office:gap:"
 
 _PAUSES_PER_PERIOD: Final = 8
 """All later entries wait behind a gap, so a lost report or answer must not cost a whole period of retransmission."""
+
+
+def find_primary_to_forward_to(sender: OfficeId, admitted_by: Micros, mempool: Mempool, core: Core) -> OfficeId | None:
+    """Find this backup's primary, if the oldest entry here is the sender's and was admitted by then; otherwise None.
+
+    Only the oldest entry runs the view timer. Forwarding for every other would multiply an overload.
+    """
+    oldest_entry = next(mempool.iterate_admitted_by(admitted_by), None)
+    if oldest_entry is None or oldest_entry.content.office != sender:
+        return None
+    status = core.status
+    return status.leader if status.role == "backup" and status.leader != sender else None
 
 
 class RelayRepair:
@@ -86,16 +99,10 @@ class RelayRepair:
         if entries[0].content.office == self._me:
             return self._fill_gap(now, sender, entries[0].content.number)
 
-        # Only the oldest entry runs the view timer. Forwarding for every other would multiply an overload.
-        oldest_entry = self._mempool.get_oldest_entry()
-        if oldest_entry is None or oldest_entry.content.office != sender or oldest_entry not in entries:
+        primary = find_primary_to_forward_to(sender, now - self._period_us // 2, self._mempool, core)
+        if primary is None or self._mempool.get_oldest_entry() not in entries:
             return NOTHING
-        if now - self._mempool.get_admission_time(oldest_entry) < self._period_us // 2:
-            return NOTHING
-        status = core.status
-        if status.role != "backup" or status.leader is None or status.leader == sender:
-            return NOTHING
-        return (Send(status.leader, Relay(entries)),)
+        return (Send(primary, Relay(entries)),)
 
     def _fill_gap(self, now: Micros, peer: OfficeId, number: int) -> Sequence[Effect]:
         """Send the waiting entries just before this number. A peer gets repetitions at most once per pause."""

@@ -18,7 +18,7 @@ from ipchain.consensus.raft.messages import AppendEntries
 from ipchain.foundation.encoding import digest_of, size_bytes
 from ipchain.foundation.names import MILLISECOND, SECOND, Micros
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.office.messages import Relay
+from ipchain.office.messages import Relay, RelayProbe
 from ipchain.office.relay import MAX_RELAYED_ENTRIES
 
 SMALL_MESSAGE_BYTES: Final = 1024
@@ -77,9 +77,10 @@ class _Attempt(NamedTuple):
 def may_overtake(message: Message, message_bytes: int) -> bool:
     """Return whether a message bypasses the queue.
 
-    Entries never do, because many small messages fill a link as a large one does.
+    Entries never do, because many small messages fill a link as a large one does. Nor does a probe, or it
+    would report the queued entries as lost.
     """
-    return message_bytes <= SMALL_MESSAGE_BYTES and type(message) not in {Relay, AppendEntries}
+    return message_bytes <= SMALL_MESSAGE_BYTES and type(message) not in {Relay, RelayProbe, AppendEntries}
 
 
 def prepare_outgoing(message: Message, traffic: Traffic) -> Outgoing:
@@ -87,6 +88,8 @@ def prepare_outgoing(message: Message, traffic: Traffic) -> Outgoing:
     contents: tuple[Hashable, ...]
     if type(message) is Relay:
         contents = tuple(entry.digest for entry in message.entries)
+    elif type(message) is RelayProbe:
+        contents = ()  # its repetition is a new question
     elif type(message) is AppendEntries:
         first_index = message.previous_index + 1
         contents = tuple((message.term, index) for index in range(first_index, first_index + len(message.entries)))
@@ -145,6 +148,8 @@ class SendQueue:
                     self._mark_queued(entry.digest)
                     self._entries.append(entry)
             return True
+        if type(message) is RelayProbe and (self._entries or self._lanes[_PRIORITIES[Traffic.CLIENT]]):
+            return True  # the office probes again
 
         due_contents = [content for content in outgoing.contents if self._is_due(now, content)]
         if outgoing.contents and not due_contents:

@@ -117,7 +117,7 @@ EXCUSING_CODES = TIMEOUT_CODES | {"W610", "W614"}
 """The warnings about timeouts and overload."""
 
 REPEATING_KINDS = frozenset(
-    ("Status", "Heartbeat", "HeartbeatReply", "AppendAccepted", "Held", "PreVote", "PreVoteReply")
+    ("Status", "Heartbeat", "HeartbeatReply", "AppendAccepted", "Held", "PreVote", "PreVoteReply", "RelayProbe")
 )
 """Messages that report a state, and so may equal an earlier one."""
 

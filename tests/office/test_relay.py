@@ -1,18 +1,21 @@
-"""When an office sends its entries: the window for new ones, and the reminders."""
+"""When an office sends its entries: the window for new ones, the reminders, and the probes."""
 
 import pytest
 
-from ipchain.consensus.core import Broadcast, Persist, SetTimer
+from ipchain.consensus.core import Broadcast, Persist, Send, SetTimer
 from ipchain.foundation.encoding import size_bytes
 from ipchain.foundation.names import SECOND
+from ipchain.ledger.transaction import UNORDERED_NUMBERS
 from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
+from ipchain.office import ordered_mempool
 from ipchain.office.commit_timing import CommitTiming
 from ipchain.office.config import RETRANSMIT_AFTER_US as PERIOD_US
-from ipchain.office.messages import Relay
+from ipchain.office.messages import Relay, RelayProbe, RelayWanted
 from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER, WINDOW_TIMER
+from ipchain.office.relay_probe import MAX_PROBED_DIGESTS, MAX_PROBED_ENTRIES
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
-from tests.support.office.office_harness import DAY, B, OfficeHarness, batch, filing, of_kind
+from tests.support.office.office_harness import DAY, A, B, C, OfficeHarness, batch, filing, of_kind
 
 WINDOW_US = 50_000
 
@@ -30,7 +33,7 @@ def file(harness, now, name, owner="anna"):
 
 
 def sent(effects):
-    return [effect.message.entries for effect in of_kind(effects, Broadcast)]
+    return [effect.message.entries for effect in of_kind(effects, Broadcast) if type(effect.message) is Relay]
 
 
 # ---- the window ---------------------------------------------------------------------------------
@@ -141,41 +144,122 @@ def test_no_entry_is_repeated_before_a_commit_can_have_arrived():
     assert run_timer(harness, file(harness, 0, "own")[1], 0, 60 * SECOND) == 7 * SECOND
 
 
-@pytest.mark.parametrize(
-    ("block_size", "number", "was_relayed", "is_repeated"),
-    [(500, 2, False, True), (1, 2, False, False), (1, 4, True, True), (1, 4, False, True)],
-    ids=["block with room", "full of older entries", "full of newer entries", "full of unknown entries"],
-)
-def test_an_entry_that_a_block_passed_over_is_repeated(block_size, number, was_relayed, is_repeated):
-    harness, _ = queued(block_interval_us=30 * SECOND, block_size=block_size)
-    entry = harness.signed(B, number, filing(f"b{number}"))
-    if was_relayed:
-        harness.office.receive(20 * SECOND, B, Relay((entry,)))
-    harness.decide(batch(entry, at=30 * SECOND), now=31 * SECOND)
-    assert bool(sent(harness.office.timeout(32 * SECOND, RELAY_TIMER))) == is_repeated
-
-
-@pytest.mark.parametrize(
-    ("offset_s", "dated_s", "was_relayed", "now_s"),
-    [(-20, 10, False, 31), (0, 0, True, 31), (0, 0, False, 91)],
-    ids=["own clock ran fast", "proposer's clock is behind", "backdated block of unknown entries"],
-)
-def test_a_wrong_date_does_not_hide_that_a_block_passed_an_entry_over(offset_s, dated_s, was_relayed, now_s):
-    harness = OfficeHarness(commit_timing=CommitTiming(block_interval_us=30 * SECOND))
-    harness.office.wall_clock.offset_us = offset_s * SECOND
-    own, _ = file(harness, 15 * SECOND, "own")
-    entry = harness.signed(B, 1, filing("b1"))
-    if was_relayed:
-        harness.office.receive(20 * SECOND, B, Relay((entry,)))
-    harness.decide(batch(entry, at=dated_s * SECOND), now=now_s * SECOND)
-    assert sent(harness.office.timeout((now_s + 1) * SECOND, RELAY_TIMER)) == [(own,)]
-
-
 @pytest.mark.parametrize("now", [100 * SECOND, 99 * SECOND], ids=["frozen", "set back"])
 def test_a_wrong_clock_does_not_stop_the_repetitions(now):
     harness = OfficeHarness(commit_timing=CommitTiming(block_interval_us=30 * SECOND))
     own, _ = file(harness, 100 * SECOND, "own")
     assert sent(harness.office.timeout(now, RELAY_TIMER)) == [(own,)]
+
+
+# ---- probes -------------------------------------------------------------------------------------
+
+
+def waiting_for_a_block(entry_count=1, owner="anna", window_us=0):
+    """An office whose next block is due in an hour, and the entries that it has filed since the last."""
+    harness = OfficeHarness(relay_window_us=window_us, commit_timing=CommitTiming(block_interval_us=3600 * SECOND))
+    harness.decide(batch(harness.signed(B, 1, filing("b1"))), now=0)
+    return harness, [file(harness, 0, f"r{number}", owner)[0] for number in range(entry_count)]
+
+
+def probe_at(harness, period):
+    """Fire the timer after this many periods, and return the digests of the probe; none if there is no probe."""
+    broadcasts = of_kind(harness.office.timeout(period * PERIOD_US, RELAY_TIMER), Broadcast)
+    return tuple(digest for effect in broadcasts for digest in effect.message.digests)
+
+
+def ask(harness, digests, peer=B):
+    return list(harness.office.receive(PERIOD_US, peer, RelayWanted(digests)))
+
+
+def test_unanswered_probes_thin_out_to_one_in_three_periods():
+    harness, _ = waiting_for_a_block()
+    assert [period for period in range(1, 14) if probe_at(harness, period)] == [1, 2, 4, 7, 10, 13]
+
+
+def test_an_answer_ends_the_pause():
+    harness, (entry,) = waiting_for_a_block()
+    assert all(probe_at(harness, period) for period in (1, 2, 4))
+    assert ask(harness, (entry.digest,)) == [Send(B, Relay((entry,)))]
+    assert probe_at(harness, 5)
+
+
+def test_one_digest_stands_for_a_message_of_consecutive_entries():
+    harness, entries = waiting_for_a_block(MAX_RELAYED_ENTRIES + 2)
+    assert probe_at(harness, 1) == (entries[-3].digest, entries[-1].digest)
+    assert ask(harness, (entries[-1].digest,)) == [Send(B, Relay(tuple(entries[-2:])))]
+
+
+def test_an_entry_outside_a_sequence_has_its_own_digest():
+    harness, _ = waiting_for_a_block(0)
+    numbers = UNORDERED_NUMBERS[: MAX_PROBED_DIGESTS + 1]
+    entries = tuple(harness.signed(A, number, filing(f"u{number}")) for number in numbers)
+    harness.office.receive(0, B, Relay(entries))
+    assert probe_at(harness, 1) == tuple(entry.digest for entry in entries[:-1])
+
+
+def test_a_probe_leaves_out_entries_that_are_in_transit():
+    harness, (old_entry,) = waiting_for_a_block()
+    file(harness, PERIOD_US - 1, "new")
+    assert probe_at(harness, 1) == (old_entry.digest,)
+
+
+def test_a_probe_leaves_out_entries_that_wait_for_the_window():
+    harness, entries = waiting_for_a_block(3, window_us=10 * PERIOD_US)
+    assert probe_at(harness, 1) == (entries[0].digest,)
+
+
+def test_a_peer_gets_the_entries_once_per_probe_and_only_those_announced():
+    harness, entries = waiting_for_a_block(2)
+    assert ask(harness, (entries[1].digest,)) == []
+    digests = probe_at(harness, 1)
+
+    assert ask(harness, (bytes(32), entries[0].digest)) == []
+    assert ask(harness, 3 * digests) == [Send(B, Relay(tuple(entries)))]
+    assert ask(harness, digests) == []
+    harness.decide(batch(entries[0]))
+    assert ask(harness, digests, peer=C) == [Send(C, Relay((entries[1],)))]
+
+
+@pytest.mark.parametrize(
+    ("entry_count", "owner", "probed_count"),
+    [pytest.param(MAX_PROBED_ENTRIES + 50, "anna", MAX_PROBED_ENTRIES, marks=pytest.mark.slow), (20, "a" * 30_000, 11)],
+    ids=["many", "long"],
+)
+def test_commits_clock_out_what_a_probe_does_not_cover(entry_count, owner, probed_count):
+    harness, entries = waiting_for_a_block(entry_count, owner)
+    answers = of_kind(ask(harness, probe_at(harness, 1)), Send)
+    assert [entry for answer in answers for entry in answer.message.entries] == entries[:probed_count]
+
+    further_messages = sent(harness.decide(batch(*entries[:probed_count])))
+    assert [entry for message in further_messages for entry in message] == entries[probed_count:]
+
+
+def test_a_peer_asks_only_for_what_is_neither_waiting_nor_committed(harness):
+    committed, waiting, lost, parked = (harness.signed(B, number, filing(f"b{number}")) for number in (1, 2, 3, 4))
+    harness.decide(batch(committed))
+    harness.office.receive(60, B, Relay((waiting, parked)))
+
+    assert not harness.office.receive(70, B, RelayProbe((committed.digest, waiting.digest)))
+    probe = RelayProbe((waiting.digest, lost.digest, parked.digest))
+    assert harness.office.receive(70, B, probe) == [Send(B, RelayWanted((lost.digest, parked.digest)))]
+
+
+def test_a_full_mempool_asks_for_one_entry_of_each_office_at_a_time(monkeypatch):
+    monkeypatch.setattr(ordered_mempool, "CAPACITY", 1)
+    harness = OfficeHarness()
+    first, second = (harness.signed(B, number, filing(f"b{number}")) for number in (1, 2))
+    harness.office.receive(0, C, Relay((harness.signed(C, 1, filing("c1")),)))
+    harness.office.receive(0, B, Relay((first, second)))
+    assert harness.office.count_pending_entries() == 1
+
+    probe, answer = RelayProbe((second.digest,)), [Send(B, RelayWanted((second.digest,)))]
+    assert harness.office.receive(10, B, probe) == answer
+    harness.office.receive(20, B, Relay((first, second)))
+    assert harness.office.count_pending_entries() == 2
+    assert not harness.office.receive(30, B, probe)
+
+    harness.decide(batch(first))
+    assert harness.office.receive(60, B, probe) == answer
 
 
 # ---- the key ------------------------------------------------------------------------------------

@@ -14,7 +14,7 @@ RANGES = {
     "ipchain.identity": [(250, 259), (425, 425)],
     "ipchain.ledger": [(1, 9), (440, 441)],
     "ipchain.interop": [(1, 9), (270, 289), (469, 471)],
-    "ipchain.office": [(10, 19), (110, 111), (247, 248), (424, 424), (442, 447)],
+    "ipchain.office": [(10, 19), (110, 111), (247, 248), (424, 424), (442, 447), (530, 530)],
     "ipchain.consensus.raft": [(20, 39), (120, 139)],
     "ipchain.consensus.pbft": [(40, 69), (140, 169)],
     "ipchain.consensus.hotstuff": [(170, 189)],

@@ -31,7 +31,7 @@ from ipchain.foundation.trace import (
 from ipchain.foundation.trace.events import PeersAwaited
 from ipchain.ledger.block import Batch
 from ipchain.office.adversary.message_parts import walk
-from ipchain.office.messages import Relay
+from ipchain.office.messages import RELAY_MESSAGES
 
 _ROUND_FIELDS: Final = frozenset({"round", "view", "term", "ballot"})
 _HEIGHT_FIELDS: Final = frozenset({"height", "sequence", "seq", "slot", "index", "instance"})
@@ -105,7 +105,7 @@ class HeightAtStake:
 
     def may_cause(self, send: SentMessage) -> bool:
         """Return False for a message of earlier heights, and for an entry on its way to the mempool."""
-        if isinstance(send.message, Relay):
+        if type(send.message) in RELAY_MESSAGES:
             return False
         heights = self._find_heights(send)
         return not heights or max(heights) >= self._height
@@ -119,7 +119,7 @@ class HeightAtStake:
         """Rank a message, given the steps that read it in time. None means that it is omitted."""
         heights = self._find_heights(send)
         is_in_scope = self._includes_any(heights) if heights else send.position >= self.start_position
-        if isinstance(send.message, Relay) or not is_in_scope:
+        if type(send.message) in RELAY_MESSAGES or not is_in_scope:
             return None
 
         batches, other_digests = self.find_digests(send)
@@ -150,7 +150,7 @@ class HeightAtStake:
         """Return the digests of the batches that a message carries, and the other digests in it."""
         key = id(send.message)
         if key not in self._digests_by_message:
-            parts = () if isinstance(send.message, Relay) else [part for _, part in walk(send.message)]
+            parts = () if type(send.message) in RELAY_MESSAGES else [part for _, part in walk(send.message)]
             batches: set[bytes] = {part.digest for part in parts if isinstance(part, Batch)}
             other_digests = {part for part in parts if isinstance(part, bytes) and len(part) == DIGEST_BYTES}
             self._digests_by_message[key] = batches, other_digests

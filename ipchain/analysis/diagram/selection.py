@@ -37,7 +37,7 @@ from ipchain.foundation.trace import (
 )
 from ipchain.foundation.trace.events import CopyAsked, CopyConfirmed, PeersAwaited
 from ipchain.office.adversary.forger import find_claimed_batch
-from ipchain.office.messages import Relay
+from ipchain.office.messages import RELAY_MESSAGES
 
 _MAX_CHAIN_OF_CAUSES: Final = 8
 
@@ -101,7 +101,7 @@ def select_causes(entries: Entries, violation: Sequence[DiagramEvent]) -> Diagra
         if entry in violation:
             return RowRank.VIOLATION
         if isinstance(entry, SentMessage) and entry.step in violating_steps:
-            return None if isinstance(entry.message, Relay) else RowRank.CAUSE
+            return None if type(entry.message) in RELAY_MESSAGES else RowRank.CAUSE
 
         end_of_past = past.get(entry.office, 0) if entry.office else violation[-1].position
         if entry.position > end_of_past:
@@ -201,7 +201,7 @@ def select_election(entries: Entries, wait: LeaderWait) -> DiagramSelection:
 
     seen_kinds = set()
     for send in period:
-        if not isinstance(send, SentMessage) or isinstance(send.message, Relay):
+        if not isinstance(send, SentMessage) or type(send.message) in RELAY_MESSAGES:
             continue
         losses = tuple(copy.is_lost for copy in send.deliveries)
         kind = (type(unwrap_message(send.message)), find_round(send), _list_participants(send), losses)
@@ -396,7 +396,7 @@ def _may_explain_waiting(send: SentMessage, waiting: Collection[OfficeId]) -> bo
     """Return True for a message from or to a waiting office. An entry for the mempools counts only if nobody got it."""
     if not any(office in waiting for office in _list_participants(send)):
         return False
-    return not isinstance(send.message, Relay) or not any(copy.handled_in for copy in send.deliveries)
+    return type(send.message) not in RELAY_MESSAGES or not any(copy.handled_in for copy in send.deliveries)
 
 
 def _list_participants(send: SentMessage) -> tuple[OfficeId, ...]:

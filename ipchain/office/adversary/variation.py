@@ -18,7 +18,7 @@ from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.adversary.attack_context import AttackContext, OutgoingMessage
 from ipchain.office.adversary.forgery import MAX_FORGED_NUMBER, TEN_YEARS_US, make_forged_entry
-from ipchain.office.messages import Relay
+from ipchain.office.messages import RELAY_MESSAGES
 
 
 def mutate_own_messages(
@@ -26,7 +26,7 @@ def mutate_own_messages(
 ) -> Sequence[OutgoingMessage]:
     """Send mutated copies before each message, different ones to each receiver. Rarer messages get more copies."""
     message = outbox[0].message
-    if type(message) is Relay or (context.has_role(message, "vote") and context.rng.happens(1, 2)):
+    if type(message) in RELAY_MESSAGES or (context.has_role(message, "vote") and context.rng.happens(1, 2)):
         return outbox
 
     if context.has_role(message, "change"):
@@ -47,7 +47,11 @@ def forward_mutated_messages(context: AttackContext, sender: OfficeId, message: 
     """Sometimes forward an honest office's message: unchanged, with this office's signature, or mutated."""
     rng = context.rng
     is_rare = context.has_role(message, "change")
-    if sender in context.byzantine_offices or type(message) is Relay or not rng.happens(1, 2 if is_rare else 8):
+    if (
+        sender in context.byzantine_offices
+        or type(message) in RELAY_MESSAGES
+        or not rng.happens(1, 2 if is_rare else 8)
+    ):
         return ()
 
     variant = rng.below(4)

@@ -19,7 +19,7 @@ from ipchain.foundation.encoding import size_bytes
 from ipchain.foundation.names import MILLISECOND, Micros, OfficeId
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.mempool import BATCH_BYTES
-from ipchain.office.messages import Relay
+from ipchain.office.messages import RELAY_MESSAGES
 from ipchain.office.send_queue import TARGET_DELAY_US, Outgoing, SendQueue, Traffic, may_overtake, prepare_outgoing
 from ipchain.office.timer_holding import HOLD_AFTER_TRANSFER_US, TimerHolder
 from ipchain.scenario.driver.network import Network
@@ -84,7 +84,7 @@ class FlowControl:
 
     def classify(self, message: Message) -> Traffic:
         """Return the priority class of a message."""
-        if type(message) is Relay:
+        if type(message) in RELAY_MESSAGES:
             return Traffic.CLIENT
         return Traffic.SYNC if type(message) in self._catch_up_types else Traffic.CONSENSUS
 

@@ -34,7 +34,7 @@ from ipchain.office.equivocation_detector import EquivocationDetector
 from ipchain.office.executed_block import BlockExecuted
 from ipchain.office.footprint import RecordSizeCache, StoreGrowthTracker
 from ipchain.office.history import list_block_records
-from ipchain.office.messages import Relay
+from ipchain.office.messages import RELAY_MESSAGES
 from ipchain.office.office import Office
 from ipchain.office.recovery.replayed_events import replay_block_events
 from ipchain.office.timer_holding import RECHECK_US, TimerHolder
@@ -534,7 +534,7 @@ class OfficeHost:
     def _broadcast_paced(self, paced_sender: PacedSender, now: Micros, message: Message) -> None:
         if self.recording is not None:
             self.recording.record_origin(self.office_id, message)
-        receivers = self._list_relay_receivers() if type(message) is Relay else self.peer_ids
+        receivers = self._list_relay_receivers() if type(message) in RELAY_MESSAGES else self.peer_ids
         if not paced_sender.try_queue(now, receivers, message):
             self._broadcast(now, message)
 
@@ -573,7 +573,7 @@ class OfficeHost:
         sender = self.office_id
         size = size_bytes(message)
         garbles = self._garbles
-        receivers = self._list_relay_receivers() if type(message) is Relay else self.peer_ids
+        receivers = self._list_relay_receivers() if type(message) in RELAY_MESSAGES else self.peer_ids
         arrivals = self._network.broadcast(now, sender, size) if receivers is self.peer_ids else None
         if arrivals is None:
             receivers, arrivals = self._network.draw_deliveries(now, sender, receivers, size)

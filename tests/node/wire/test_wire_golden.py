@@ -127,6 +127,7 @@ def test_a_protocol_speaks_its_own_kinds_and_those_of_every_office():
     spoken = [{kind.name for kind in list_message_kinds(protocol)} for protocol in MODELS]
     every = {"relay", "recall", "recalled", "record-wanted", "record-given", "gone", "start-hints", "peer-report"}
     every |= {"endorsement-wanted", "endorsement-given", "version-report", "notes", "evidence"}
+    every |= {"relay-probe", "relay-wanted"}
 
     assert all(one & other == every for one, other in combinations(spoken, 2))
     assert set().union(*spoken) == {kind.name for kind in KINDS}
