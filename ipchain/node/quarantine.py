@@ -4,7 +4,7 @@ Peers hold messages that its store has lost, so under its old key it must not vo
 entries. Four independent guards ensure this:
 
 - its core is a learner, which cannot vote (`Model.learner`);
-- its port sends only requests for decisions, answers to them, and entries that it signed earlier;
+- its port sends only requests for decisions, answers to them, and the relay of entries that are already signed;
 - its writer writes nothing; only repairs change the store (`peer_recovery`);
 - its control server refuses requests (`Node.find_refusal`).
 

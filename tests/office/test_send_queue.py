@@ -9,7 +9,7 @@ from ipchain.consensus.raft.messages import AppendEntries, Entry, Heartbeat
 from ipchain.foundation.names import SECOND
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office import send_queue
-from ipchain.office.messages import Relay
+from ipchain.office.messages import Relay, RelayProbe
 from ipchain.office.send_queue import SendQueue, Traffic, may_overtake, prepare_outgoing
 from ipchain.office.timer_holding import MAX_HOLD_US, MAX_TRANSFERS_WITHOUT_COMMIT, TimerHolder
 from tests.support.office.office_harness import DAY, OfficeHarness, batch, filing
@@ -166,3 +166,15 @@ def test_a_long_hold_ends_right_after_a_commit():
     holder = TimerHolder(busy_link(), has_heartbeats=False)
     checks = ((0, 1), (20 * SECOND, 2), (35 * SECOND, 2), (40 * SECOND, 3))
     assert [holder.should_hold(now, "view", SECOND, height) for now, height in checks] == [True, True, True, False]
+
+
+def test_a_probe_neither_overtakes_entries_nor_piles_up(entries):
+    probe = prepare_outgoing(RelayProbe((entries[0].digest,)), Traffic.CLIENT)
+    assert not may_overtake(probe.message, probe.size_bytes)
+    assert fill(relay(entries[0]), probe).queued_count == 1
+
+    queue = fill(probe, probe)
+    assert queue.queued_count == 1
+    queue.start_timeout(queue.take(NO_LIMIT), 0, is_acknowledged=True)
+    queue.put(SECOND, probe)
+    assert queue.take(NO_LIMIT) == probe
