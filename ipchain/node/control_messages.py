@@ -590,6 +590,8 @@ class BlocksReply(Struct, frozen=True, array_like=True, tag=476):
     call: int
     height: Height
     blocks: tuple[BlockInfo, ...]
+    restored_heights: tuple[Height, ...] = ()
+    """For each restore of the network, oldest first, the last block that was kept; empty from 0.6.0 and earlier."""
 
 
 class RightsReply(Struct, frozen=True, array_like=True, tag=477):

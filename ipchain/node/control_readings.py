@@ -56,7 +56,8 @@ class ReadRequestHandler:
     `handle_event` must get every event of the office.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, restored_heights: tuple[Height, ...] = ()) -> None:
+        self._restored_heights = restored_heights
         self._durable_height: Height = 0
         self._pending_replies: dict[str | Height, dict[Callable[[], None], asyncio.TimerHandle]] = {}
         """By the reference or the height that they wait for, each with the timer that ends its wait."""
@@ -114,7 +115,7 @@ class ReadRequestHandler:
             size_bytes += sum(len(entry.body) for entry in block.entries)
             if size_bytes > FULL_REPLY_BYTES:
                 break
-        return BlocksReply(request.call, self._durable_height, tuple(blocks))
+        return BlocksReply(request.call, self._durable_height, tuple(blocks), self._restored_heights)
 
     def _wait_for(self, awaited: str | Height, wait_ms: int, callback: Callable[[], None]) -> None:
         def give_up() -> None:

@@ -21,7 +21,7 @@ from msgspec import msgpack, structs
 
 from ipchain.errors import ComputerError, EncodingError
 from ipchain.foundation.encoding import encode
-from ipchain.foundation.names import Micros, OfficeId, RightId
+from ipchain.foundation.names import Height, Micros, OfficeId, RightId
 from ipchain.foundation.trace import AdmissionRefused, Event
 from ipchain.governance.motions import Ballot, Motion
 from ipchain.identity.confidential import MAX_TEXT_BYTES, TextCipher
@@ -262,7 +262,7 @@ _READS_FROM_MEMORY: Final = (
 class ControlServer:
     """Open it when the office can answer; close it last."""
 
-    def __init__(self, node: ControlledNode, folder: Path) -> None:
+    def __init__(self, node: ControlledNode, folder: Path, restored_heights: tuple[Height, ...] = ()) -> None:
         self._node = node
         self._path = folder / SOCKET_NAME
         self._server: asyncio.Server | None = None
@@ -273,7 +273,7 @@ class ControlServer:
         self._repeats_by_reference: dict[str, list[tuple[ControlConnection, SubmitRequest]]] = {}
         """For each new reference that is submitted and not answered yet, the later requests with it."""
         self._admission_refusal = ""
-        self._read_handler = ReadRequestHandler()
+        self._read_handler = ReadRequestHandler(restored_heights)
         self._decoder: msgpack.Decoder[ControlRequest] = msgpack.Decoder(ControlRequest)
 
     async def open(self) -> None:

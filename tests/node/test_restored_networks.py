@@ -106,13 +106,15 @@ async def lose_and_restore_network(schedule):
     for process in schedule.processes.values():
         block = process._node.office.decisions.chain.get_block(longest.height)
         assert block.header.digest == longest.block_hashes[-1]
+    return longest.height
 
 
 @pytest.mark.parametrize("model", MODELS)
 def test_a_network_is_restored_twice_and_then_replaces_a_lost_disk(model):
     async def incidents(schedule):
-        await lose_and_restore_network(schedule)
-        await lose_and_restore_network(schedule)
+        heights = (await lose_and_restore_network(schedule), await lose_and_restore_network(schedule))
+        async with connect(schedule.data(schedule.offices[1])) as client:
+            assert (await client.read_blocks(0, 0)).restored_heights == heights
         await schedule.lose_disk(schedule.offices[1])
 
     simulate(0, incidents, model)

@@ -19,6 +19,7 @@ from ipchain.rights.scope import is_status_unknown
 from ipchain.rights.view import LicenceView, OwnerCorrectionView, Owners, RightView
 from ipchain.sentences.reasons import REGISTER_REASONS, VOTE_REASONS
 from ipchain.sentences.sentence import Section
+from ipchain.tools.gateway.positions import Restore
 
 _EFFECT_REASONS: Final = Section("legal")
 
@@ -89,11 +90,16 @@ class Block(Struct, frozen=True):
 
 
 class Blocks(Struct, frozen=True):
-    """Consecutive blocks. `next` is the URL of the following ones, which may not exist yet."""
+    """Consecutive blocks. `next` is the URL of the following ones, which may not exist yet.
+
+    With `restore`, a restore of the network may have replaced blocks before the requested one, and `next` returns to
+    the first of those.
+    """
 
     items: list[Block]
     next: str
     freshness: Freshness | UnsetType = UNSET
+    restore: Restore | UnsetType = UNSET
 
 
 class Owner(Struct, frozen=True, omit_defaults=True):
@@ -221,11 +227,15 @@ def _build_owners_in_law(view: RightView) -> Iterator[OwnersInLaw]:
 
 
 class Rights(Struct, frozen=True):
-    """A page of rights. `next` is the URL of the next page, or null."""
+    """A page of rights. `next` is the URL of the next page, or null.
+
+    With `restore`, a restore of the network may have changed the earlier pages, and `next` returns to the first.
+    """
 
     items: list[Right]
     next: str | None
     freshness: Freshness | UnsetType = UNSET
+    restore: Restore | UnsetType = UNSET
 
 
 class Status(Struct, frozen=True):

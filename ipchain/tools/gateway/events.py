@@ -14,6 +14,7 @@ from starlette.requests import Request
 from starlette.responses import Response, StreamingResponse
 
 from ipchain.errors import IpchainError
+from ipchain.foundation.names import Height
 from ipchain.node.control_messages import BlocksReply
 from ipchain.node.control_readings import MAX_ITEMS
 from ipchain.node.freshness import OFFICE_GONE, Freshness
@@ -21,6 +22,7 @@ from ipchain.tools.gateway.answers import Block
 from ipchain.tools.gateway.freshness import add_freshness_headers, refuse_unless_current
 from ipchain.tools.gateway.link import OfficeConnection, wait_for_blocks
 from ipchain.tools.gateway.paths import build_api_path
+from ipchain.tools.gateway.positions import Restore, encode_position, locate_block
 from ipchain.tools.gateway.refusals import Refusal
 
 EVENTS: Final = "text/event-stream"
@@ -38,9 +40,9 @@ _NO_PROXY_BUFFERING: Final = {"X-Accel-Buffering": "no"}
 
 
 async def open_block_stream(
-    request: Request, link: OfficeConnection, first_height: int | None, *, require_current: bool
+    request: Request, link: OfficeConnection, position: int | None, *, require_current: bool
 ) -> Response:
-    """Stream the blocks from this height on; with None, from the next block to be committed."""
+    """Stream the blocks from this position on; with None, from the next block to be committed."""
     freshness = await _fetch_freshness(link)
     if require_current:
         try:
@@ -48,21 +50,21 @@ async def open_block_stream(
         except Refusal as refusal:
             return add_freshness_headers(refusal.build_response(build_api_path(request), freshness), freshness)
 
-    if first_height is None and freshness != OFFICE_GONE:
+    if position is None and freshness != OFFICE_GONE:
         # Before the response starts, so that the client gets every block that is committed after it.
-        first_height = await _find_next_height(link)
-    events = _generate_events(link, first_height, freshness, require_current=require_current)
+        position = await _find_next_position(link)
+    events = _generate_events(link, position, freshness, require_current=require_current)
     return add_freshness_headers(StreamingResponse(events, headers=_NO_PROXY_BUFFERING, media_type=EVENTS), freshness)
 
 
 async def _generate_events(
-    link: OfficeConnection, next_height: int | None, freshness: Freshness, *, require_current: bool
+    link: OfficeConnection, position: int | None, freshness: Freshness, *, require_current: bool
 ) -> AsyncIterator[bytes]:
     """Yield the blocks, and report each change of freshness.
 
     That report is a comment, because released clients may take every `data` line for a block.
     """
-    async with aclosing(_generate_blocks(link, next_height)) as chunks:
+    async with aclosing(_generate_blocks(link, position)) as chunks:
         async for chunk in chunks:
             previous_reason = freshness.reason
             freshness = OFFICE_GONE if chunk == _OFFICE_UNAVAILABLE else await _fetch_freshness(link)
@@ -75,32 +77,45 @@ async def _generate_events(
                 yield b": freshness %b\n\n" % json.encode(freshness)
 
 
-async def _generate_blocks(link: OfficeConnection, next_height: int | None) -> AsyncGenerator[bytes, None]:
+async def _generate_blocks(link: OfficeConnection, position: int | None) -> AsyncGenerator[bytes, None]:
     """Yield the events of each page of blocks, and something at least once a second, even if it is empty."""
-    while next_height is None:
+    while position is None:
         yield _OFFICE_UNAVAILABLE
         await asyncio.sleep(_RECONNECT_DELAY_S)
-        next_height = await _find_next_height(link)
+        position = await _find_next_position(link)
 
     # A client that reconnects before its first block resumes here.
-    yield b"id: %d\n\n" % (next_height - 1)
+    yield b"id: %d\n\n" % (position - 1)
     idle_s = 0
+    restored_heights: tuple[Height, ...] | None = None
+    next_height = 0
     while True:
-        page = await _read_blocks(link, next_height, MAX_ITEMS, wait_s=1)
+        is_located = restored_heights is not None
+        page = await _read_blocks(link, next_height, MAX_ITEMS if is_located else 0, wait_s=1)
         if page is None:
             yield _OFFICE_UNAVAILABLE
             await asyncio.sleep(_RECONNECT_DELAY_S)
+        elif page.restored_heights != restored_heights:
+            # This is the first page, or the network was restored while the stream was open.
+            restored_heights = page.restored_heights
+            next_height, restore = locate_block(position, restored_heights)
+            if restore is not None:
+                next_height = restore.height + 1
+                yield _format_event(encode_position(restore.height, restored_heights), b"restore", restore)
+            position = encode_position(next_height, restored_heights)
         elif page.blocks:
             idle_s = 0
+            blocks = map(Block.from_reply, page.blocks)
+            yield b"".join(_format_event(number, b"block", block) for number, block in enumerate(blocks, position))
             next_height += len(page.blocks)
-            yield b"".join(_format_block_event(Block.from_reply(block)) for block in page.blocks)
+            position += len(page.blocks)
         else:
             idle_s += 1
             yield b"" if idle_s % KEEP_ALIVE_S else _KEEP_ALIVE
 
 
-def _format_block_event(block: Block) -> bytes:
-    return b"id: %d\nevent: block\ndata: %b\n\n" % (block.height, json.encode(block))
+def _format_event(position: int, kind: bytes, data: Block | Restore) -> bytes:
+    return b"id: %d\nevent: %b\ndata: %b\n\n" % (position, kind, json.encode(data))
 
 
 async def _fetch_freshness(link: OfficeConnection) -> Freshness:
@@ -112,9 +127,9 @@ async def _fetch_freshness(link: OfficeConnection) -> Freshness:
         return OFFICE_GONE
 
 
-async def _find_next_height(link: OfficeConnection) -> int | None:
+async def _find_next_position(link: OfficeConnection) -> int | None:
     page = await _read_blocks(link, first_height=0, limit=0, wait_s=0)
-    return None if page is None else page.height + 1
+    return None if page is None else encode_position(page.height + 1, page.restored_heights)
 
 
 async def _read_blocks(link: OfficeConnection, first_height: int, limit: int, wait_s: int) -> BlocksReply | None:

@@ -13,7 +13,7 @@ from hashlib import sha256
 from typing import Annotated, Any, Final, NamedTuple
 from urllib.parse import quote, urlencode
 
-from msgspec import Meta, json
+from msgspec import UNSET, Meta, json
 from starlette.requests import Request
 from starlette.responses import Response
 
@@ -41,6 +41,13 @@ from ipchain.tools.gateway.events import EVENTS
 from ipchain.tools.gateway.freshness import REQUIRE_CURRENT, refuse_unless_current
 from ipchain.tools.gateway.link import OfficeConnection, wait_for_blocks, wait_for_filing
 from ipchain.tools.gateway.paths import API, build_api_path
+from ipchain.tools.gateway.positions import (
+    RESTORE_HEADERS,
+    build_restore_headers,
+    decode_position,
+    encode_position,
+    locate_block,
+)
 from ipchain.tools.gateway.refusals import Refusal
 from ipchain.version import VERSION
 
@@ -64,7 +71,7 @@ PARAMETERS: Final[Mapping[str, Any]] = {
         f'{_KEY}|"(?:{_KEY})"', "a unique key for each filing: up to 128 letters, digits and . _ : -, or base64"
     ),
     "Prefer": Annotated[str, Meta(description=f"wait=N, to wait up to {MAX_WAIT_S} seconds for the result")],
-    "Last-Event-ID": build_pattern_type("[0-9]{1,15}", "the height of the last block that was received"),
+    "Last-Event-ID": build_pattern_type("[0-9]{1,15}", "the id of the last event that was received"),
     "on": Day,
     "limit": Annotated[int, Meta(ge=1, le=MAX_ITEMS, description=f"an integer from 1 to {MAX_ITEMS}")],
     "offset": _Position,
@@ -238,9 +245,11 @@ async def rights(call: Call) -> Response:
 
     As ST.96, a page has the rights of one `kind` in this office's register (204 if none); `Link` gives the next page.
     """
-    matches, next_offset = await search_rights(
-        call, call.parameters.get("offset", 0), call.parameters.get("limit", 100)
-    )
+    restored_heights = (await call.office.read_blocks(0, 0)).restored_heights
+    offset, restore = decode_position(call.parameters.get("offset", 0), restored_heights)
+    if offset == 0:
+        restore = None  # no page came before
+    matches, next_offset = await search_rights(call, offset, call.parameters.get("limit", 100))
     kind = call.parameters.get("kind")
     items = [
         Right.from_reply(match, call.freshness)
@@ -249,13 +258,15 @@ async def rights(call: Call) -> Response:
     ]
 
     next_url = None
-    headers: dict[str, str] = {}
+    headers = build_restore_headers(restore)
+    # The last page has no `next` even after a restore: a client that counts its own offsets would never end.
     if next_offset:
-        next_url = f"{call.api_path}/rights?{urlencode({**call.request.query_params, 'offset': next_offset})}"
+        position = encode_position(0 if restore else next_offset, restored_heights)
+        next_url = f"{call.api_path}/rights?{urlencode({**call.request.query_params, 'offset': position})}"
         headers["Link"] = f'<{next_url}>; rel="next"'
 
     if not prefers_media_type(call.request, XML):
-        return build_json_response(Rights(items, next_url, call.freshness), 200, headers)
+        return build_json_response(Rights(items, next_url, call.freshness, restore or UNSET), 200, headers)
     document = await _export_st96(call, items)
     return Response(document, 200, headers, XML) if document else Response(None, 204, headers)
 
@@ -325,27 +336,34 @@ async def keys(call: Call) -> Response:
 async def blocks(call: Call) -> Response:
     """Get the blocks from height `from`; by default, from the next block to be committed.
 
-    As server-sent events the stream is endless. Event ids are heights, so `Last-Event-ID` resumes without a gap.
+    As server-sent events the stream is endless, and `Last-Event-ID` resumes it without a gap. Event ids and the `from`
+    of `next` are heights, plus 10^12 for each restore of the network. If a restore may have replaced blocks that the
+    client has read, the stream sends an event `restore`, and then the blocks since; a page has the field `restore`.
     With `require_current`, it ends with an event `freshness` when the copy stops being current.
     """
-    first_height = find_requested_height(call.parameters)
-    if first_height is None:
-        first_height = (await call.office.read_blocks(0, 0)).height + 1
+    head = await call.office.read_blocks(0, 0)
+    position = find_requested_position(call.parameters) or encode_position(head.height + 1, head.restored_heights)
+    # Even after a restore, the page begins at the requested height: a client may be looking up that block.
+    first_height, restore = locate_block(position, head.restored_heights)
 
     limit = call.parameters.get("limit", 100)
     page = await wait_for_blocks(call.office, first_height, limit, call.wait_s)
     await call.recheck_freshness()
-    next_url = f"{call.api_path}/blocks?from={first_height + len(page.blocks)}&limit={limit}"
-    return build_json_response(Blocks([Block.from_reply(block) for block in page.blocks], next_url, call.freshness))
+
+    next_height = restore.height + 1 if restore else first_height + len(page.blocks)
+    next_url = f"{call.api_path}/blocks?from={encode_position(next_height, head.restored_heights)}&limit={limit}"
+    items = [Block.from_reply(block) for block in page.blocks]
+    body = Blocks(items, next_url, call.freshness, restore or UNSET)
+    return build_json_response(body, 200, build_restore_headers(restore))
 
 
-def find_requested_height(parameters: Mapping[str, Any]) -> int | None:
+def find_requested_position(parameters: Mapping[str, Any]) -> int | None:
     """Find the first block to send: the one after `Last-Event-ID`, else `from`. Return None without either."""
     if "Last-Event-ID" in parameters:
         return int(parameters["Last-Event-ID"]) + 1
     if "from" in parameters:
-        requested_height: int = parameters["from"]
-        return max(1, requested_height)
+        position: int = parameters["from"]
+        return max(1, position)
     return None
 
 
@@ -403,7 +421,14 @@ class Route(NamedTuple):
 ROUTES: Final = (
     Route(API + "/acts/{verb}", file, ("Idempotency-Key", "Prefer", "on"), {JSON: Entry}, JSON),
     Route(API + "/filings/{key:path}", filing, ("Prefer", REQUIRE_CURRENT), {JSON: Entry}),
-    Route(API + "/rights", rights, ("limit", "offset", "q", "kind", "on", REQUIRE_CURRENT), {JSON: Rights, XML: None}),
+    Route(
+        API + "/rights",
+        rights,
+        ("limit", "offset", "q", "kind", "on", REQUIRE_CURRENT),
+        {JSON: Rights, XML: None},
+        "",
+        RESTORE_HEADERS,
+    ),
     Route(API + "/rights/{right:path}", right, ("on", REQUIRE_CURRENT), {JSON: Right, XML: None}),
     Route(
         API + "/certificates/{right:path}",
@@ -420,6 +445,8 @@ ROUTES: Final = (
         blocks,
         ("from", "limit", "Prefer", "Last-Event-ID", REQUIRE_CURRENT),
         {JSON: Blocks, EVENTS: None},
+        "",
+        RESTORE_HEADERS,
     ),
     Route(API + "/status", status, (), {JSON: Status}),
     Route(API + "/health", health, (), {JSON: Status}),

@@ -46,7 +46,7 @@ from ipchain.tools.gateway.routes import (
     Call,
     Route,
     build_json_response,
-    find_requested_height,
+    find_requested_position,
     prefers_media_type,
 )
 from ipchain.tools.gateway.tokens import AcceptedTokens, NamedToken, TokenScope
@@ -213,9 +213,9 @@ class Gateway:
             try:
                 parameters = _parse_parameters(request, route.parameters)
                 if _is_stream(request):
-                    first_height = find_requested_height(parameters)
+                    position = find_requested_position(parameters)
                     require_current = parameters.get(REQUIRE_CURRENT, False)
-                    return await open_block_stream(request, self._link, first_height, require_current=require_current)
+                    return await open_block_stream(request, self._link, position, require_current=require_current)
                 async with asyncio.timeout(OFFICE_TIMEOUT_S):
                     log_write = partial(self._log_write, request)
                     call = Call(request, parameters, self._link, await self._link.get_client(), log_write)
