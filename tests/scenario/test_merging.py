@@ -109,9 +109,12 @@ CHANGES = [
 @pytest.mark.parametrize(("base", "change", "edited", "codes"), CHANGES)
 def test_extends_and_set_give_the_file_as_edited_by_hand(tmp_path, base, change, edited, codes):
     expected = resolve(read(edited)[0])
-    for scenario, warnings in (extend(tmp_path, base, change), read(base, change.replace(": ", "=", 1))):
-        assert resolve(scenario) == expected
-        assert list_codes(warnings) == codes
+    extended, warnings_of_file = extend(tmp_path, base, change)
+    overridden, warnings_of_override = read(base, change.replace(": ", "=", 1))
+
+    assert resolve(extended) == resolve(overridden) == expected
+    assert list_codes(warnings_of_file) == codes
+    assert [code for code in list_codes(warnings_of_override) if code != "W664"] == codes  # tested below
 
 
 def test_a_list_without_ids_names_the_faults_and_checks_that_it_drops(tmp_path):
@@ -195,6 +198,64 @@ def test_a_table_is_replaced_only_after_it_is_emptied():
     assert list_codes(warnings) == ["W664"]
     scenario, warnings = read(WEIGHTED, "governance.weights={}", weights)
     assert (resolve(scenario), warnings) == (resolve(read(WEIGHTED.replace("EM: 3, GB: 1", "JP: 2"))[0]), [])
+
+
+SLOW_DISK = "network: {disk: 800 ms, delay: 5 ms}"
+ASSUMED = "assume: {JP: {transfer.effect: declaratory, licence.effect: declaratory}}"
+
+
+@pytest.mark.sampled(3)
+@pytest.mark.parametrize(
+    ("base", "overrides", "kept"),
+    [
+        (SLOW_DISK, ["network={loss: 0 %}"], "'disk', 'delay'"),
+        (SLOW_DISK, ["network={delay: 1 ms, disk: 1 ms}"], ""),
+        (SLOW_DISK, ["network={}", "network={loss: 0 %}"], ""),
+        (SLOW_DISK, ["network={loss: 0 %}", "network.disk=1 ms"], "'delay'"),
+        (SLOW_DISK, ["network={loss: 0 %}", "network={}"], ""),
+        (SLOW_DISK, ["network.loss=0 %"], ""),
+        ("consensus: pbft", ["consensus={block_size: 7}"], "'protocol'"),
+        ("consensus: {block_size: 7}", ["consensus={Block Size: 9}"], ""),
+        ("consensus: {block_size: 7}", ["consensus=pbft"], ""),
+        ("consensus: {pre_vote: no, block_size: 7}", ["consensus={protocol: pbft}"], "'block_size'"),
+        (WEIGHTED, ["governance={model: weighted, quota: 2/3, weights: {EM: 1}}"], "'weights.GB', 'voting_period'"),
+        ("governance: {quota: 1/2, more_than: yes}", ["governance={quota: unanimity}"], ""),
+        ("offices: {EM: {weight: 3}, GB: {}}", ["offices={EM: {review: 1 s}}"], "'GB', 'EM.weight'"),
+        ("offices: {EM: {weight: 3}, GB: {}}", ["offices.EUIPO={review: 1 s}"], "'weight'"),
+        (
+            f"parties: [Ann]\nsteps: [{FILING}]".replace("Ann}", "Ann, words: NOVA}"),
+            ["steps.filing.register={right: vega, kind: design, at_office: EM, owner: Ann}"],
+            "'words'",
+        ),
+        (ASSUMED, ["assume.JP={transfer: {effect: constitutive}}"], "'licence.effect'"),
+        ("load: 1/s\nask: {always: agreement}", ["ask={metric: commit_latency}"], ""),
+        (f"{SLOW_DISK}\nsweep: {{network: [{{delay: 1 ms}}, {{delay: 2 ms}}]}}", [], "'disk'"),
+    ],
+)
+def test_a_group_that_is_set_names_each_key_that_it_keeps(base, overrides, kept):
+    _, warnings = read(base, *overrides)
+
+    lists = [warning.message.partition(" keeps ")[2] for warning in warnings if warning.code == "W664"]
+    assert lists == ([kept] if kept else [])
+
+
+@pytest.mark.slow
+def test_a_kept_key_is_named_with_the_run_and_does_not_fail_strict(tmp_path, monkeypatch, capfd):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "slow.ipchain.yaml").write_text(
+        "ipchain: 1\ntitle: Slow disks\nlaw: 2027-04\noffices: [EM, JP, US]\nduration: 10 s\nnetwork: {disk: 800 ms}\n"
+        "load: [{register: {kind: trade-mark}, rate: 2 / s, until: 4 s}]\n"
+        "expect: [{id: fast, limit: {metric: commit_latency, stat: median, at_most: 1.5 s}}]\n"
+    )
+
+    def run(*overrides):
+        exit_code = main(["run", "slow.ipchain.yaml", "--strict", *(f"--set={override}" for override in overrides)])
+        output = "".join(capfd.readouterr())
+        return exit_code, "W664" in output and "'disk'" in output
+
+    assert run("network={loss: 0 %}") == (1, True)
+    assert run("network.disk=1 ms", "network={loss: 0 %}") == (0, True)
+    assert run("network={}", "network={loss: 0 %}") == (0, False)
 
 
 def test_parties_without_usable_ids_are_merged_by_name(tmp_path):
