@@ -212,7 +212,10 @@ class StepMoments:
             content = proposal.content
             if step_id != motion and isinstance(content, ChangeRules | AmendRule) and content.decision in {"", kind}:
                 rules.append(content)
-        values = (getattr(rule, attribute, None) for rule in rules)
+        values = (
+            rule.named_values.get(attribute) if isinstance(rule, AmendRule) else getattr(rule, attribute, None)
+            for rule in rules
+        )
         return {value for value in values if value is not None}
 
     def _list_lock_deadlines_of(self, step: Step) -> set[Micros]:

@@ -9,20 +9,27 @@ from contextlib import suppress
 from datetime import date
 
 import pytest
+from msgspec.structs import asdict
 
 import ipchain
 from ipchain import extend
 from ipchain.analysis.diagram.model import Diagram
+from ipchain.api.right import Right
 from ipchain.cli.showing import format_right_as_json
 from ipchain.foundation.structs import AcceptsReleasedKeywords, Renamed
+from ipchain.governance.errors import GovernanceError
+from ipchain.governance.motions import AmendRule, decode_governance_act, encode_governance_act
 from ipchain.interop.record import FieldKey
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import RightTold
+from ipchain.office.mempool import Mempool
 from ipchain.rights.crossing import LicenceTerms
 from ipchain.rights.extracts import RegisterExtract
 from ipchain.rights.legal_effect import CitedFact
 from ipchain.rights.licences import Licence
+from ipchain.scenario.data.law_editions import NEWEST_EDITION
 from ipchain.simulator.runner import Result
+from tests.support.released import objects
 from tests.support.released.public_types import CONSTRUCTOR, accepts_old_calls, describe_members, read_types
 from tests.support.released.releases import LAWS, NEWEST
 
@@ -94,7 +101,7 @@ def test_what_a_release_returned_keeps_its_members(release):
     ("release", "owner", "name", "loss"),
     [
         ("a5fcb29b", Diagram, "table", "ipchain.diagram.model:Diagram.table is gone"),
-        (NEWEST, Diagram, "format_table", "ipchain.diagram.model:Diagram.format_table is gone"),
+        (NEWEST, Right, "owners_by_office", "ipchain.api.right:Right.owners_by_office is gone"),
         ("a5fcb29b", Licence, "runs", "ipchain.rights.licences:Licence.runs is gone"),
         ("02b1c81b", CitedFact, "leaf", "ipchain.rights.legal_effect:Ground.__init__ refuses calls"),
         ("a5fcb29b", ipchain.rights.extracts, "Extract", "ipchain.rights.extracts:Extract is gone"),
@@ -113,6 +120,76 @@ def test_a_planted_change_of_a_return_type_is_caught(monkeypatch):
 
     (loss,) = (loss for loss in find_losses("a5fcb29b") if loss.startswith("ipchain:explain.return"))
     assert loss.endswith("ipchain.diagram.model:Diagram")
+
+
+def find_losses_of_objects():
+    for place, released_members in read_types("7d862bf3", objects.FILE_NAME).items():
+        kind = type(objects.collect_objects()[place])
+        members = describe_members(kind)
+        for name, released in released_members.items():
+            for loss in find_member_losses(kind, members, name, released):
+                yield f"{place}: {name} {loss}"
+
+
+@pytest.mark.slow
+def test_the_objects_that_programs_and_plugins_get_keep_their_members():
+    assert list(find_losses_of_objects()) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("owner", "name", "place"), [(Mempool, "list_local_entries", "context.pending"), (AmendRule, "rule", "motion veto")]
+)
+def test_a_planted_removal_from_such_objects_is_caught(monkeypatch, owner, name, place):
+    monkeypatch.delattr(owner, name)
+
+    assert f"{place}: {name} is gone" in find_losses_of_objects()
+
+
+ONLY_FOR_NEW_INPUTS = {"Identified", "MotionRecounted", "Withdraw"}
+"""Classes for an envelope, event or step that 0.5.0 did not have. They take the place of no released class."""
+
+
+@pytest.mark.slow
+def test_a_new_class_beside_released_ones_is_compared_or_replaces_none():
+    """A union keeps its released classes even if a program now gets another, so each newcomer needs a decision."""
+    newcomers = set()
+    for owner_name, released_members in read_types("7d862bf3").items():
+        members = describe_members(resolve(owner_name))
+        for name in released_members.keys() & members.keys():
+            if released_classes := set(map(resolve, released_members[name].classes)):
+                classes = map(resolve, members[name].classes)
+                newcomers.update(kind for kind in classes if released_classes.isdisjoint(kind.__mro__))
+
+    compared = set(map(type, objects.collect_objects().values()))
+    assert {kind.__name__ for kind in newcomers - compared} == ONLY_FOR_NEW_INPUTS
+
+
+def load_proposal(motion, law):
+    scenario = objects.GOVERNANCE | {"law": law, "steps": [{"propose": {"at_office": "EM", **objects.MOTIONS[motion]}}]}
+    return ipchain.load(scenario).value.steps[0].act
+
+
+@pytest.mark.parametrize(("motion", "quota"), [("quota", (3, 4)), ("veto", (3, 5))])
+def test_an_amendment_has_the_values_of_the_change_of_rules_that_it_replaces(motion, quota):
+    before = load_proposal(motion, "2027-04").content
+    amendment = load_proposal(motion, NEWEST_EDITION).content
+
+    for now in (amendment, pickle.loads(pickle.dumps(amendment))):
+        assert (now.quota_numerator, now.quota_denominator) == quota
+        assert {name: getattr(now, name) for name in before.__struct_fields__} == asdict(before)
+        assert now.rule() == before.rule()
+        assert now.named_keys == (motion,)
+
+
+def test_an_amendment_from_a_ledger_invents_no_value():
+    proposal = load_proposal("veto", NEWEST_EDITION)
+
+    entered = decode_governance_act(*encode_governance_act(proposal.build_motion("motion"))).content
+
+    assert (entered, entered.veto, entered.period_us) == (proposal.content, ("JP",), None)
+    with pytest.raises(GovernanceError):
+        entered.build_rule()
 
 
 def follow(start, *names):

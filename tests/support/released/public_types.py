@@ -151,11 +151,11 @@ def describe_members(value):
     return {RESULT: Member(None, find_returned_classes(value))} if is_function(value) else {}
 
 
-def write_types(folder, members_by_owner):
+def write_types(folder, members_by_owner, file_name=FILE_NAME):
     text = json.dumps(members_by_owner, sort_keys=True)
-    (folder / FILE_NAME).write_bytes(lzma.compress(text.encode()))
+    (folder / file_name).write_bytes(lzma.compress(text.encode()))
 
 
-def read_types(release):
-    stored = json.loads(lzma.decompress((ROOT / "tests/released" / release / FILE_NAME).read_bytes()))
+def read_types(release, file_name=FILE_NAME):
+    stored = json.loads(lzma.decompress((ROOT / "tests/released" / release / file_name).read_bytes()))
     return {owner: {name: Member(*member) for name, member in members.items()} for owner, members in stored.items()}

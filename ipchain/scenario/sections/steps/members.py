@@ -11,7 +11,8 @@ from msgspec import Struct
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.structs import replaceable
 from ipchain.foundation.vocabulary import to_name
-from ipchain.governance.constitution import Constitution, DecisionKind
+from ipchain.governance.constitution import DecisionKind
+from ipchain.governance.electorate import Rule
 from ipchain.governance.link_changes import LinkChange
 from ipchain.governance.motions import (
     AdmitOffice,
@@ -292,23 +293,23 @@ def _read_rule_change(details: ParsedMapping, context: ReadContext) -> AmendRule
     # Any office may be a member by then. The ledger refuses a veto for one that is not.
     veto_holders = tuple(OfficeId(code) for code in becomes.get_values("veto", str) if code != NOBODY)
     values = read_rule_values(becomes, veto_holders, report)
+    initial_rule = constitution.rule_for(cast("DecisionKind", kind)) if kind else constitution.default
     if not context.has_named_changes:
         for key in _list_written_keys(becomes, ("min_voting_period", "notice_period")):
             message = f"'{key}' can be amended only under the law {EDITION_2027_05}"
             report.add("E209", becomes.key_positions[key], message, "remove it")
-        return _build_whole_rule_change(kind, values, constitution)
+        return _build_whole_rule_change(kind, values, initial_rule)
 
     report_unused_quota(constitution.model, becomes, report)
     check_minimum_period(becomes, values.get("min_period_us", 0), report)
     if kind and "notice_us" in values:
         message = f"'notice_period' says nothing about '{kind}'"
         report.add("E209", becomes.key_positions["notice_period"], message, "remove it")
-    return AmendRule.from_changes(kind, values)
+    return AmendRule.from_changes(kind, values, initial_rule)
 
 
-def _build_whole_rule_change(kind: str, values: Fields, constitution: Constitution) -> ChangeRules:
+def _build_whole_rule_change(kind: str, values: Fields, old_rule: Rule) -> ChangeRules:
     """Build the entry of the editions before 2027-05. It takes the omitted values from the initial constitution."""
-    old_rule = constitution.rule_for(cast("DecisionKind", kind)) if kind else constitution.default
     rule = replace(old_rule, **values)
     fields = (kind, *rule.quota.as_integer_ratio(), rule.quota_of, rule.more_than, rule.veto, rule.period_us)
     if rule.present or old_rule.present:  # `present` is the quorum
