@@ -12,10 +12,12 @@ This needs Mosquitto, and Node.js with the packages of CHECKOUT's workbench.
 - `pickles`: `pickles.json.xz`, what users can pickle.
 - `samples`: `samples.tar.xz`, one small sample of everything else that users store or write.
 - `link`: `link.json`, a link of the workbench.
+- `objects`, only for 0.5.0: `objects.json.xz`, the members of objects whose class no annotation gives.
 - `draws`, only if named: `draws.json.xz`, the schedules of the numbered draws of `ipchain fuzz`.
 
 Then put a scenario into the folder's `clauses/` for each new clause that no case exercises, run `make_ledgers.py`, and
-add the outcomes with `pytest tests/released/test_released_outcomes.py --rewrite`.
+add the outcomes with `pytest tests/released/test_released_outcomes.py --rewrite`. List the previous release in
+`SUPERSEDED` if none of its formats has changed.
 
 A folder is never written again. An earlier one has the samples that its release could write.
 """
@@ -28,7 +30,7 @@ import shutil
 import subprocess
 import sys
 from base64 import b64encode
-from contextlib import chdir
+from contextlib import chdir, contextmanager, redirect_stdout
 from itertools import takewhile
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -39,7 +41,7 @@ from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
 from ipchain.version import PACKAGE
 from ipchain.workbench.calls import Workbench
-from tests.support.released import draws, exit_codes, pickled, public_names, public_types
+from tests.support.released import draws, exit_codes, objects, pickled, public_names, public_types
 from tests.support.released.manual_names import describe_documented_types, read_manual
 from tests.support.released.releases import LAWS, RELEASED, find_scenarios, pack, unpack
 
@@ -112,6 +114,28 @@ expect:
   - {id: sold, outcome: {step: sale, is: final}}
 """
 PROCESSED = (RELEASED / "7d862bf3/clauses/processed.ipchain.yaml").read_text(encoding="utf-8")
+CONTRACTS = """\
+ipchain: 1
+title: Two separate registers record one sale of a class, and one licence
+offices: [EM, GB]
+registers: separate
+parties: [Ann, Bob, Cy]
+steps:
+  - {at: 2026-01-12, register: {right: mark, kind: trade-mark, at_office: EM, owner: Ann, nice_classes: [9, 25]}}
+  - {at: 2026-01-13, extend: {right: mark, at_office: EM, to: [GB], route: direct}}
+  - {at: 2027-09-07, assign: {right: mark, at_office: EM, from: Ann, to: Bob, part_of: [25], contract: sale-17}}
+  - {at: 2027-09-08, assign: {right: mark, at_office: GB, from: Ann, to: Bob, part_of: [25], contract: sale-17}}
+  - id: licence
+    at: 2027-10-05
+    license: {right: mark/2, at_office: EM, from: Bob, to: Cy, territory: [EM, GB], contract: licence-18}
+  - id: recordal
+    at: 2027-10-06
+    license: {right: mark/2, at_office: GB, from: Bob, to: Cy, territory: [EM, GB], contract: licence-18}
+  - {id: proof, at: 2027-11-02, certify: {right: mark/2, at_office: GB}}
+ask: {legal_effect: licence}
+expect:
+  - {id: recorded, outcome: {step: recordal, is: committed}}
+"""
 ASSUMED_LAW = """\
 ipchain: 1
 title: A mark is sold in Kenya, under rules that the user states
@@ -222,7 +246,7 @@ expect:
 COMMANDS = (
     "node file PL register right=chair kind=design owner=ann --folder pbft/offices/PL",
     "node file JP register right=mark kind=trade-mark owner=ann words=AURORA nice_classes=29 --folder pbft/offices/JP",
-    "node file JP assign right=mark assignor=ann assignee=bob --folder pbft/offices/JP",
+    "node file JP assign right=mark assignor=ann assignee=bob contract=sale-17 --folder pbft/offices/JP",
     "contents deposit JP recipe recipe.txt --by ann --code 7A3F --out for-ann.json --folder pbft/offices/JP",
     "certify pbft/offices/JP --right mark --out certificates",
     "node backup JP pbft/backup.db --folder pbft/offices/JP",
@@ -254,20 +278,26 @@ def write_types(folder):
     public_types.write_types(folder, describe_documented_types(read_manual()))
 
 
+def write_objects(folder):
+    public_types.write_types(folder, objects.describe_objects(), objects.FILE_NAME)
+
+
 def write_pickles(folder):
-    objects = [(kind, value) for kind, value in pickled.objects().items() if kind not in LARGE_PICKLES]
-    stored = {kind: (b64encode(pickle.dumps(one)).decode(), pickled.facts(kind, one)) for kind, one in objects}
+    values = [(kind, value) for kind, value in pickled.objects().items() if kind not in LARGE_PICKLES]
+    stored = {kind: (b64encode(pickle.dumps(one)).decode(), pickled.facts(kind, one)) for kind, one in values}
     (folder / "pickles.json.xz").write_bytes(lzma.compress(json.dumps(stored).encode()))
 
 
 def write_runs():
     texts = {"sale": pickled.SCENARIO, "two": pickled.SCENARIO + pickled.COMPARED}
     shutil.copy(CHECKOUT / "scenarios/use-cases/office-joins.csv", "register.csv")
-    for name, text in (texts | {"ledgers": LEDGERS, "holdings": HOLDINGS, "processed": PROCESSED}).items():
+    texts |= {"ledgers": LEDGERS, "holdings": HOLDINGS, "processed": PROCESSED, "contracts": CONTRACTS}
+    for name, text in texts.items():
         Path(f"{name}.ipchain.yaml").write_text(text)
-        trace = "none" if name in {"two", "processed"} else "all"  # their events would fill the archive
+        trace = "none" if name in {"two", "processed", "contracts"} else "all"  # their events would fill the archive
         run(f"run {name}.ipchain.yaml --jobs 1 --trace {trace}")
-    run("certify processed.ipchain.yaml --out processed")
+    for name in ("processed", "contracts"):
+        run(f"certify {name}.ipchain.yaml --out {name}")
     run("archive runs/holdings-1 --out study.zip --author Nobody")
     Path("three.needs.yaml").write_text(NEEDS)
     run("advise three.needs.yaml --jobs 1 --runs advice")
@@ -328,10 +358,8 @@ async def wait_for_offices():
             await client.standing()
 
 
-def write_network():
-    Path("pbft.ipchain.yaml").write_text(f"{BASE}consensus: pbft\n")
-    Path("recipe.txt").write_text("Fire the glaze twice.\n")
-    run("network up pbft.ipchain.yaml --folder pbft --no-start --port 8883")
+@contextmanager
+def running_offices():
     with running_broker(Path("pbft"), "pbft", OFFICES, secured=True) as broker:
         nodes = []
         try:
@@ -342,14 +370,45 @@ def write_network():
                 words += f" --test-keys --record pbft/recordings {new}"
                 nodes.append(subprocess.Popen([sys.executable, "-m", "ipchain", *words.split()]))
             asyncio.run(wait_for_offices())
-            for command in COMMANDS:
-                run(command)
+            yield
         finally:
             for node in nodes:
                 node.terminate()
             for node in nodes:
                 node.wait()
+
+
+def write_network():
+    Path("pbft.ipchain.yaml").write_text(f"{BASE}consensus: pbft\n")
+    Path("recipe.txt").write_text("Fire the glaze twice.\n")
+    run("network up pbft.ipchain.yaml --folder pbft --no-start --port 8883")
+    with running_offices():
+        for command in COMMANDS:
+            run(command)
     run("replay pbft/recordings")
+
+
+def write_recovered_network():
+    """Restore a copy of the network from its backup, and let it commit a further filing."""
+    shutil.copytree("pbft", "recovered/pbft", ignore=shutil.ignore_patterns("data", "recordings", "broker"))
+    with chdir("recovered"):
+        consortium = "pbft/consortium.yaml"
+        for office in OFFICES:
+            keys = f"pbft/offices/{office}/keys"
+            run(f"node rotate {office} consensus --keys {keys} --recovery {keys} --test-keys --consortium {consortium}")
+        changes = " ".join(f"{office}-consensus-change.yaml" for office in OFFICES)
+        run(f"consortium recover {consortium} pbft/backup.db {changes}")
+        for office in OFFICES:
+            run(f"node restore {office} pbft/backup.db --consortium {consortium} --folder pbft/offices/{office}")
+        with running_offices():
+            run("node file US register right=stool kind=design owner=bob --folder pbft/offices/US")
+        shutil.rmtree("pbft/recordings")
+
+
+def write_tokens():
+    for scope in ("read", "file"):
+        with Path(f"{scope}.token").open("w") as secret, redirect_stdout(secret):
+            run(f"tokens create JP may-{scope} --scope {scope} --folder pbft/offices/JP")
 
 
 def write_samples(folder):
@@ -361,6 +420,8 @@ def write_samples(folder):
     write_columns()
     write_lock()
     write_network()
+    write_recovered_network()
+    write_tokens()
     pack(folder / "samples.tar.xz", Path().iterdir(), LEFT_OUT)
 
 
@@ -396,12 +457,13 @@ PARTS = {
     "pickles": write_pickles,
     "samples": write_samples,
     "link": write_link,
+    "objects": write_objects,
     "draws": write_draws,
 }
 
 if __name__ == "__main__":
     release, *parts = sys.argv[1:]
     (RELEASED / release).mkdir(exist_ok=True)
-    for part in parts or [part for part in PARTS if part != "draws"]:
+    for part in parts or [part for part in PARTS if part not in {"objects", "draws"}]:
         with TemporaryDirectory() as scratch, chdir(scratch), mock.patch("platform.platform", return_value="Linux"):
             PARTS[part](RELEASED / release)

@@ -62,6 +62,20 @@ DETECTED_BY_LEDGER = {
     # 2027-04
     "international-term-start": "cases/routes/madrid-term-without-wipo",
     "recordal-day": "clauses/processed",
+    # 2027-05
+    "contract-once": "cases/interests/cn-title-from-entry",
+    "divisions": "stories/misjudged/sold-in-japan-one-title",
+    "licence-ends-with-right": "drawn/law-4/schedule",
+    "licence-term": "cases/registers/cn-bridging-licence",
+    "members-revoke": "stories/keys/members-revoke",
+    "named-changes": "scenarios/governance/one-ballot",
+    "office-order": "drawn/pbft-1/schedule",
+    "outdated-endorsements": "stories/keys/endorser-rotates",
+    "related-licences": "drawn/law-10/schedule",
+    "requests-at-wipo": "cases/routes/madrid-buyer-designates-at-wipo",
+    "separate-freezes": "scenarios/use-cases/court-order",
+    "territorial-decision": "stories/misjudged/french-award-at-wipo-separate",
+    "treaty-membership": "cases/routes/hague-australia",
 }
 DETECTED_BY_OUTCOME = {
     # 2027-02
@@ -75,6 +89,8 @@ DETECTED_BY_OUTCOME = {
     "licence-rank": "cases/interests/cn-two-exclusive-licences",
     # 2027-04
     "late-encumbrances": "cases/interests/em-licence-recorded-after-the-sale",
+    # 2027-05
+    "receipt-during-outage": "scenarios/use-cases/priority-outage",
 }
 NOT_PLANTED = {
     "dependency": "only names the grounds of a ruling",

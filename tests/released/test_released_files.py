@@ -27,15 +27,29 @@ from ipchain.scenario.data.law_editions import NEWEST_EDITION
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.testing import lock
+from ipchain.tools.gateway.tokens import AcceptedTokens
 from ipchain.tools.workbench.calls import Workbench
 from ipchain.version import VERSION
-from tests.support.released.releases import LAWS, NEWEST, RELEASED, state_law, unpack
+from tests.support.released.releases import LAWS, NEWEST, RELEASED, SUPERSEDED, state_law, unpack
 
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("EM", "JP", "PL", "US")
 
-VERSIONS = {"1de8584b": "0.1.0", "02b1c81b": "0.2.0", "a5fcb29b": "0.3.0", "48a63052": "0.4.0", "7d862bf3": "0.5.0"}
+VERSIONS = {
+    "1de8584b": "0.1.0",
+    "02b1c81b": "0.2.0",
+    "a5fcb29b": "0.3.0",
+    "48a63052": "0.4.0",
+    "7d862bf3": "0.5.0",
+    "11b76aa3": "0.6.0",
+}
 """The releases with an archive, a lock and columns, and the version that they wrote into them."""
+
+SINCE_0_6 = ("11b76aa3",)
+SINCE_0_5 = ("7d862bf3", *SINCE_0_6)
+SINCE_0_4 = ("48a63052", *SINCE_0_5)
+SINCE_0_3 = ("a5fcb29b", *SINCE_0_4)
+SINCE_0_2 = ("02b1c81b", *SINCE_0_3)
 
 TITLES = {
     "sale-1": "A mark is sold while an office is down",
@@ -47,19 +61,17 @@ RUNS = {
     **{("e59e4f6", run): "A design is filed in Poland" for run in ("design-7", "two")},
     **{(release, run): title for release in VERSIONS for run, title in TITLES.items()},
     ("48a63052", "dated-1"): "A mark is sold during an outage of two weeks",
-    ("48a63052", "assumed-1"): "A mark is sold in Kenya, under rules that the user states",
-    ("7d862bf3", "assumed-1"): "A mark is sold in Kenya, under rules that the user states",
-    ("7d862bf3", "processed-1"): "Two offices take days to record one licence",
+    **{(release, "assumed-1"): "A mark is sold in Kenya, under rules that the user states" for release in SINCE_0_4},
+    **{(release, "processed-1"): "Two offices take days to record one licence" for release in SINCE_0_5},
+    **{(release, "contracts-1"): "Two separate registers record one sale of a class" for release in SINCE_0_6},
 }
 NETWORKS = [*(("e59e4f6", model) for model in MODELS), ("1de8584b", "raft"), *((name, "pbft") for name in VERSIONS)]
-SINCE_0_4 = ("48a63052", "7d862bf3")
-SINCE_0_3 = ("a5fcb29b", *SINCE_0_4)
-SINCE_0_2 = ("02b1c81b", *SINCE_0_3)
 
 
 def by_tier(rows):
-    """Mark the rows of older releases as slow. A row begins with its release."""
-    return [pytest.param(*row, marks=() if row[0] == NEWEST else pytest.mark.slow) for row in rows]
+    """Mark the rows of older releases as slow, and those of superseded ones as broad. A row begins with its release."""
+    marks = {NEWEST: ()} | dict.fromkeys(SUPERSEDED, pytest.mark.broad)
+    return [pytest.param(*row, marks=marks.get(row[0], pytest.mark.slow)) for row in rows]
 
 
 def of(*releases):
@@ -93,7 +105,7 @@ def read_verdicts(*folder):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("release", "run"), RUNS)
+@pytest.mark.parametrize(("release", "run"), by_tier(RUNS))
 def test_a_stored_run_gives_its_pages(command, release, run):
     for flags in ("--lang en", "--lang zh") if release == "e59e4f6" else ("--for engineer", "--lang zh --for member"):
         command(f"report runs/{run} {flags} --output page.html")
@@ -101,7 +113,7 @@ def test_a_stored_run_gives_its_pages(command, release, run):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("release", "run"), RUNS)
+@pytest.mark.parametrize(("release", "run"), by_tier(RUNS))
 def test_a_stored_run_repeats_with_its_verdicts(command, run):
     command(f"run runs/{run} --jobs 1 --runs again")
 
@@ -139,7 +151,7 @@ def test_a_stored_comparison_opens_in_python_with_its_means():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("release", "runs"), [("1de8584b", 4), *((release, 1) for release in SINCE_0_2)])
+@pytest.mark.parametrize(("release", "runs"), by_tier([("1de8584b", 4), *((release, 1) for release in SINCE_0_2)]))
 def test_an_archive_is_reproduced_and_names_its_version(command, release, runs):
     output = " ".join(command("run study.zip --jobs 1 --runs again").split())
 
@@ -157,7 +169,7 @@ def test_a_stored_run_gives_its_tables(command, run):
 @pytest.mark.slow
 @pytest.mark.parametrize("run", ["sale-1", "holdings-1", "two"])
 @pytest.mark.parametrize(
-    ("release", "runs"), [*((name, "runs") for name in VERSIONS), *((name, "again") for name in SINCE_0_3)]
+    ("release", "runs"), by_tier([*((name, "runs") for name in VERSIONS), *((name, "again") for name in SINCE_0_3)])
 )
 def test_exported_tables_begin_with_the_released_columns(command, runs, run):
     if runs == "again":
@@ -223,7 +235,7 @@ def test_a_certificate_file_is_genuine_until_a_letter_is_changed(command):
     assert ipchain.verify(file, "pbft/consortium.yaml").verdict != "genuine"
 
 
-@of("7d862bf3")
+@of(*SINCE_0_5)
 @pytest.mark.usefixtures("command")
 def test_the_certificate_of_a_processed_recordal_verifies():
     file = Path("processed/processed-proof.certificate.txt")
@@ -232,6 +244,31 @@ def test_the_certificate_of_a_processed_recordal_verifies():
     assert verification.verdict == "demonstration"
     assert verification.facts["entry"]["reference"] == "licence-at-JP"
     assert verification.facts["entry"]["particulars"]["licensee"] == "bob"
+
+
+@pytest.mark.slow
+@of(*SINCE_0_6)
+@pytest.mark.usefixtures("command")
+def test_the_certificate_of_a_contract_on_a_division_verifies():
+    verification = ipchain.verify("contracts/contracts-proof.certificate.txt", "contracts/contracts.keys.json")
+
+    assert verification.verdict == "demonstration"
+    assert verification.facts["entry"]["reference"] == "recordal"
+    assert verification.facts["entry"]["particulars"]["licensee"] == "Cy"
+
+
+@pytest.mark.slow
+@of(*SINCE_0_6)
+def test_a_token_file_gives_each_token_its_scope_until_it_is_revoked(command):
+    def find_scopes():
+        accepted = AcceptedTokens("the main token")
+        accepted.load(Path("pbft/offices/JP"))
+        tokens = (accepted.find(Path(f"{scope}.token").read_bytes().strip()) for scope in ("read", "file"))
+        return [token and token.scope for token in tokens]
+
+    assert find_scopes() == ["read", "file"]
+    command("tokens revoke JP may-read --folder pbft/offices/JP")
+    assert find_scopes() == [None, "file"]
 
 
 @of(*SINCE_0_2)
@@ -248,7 +285,11 @@ def test_the_scenario_in_a_link_runs_and_holds(release):
 @pytest.mark.parametrize(
     ("release", "sample", "record_count"),
     by_tier(
-        [*((release, "gazette", 2) for release in SINCE_0_3), ("48a63052", "table", 19), ("7d862bf3", "table", 20)]
+        [
+            *((release, "gazette", 2) for release in SINCE_0_3),
+            ("48a63052", "table", 19),
+            *((release, "table", 20) for release in SINCE_0_5),
+        ]
     ),
 )
 def test_a_mapping_file_or_a_written_table_is_read_as_before(command, sample, record_count):
@@ -263,10 +304,14 @@ def test_a_mapping_file_or_a_written_table_is_read_as_before(command, sample, re
 
 @pytest.mark.parametrize(
     ("release", "name"),
-    [
-        *by_tier([*((release, "assumed") for release in SINCE_0_4), ("48a63052", "dated")]),
-        pytest.param("7d862bf3", "processed", marks=pytest.mark.slow),
-    ],
+    by_tier(
+        [
+            *((release, "assumed") for release in SINCE_0_4),
+            ("48a63052", "dated"),
+            *((release, "processed") for release in SINCE_0_5),
+            *((release, "contracts") for release in SINCE_0_6),
+        ]
+    ),
 )
 def test_a_scenario_with_a_saved_office_file_or_with_dates_gives_its_stored_answer(command, release, name):
     state_law(Path(f"{name}.ipchain.yaml"), release)
@@ -408,6 +453,19 @@ def test_a_network_is_restored_from_one_backup(command, model):
     with network(model):
         assert "committed in block" in command(f"node file US register right=lamp kind=design owner=ann {home}")
         assert "owned by bob" in command(f"node show US mark {home}")
+
+
+@pytest.mark.slow
+@of(*SINCE_0_6)
+def test_a_recovered_network_continues_and_knows_its_contracts(command, monkeypatch):
+    monkeypatch.chdir("recovered")
+    home = "--folder pbft/offices/JP"
+    sale = "assign right=mark assignor=ann assignee=bob contract=sale-17"
+
+    with network("pbft"):
+        assert "committed in block" in command(f"node file JP register right=lamp kind=design owner=ann {home}")
+        assert "owned by bob" in command(f"node show JP stool {home}")
+        assert "already-recorded" in command(f"node file JP {sale} {home}")
 
 
 @pytest.mark.slow

@@ -26,7 +26,7 @@ def test_stored_ledgers_replay_to_their_state_roots(scenarios_of, release, every
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("subject", ["amendments", "divisions", "misjudged", "registers"])
+@pytest.mark.parametrize("subject", ["amendments", "divisions", "keys", "misjudged", "registers"])
 def test_the_stories_of_2027_05_replay(scenarios_of, subject):
     """Those under `misjudged` have rulings that are wrong in law, and that their edition must keep."""
     scenarios = scenarios_of("11b76aa3")

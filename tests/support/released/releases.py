@@ -22,6 +22,9 @@ LAWS = {
 """The releases, oldest first, each with the edition that it gave to a file without `law`."""
 
 NEWEST = list(LAWS)[-1]
+SUPERSEDED = ("7d862bf3",)
+"""Releases whose samples have the same formats as those of a later one, which takes their place in CI."""
+
 SUFFIX = ".ipchain.yaml"
 
 
