@@ -44,6 +44,7 @@ from ipchain.tools.search.fuzz.schedule import (
     draw_story_schedule,
     get_law_of_draw,
     is_at_least,
+    maybe_draw_full_block_schedule,
     maybe_draw_history_schedule,
     maybe_draw_late_message_schedule,
     maybe_draw_leader_change_schedule,
@@ -174,7 +175,7 @@ def _draw_for_model(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenari
     if not schedule and is_at_least(draw, 3):
         schedule = maybe_draw_history_schedule(model, seed, liars=liars, draw=draw)
     if not schedule and draw == "latest" and not liars:
-        schedule = maybe_draw_slow_link_schedule(model, seed)
+        schedule = maybe_draw_slow_link_schedule(model, seed) or maybe_draw_full_block_schedule(model, seed)
     if schedule:
         return schedule
 

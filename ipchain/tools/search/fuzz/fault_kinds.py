@@ -21,6 +21,7 @@ from ipchain.scenario.sections.faults import (
     Busy,
     Crash,
     CrashBoundary,
+    DiskFault,
     Fault,
     FaultDetails,
     FaultKind,
@@ -84,6 +85,17 @@ def draw_total_outages(rng: RandomStream, pace: ConsortiumTiming, until_us: Micr
             break
         faults.append(build_fault(f"silence-{len(faults)}", "lose", MessageFault(Fraction(1)), start_us, duration_us))
         start_us += duration_us + rng.between(pace.timeout_us // 10, pace.timeout_us // 2)
+    return tuple(faults)
+
+
+def draw_slow_disks(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> tuple[Fault, ...]:
+    """Draw one to three periods with slow disks, so that other faults strike while records wait for their sync."""
+    faults = []
+    for number in range(rng.between(1, 3)):
+        start_us = rng.below(until_us - _MIN_DURATION_US)
+        duration_us = rng.between(_MIN_DURATION_US, until_us - start_us)
+        details = DiskFault(_draw_target(rng, fault_targets), "slow")
+        faults.append(build_fault(f"slow-disk-{number}", "disk", details, start_us, duration_us))
     return tuple(faults)
 
 
