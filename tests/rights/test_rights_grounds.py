@@ -22,7 +22,8 @@ CLAUSES = [one for one in vars(clauses).values() if isinstance(one, clauses.Clau
 
 def test_every_clause_has_a_name_of_its_own_an_edition_and_its_words():
     assert len({one.name for one in CLAUSES}) == len(CLAUSES)
-    assert {one.first_edition for one in CLAUSES} == set(clauses.EDITIONS)
+    # The open edition may have no clause yet.
+    assert {one.first_edition for one in CLAUSES} | {clauses.NEWEST_EDITION} == set(clauses.EDITIONS)
     assert [
         one.name for one in CLAUSES for language in LANGUAGES if not find_template(language, "clauses", one.name)
     ] == []
