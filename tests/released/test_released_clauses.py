@@ -89,8 +89,6 @@ DETECTED_BY_OUTCOME = {
     "licence-rank": "cases/interests/cn-two-exclusive-licences",
     # 2027-04
     "late-encumbrances": "cases/interests/em-licence-recorded-after-the-sale",
-    # 2027-05
-    "receipt-during-outage": "scenarios/use-cases/priority-outage",
 }
 NOT_PLANTED = {
     "dependency": "only names the grounds of a ruling",
