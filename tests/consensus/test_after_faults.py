@@ -6,14 +6,16 @@ from ipchain.consensus.authority.catch_up import CatchUpSession
 from ipchain.consensus.authority.readmission import Readmission
 from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.names import SECOND
-from ipchain.foundation.trace import VoteCast
+from ipchain.foundation.trace import LeaderChosen, VoteCast
 from ipchain.scenario.driver.office_faults import OfficeFaults
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
 from tests.campaigns.after_faults import (
+    LATER_FILINGS,
     PROTOCOLS,
     check_fault,
     find_differences,
     find_lone_replicas,
+    find_resumption,
     list_faults,
     observe_control,
 )
@@ -101,17 +103,34 @@ def test_a_lone_view_change_excuses_only_that_replicas_silence_and_its_view_chan
         assert list(find_differences(observation._replace(**change), control)) == [check]
 
 
+@pytest.mark.slow
+def test_a_primary_that_left_its_view_alone_is_replaced_at_the_next_filing():
+    observation, differences = check_fault("pbft", "lose/all", 2)
+
+    assert (observation.lone_replicas, differences) == ({"QM"}, {})
+    assert "QM" in observation.voters
+
+
 @pytest.mark.parametrize(
-    ("requests", "commit_view", "expected"),
+    ("requests", "expected"),
     [
-        pytest.param([(10, "QN")], 0, {"QN"}, id="alone"),
-        pytest.param([(10, "QN"), (11, "QO")], 0, set(), id="f+1 ask"),
-        pytest.param([(10, "QN")], 1, set(), id="the view began"),
-        pytest.param([(60, "QN")], 0, set(), id="long after the fault"),
+        pytest.param([(10, "QN", 1)], {"QN"}, id="alone"),
+        pytest.param([(10, "QN", 1), (10, "QO", 1), (10, "QP", 1), (15, "QO", 2)], {"QO"}, id="alone in a later view"),
+        pytest.param([(10, "QN", 1), (11, "QO", 1)], set(), id="f+1 ask"),
+        pytest.param([(45, "QN", 1)], set(), id="on the idle ledger"),
+        pytest.param([(60, "QN", 1)], set(), id="at a later filing"),
     ],
 )
-def test_a_view_change_is_lone_only_if_one_replica_asked_during_the_fault(requests, commit_view, expected):
-    votes = [(at_s * SECOND, VoteCast(office, "view-change", 1, 0, "")) for at_s, office in requests]
-    votes.append((70 * SECOND, VoteCast("QM", "commit", commit_view, 1, "")))
+def test_a_view_change_is_lone_only_if_one_replica_asked_around_the_fault(requests, expected):
+    votes = [(at_s * SECOND, VoteCast(office, "view-change", view, 0, "")) for at_s, office, view in requests]
 
     assert find_lone_replicas(votes) == expected
+
+
+@pytest.mark.parametrize(
+    ("lone_replica", "new_view_s", "is_excused"), [("QM", 59, True), ("QO", 59, False), ("QM", 70, False)]
+)
+def test_only_a_lone_primary_excuses_a_wait_and_only_for_one_view_change(lone_replica, new_view_s, is_excused):
+    leaders = [(0, LeaderChosen("QM", 0)), (new_view_s * SECOND, LeaderChosen("QN", 1))]
+
+    assert (find_resumption(leaders, {lone_replica}) > LATER_FILINGS.start) is is_excused
