@@ -29,6 +29,7 @@ SAMPLE = (
     ("pbft", "crash/half-sent", 1),
     ("pbft", "insist/one", 1),
     ("hotstuff", "pause/one", 1),
+    ("hotstuff", "lose/all", 2),  # the votes for the last proposal are lost
     ("hotstuff", "garble/one", 2),
     ("hotstuff", "key/consensus-stolen", 1),
     ("tendermint", "lose/all", 1),

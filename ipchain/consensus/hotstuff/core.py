@@ -179,7 +179,7 @@ class HotStuffCore:
             if replica.has_pending_work:
                 self._pacemaker.resend(out)
         elif timer == STATUS:
-            out.append(Broadcast(self._catch_up.status(asks=False)))
+            self._send_status(now, out)
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(now, out)
@@ -310,6 +310,18 @@ class HotStuffCore:
         return False
 
     # ---- progress -------------------------------------------------------------------------------
+
+    def _send_status(self, now: Micros, out: list[Effect]) -> None:
+        """Broadcast the periodic status. A leader whose last proposal still lacks votes asks for them again.
+
+        On an idle ledger no view timer does that, and the next entry would have to wait for it.
+        """
+        replica = self._replica
+        is_overdue = now - replica.progress_at >= timing.progress_timeout_us(replica.failures, replica.settings)
+        if is_overdue and self._waits_for_votes() and not replica.has_pending_work:
+            self._catch_up.ask(now, out)
+        else:
+            out.append(Broadcast(self._catch_up.status(asks=False)))
 
     def _watch_progress(self, now: Micros, out: list[Effect]) -> None:
         """Run the timer while work is pending. The elapsed time is checked only when it fires."""
