@@ -133,7 +133,9 @@ class AuthorityCore:
                 self._laps.resend(out)
                 self._laps.watch(out)
         elif timer == STATUS:
-            out.append(Broadcast(self._catch_up.status(asks=False)))
+            # On an idle ledger no timeout asks for lost GiveUps, and the next entry would have to wait for one.
+            cannot_open = replica.in_turn == replica.me and not self._laps.may_open(replica.next_turn)
+            out.append(Broadcast(self._catch_up.status(asks=cannot_open and not self._has_pending_work)))
             out.append(next_status(replica.settings.status_interval_us, replica.seat.dice))
         elif timer == timing.CATCH_UP and (grace_us := self._compute_grace(now)) > 0:
             out.append(SetTimer(timing.CATCH_UP, grace_us))
