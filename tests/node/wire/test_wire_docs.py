@@ -16,6 +16,7 @@ from ipchain.node.wire.frame import EVERYONE, FIELD_BYTES, MAX_PAYLOAD_BYTES, He
 from ipchain.node.wire.kinds import KINDS
 from ipchain.node.wire.rate_limit import DEFAULT_BUDGETS
 from ipchain.node.wire.sealing import Unsendable
+from ipchain.office.relay_probe import MAX_PROBED_DIGESTS
 from tests.support.node.wire_harness import WireHarness
 from tests.support.node.wire_samples import signature
 from tests.support.paths import ROOT
@@ -54,6 +55,7 @@ def test_the_limits():
         limits.MAX_DEPTH,
         limits.MAX_ITEMS,
         limits.MAX_ENTRIES,
+        MAX_PROBED_DIGESTS,
         limits.MAX_MEMBERS,
         limits.MAX_VIEWS_AHEAD,
         limits.REMEMBERED_FRAMES,
