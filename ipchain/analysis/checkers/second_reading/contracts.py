@@ -255,14 +255,22 @@ def has_ended(act: License | Pledge, contract: Contract, case: EntryContext, day
             recordals = [recordal for recordal in recordals if (recordal.office, recordal.reference) not in standing]
         return any(_is_discharged(recordal, case) for recordal in recordals)
 
-    record = case.record
-    if not recordals or contract.key not in get_history(record).keys:
+    # From 2027-06, a licence lasts while any division has it.
+    family = list_descendants(case.original_record, case.book) if case.resolves_scope else [case.record]
+    records = [record for record in family if contract.key in get_history(record).keys]
+    if not recordals or not records:
         return False
     if _get_term(act) != Term() and add_term(contract.concluded_day, _get_term(act)) <= day:
         return True
-    entries = {recordal.entry for recordal in recordals}
-    has_lost_territory = any(licence.entry in entries and not licence.offices for licence in record.licences)
-    return has_lost_territory or any(_is_licence_over(recordal, record, day) for recordal in recordals)
+    for recordal in recordals:
+        holders = [record for record in records if recordal.entry in get_history(record).recordals] or records
+        if all(_is_licence_over(recordal, record, day) or _has_lost_territory(recordal, record) for record in holders):
+            return True
+    return False
+
+
+def _has_lost_territory(recordal: TrackedRecordal, record: RightState) -> bool:
+    return any(licence.entry == recordal.entry and not licence.offices for licence in record.licences)
 
 
 def _map_refiled_offices(contract: Contract, record: RightState) -> dict[OfficeId, int | None]:
@@ -363,11 +371,11 @@ def _check_further_grant(
 
     # A licence also ends with the right. The ordinary rules then refuse it too.
     record = case.record
-    for licence in record.licences:
-        if licence.contract == contract.key:
-            offices = [code for code in licence.offices if case.book.is_live_on(record, code, case.book.ledger_day)]
-            class_sets = [record.find_remaining_classes(office) for office in offices]
-            class_sets = [classes for classes in class_sets if classes or not record.nice_classes]
+    for member in list_descendants(case.original_record, case.book) if case.resolves_scope else (record,):
+        for licence in (licence for licence in member.licences if licence.contract == contract.key):
+            offices = [code for code in licence.offices if case.book.is_live_on(member, code, case.book.ledger_day)]
+            class_sets = [member.find_remaining_classes(office) for office in offices]
+            class_sets = [classes for classes in class_sets if classes or not member.nice_classes]
             if not any(classes_overlap(licence.act.part_of, tuple(classes)) for classes in class_sets):
                 yield "contract-ended", None
 
