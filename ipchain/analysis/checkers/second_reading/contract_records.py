@@ -112,6 +112,8 @@ class OwnerChange(Struct, eq=False):
     is_uncertain: bool = False
     """True if it is unknown which registers have it, or whether its assignee was corrected."""
     contract_day: int = 0
+    lacks_co_owners_at: set[OfficeId] = set()
+    """The registers that followed it by `record`, and showed a co-owner who had not consented."""
 
     def find_act_for(self, office: OfficeId) -> Assign:
         """Find the assignment that this office would record."""

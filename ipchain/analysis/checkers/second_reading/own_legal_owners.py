@@ -78,7 +78,7 @@ def _find_deal(sale: OwnerChange, record: RightState, office: OfficeId) -> Deal:
         entry_day=own_entries[0].entry_day if own_entries else NEVER,
         is_recorded=is_recorded,
         known_rival_reference=max(deal.known_rival_reference for deal in requests),
-        lacks_co_owners=any(deal.lacks_co_owners for deal in requests),
+        lacks_co_owners=office in sale.lacks_co_owners_at or any(deal.lacks_co_owners for deal in requests),
         silent_pledgees_at=frozenset().union(*(deal.silent_pledgees_at for deal in requests)),
         was_processed=any(deal.was_processed for deal in requests),
         first_shown_day=min(deal.first_shown_day for deal in requests),

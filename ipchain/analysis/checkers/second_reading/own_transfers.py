@@ -373,9 +373,12 @@ def _enter_request(change: OwnerChange, request: EntryContext) -> None:
         record.entries.append((event.entry, event.signer))
     if request.office in record.titles:
         record.load_title(request.office)
-    assert isinstance(request.act, acts.Assign), request.act
+    act = request.act
+    assert isinstance(act, acts.Assign), act
+    if not record.owner_names <= {act.assignor, act.assignee, *act.consent}:
+        change.lacks_co_owners_at.add(request.office)
     # An earlier slice may have taken parts out of this division.
-    enter_change(change, request.act, replace(request, live_offices=request.live_offices & {*record.parts, WIPO}))
+    enter_change(change, act, replace(request, live_offices=request.live_offices & {*record.parts, WIPO}))
 
 
 def _follow_untracked_recordal(changes: list[OwnerChange], case: EntryContext) -> None:
