@@ -5,21 +5,27 @@ In `STORY`, Japan is sold and resold, class 25 is sold in the UK, and class 25 i
 
 from datetime import date
 from functools import cache
+from xml.etree import ElementTree as ET
 
 import pytest
 
 import ipchain
 from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
+from ipchain.api.export import export, table
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.report.answers.figures import get_outcomes
+from ipchain.report.answers.on_rights import answer_status
 from ipchain.report.captions import caption_finished_step
 from ipchain.report.data.tracks import TrackBuilder, find_change_at
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.checking.warning_codes import fails_strict
 from ipchain.scenario.loader import parse
+from ipchain.scenario.sections.questions import Question
+from ipchain.sentences.sentence import iter_clauses
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.facts.shared_title import LACK_OF_TITLE, OTHER_INTENDED_REASONS
 from ipchain.simulator.runner import run as run_scenario
+from ipchain.tools.workbench.answers import _list_right_options
 from tests.support.wording.sentences import pattern, wording
 
 MODES = ["one-title", "cross-checked", "separate"]
@@ -194,6 +200,38 @@ def test_an_office_without_a_part_reads_every_division():
     assert judge(JAPAN, expect=expect, offices="[GB, JP, CH, KR]") == ["DOES_NOT_HOLD"] * 2 + ["HOLDS"]
 
 
+def test_a_right_is_settled_only_when_all_its_divisions_are():
+    steps = (
+        step("2027-03-09", "assign", "GB", "from: Ann, to: Bob, territory: [GB], part_of: [25]"),
+        step("2027-03-16", "oppose", "GB", "by: Cy, part_of: [25]"),
+        JAPAN,
+    )
+    checks = ("open_at: [GB]", "days: {JP: 63}", "days: {GB: 60}", "open_at: [JP]")
+    result = run(*steps, expect=[f"settles: {{right: nova, {check}}}" for check in checks], ask="{settles: nova}")
+
+    assert [verdict.finding.name for verdict in result.verdicts] == ["HOLDS"] * 2 + ["DOES_NOT_HOLD"] * 2
+    assert result.answer.questions[0].value["GB"] == "open"
+
+
+def test_the_checks_follow_the_divisions_after_the_members_adopt_the_edition():
+    steps = (
+        JAPAN,
+        "{id: new, at: 2029-03-06, propose: {at_office: GB, decision: upgrade, version: law 2027-06}}",
+        "{at: 2029-03-07, vote: {proposal: new, ballots: {GB: yes, JP: yes, CH: yes}}}",
+        step(
+            "2030-06-04",
+            "license",
+            "JP",
+            "from: Bob, to: Dee, territory: [JP], royalty: {amount: 9 EUR, every: 1 year}",
+        ),
+        step("2031-07-01", "query", "JP"),
+    )
+    expect = (*at_end("owner: Bob, at_offices: [JP]"), "owed: {right: nova, by: Dee, to: Bob, exactly: 9 EUR}")
+
+    assert not parse(write(*steps, more=OLD, expect=expect), "parts")[1]
+    assert judge(*steps, more=OLD, expect=expect) == ["HOLDS"] * 2
+
+
 def test_an_older_edition_keeps_its_reading():
     assert judge(JAPAN, more=OLD, expect=at_end("owner: Ann, at_offices: [JP]")) == ["HOLDS"]
 
@@ -255,6 +293,49 @@ def test_a_class_that_was_sold_at_one_office_is_not_called_lost():
 
     assert not any(pattern("law.line-classes-lost", count=1).search(line.became.en) for line in answer.steps)
     assert not any(pattern("law.keeps-classes", count=1).search(remark.en) for remark in answer.remarks)
+
+
+def test_the_status_of_what_was_not_sold_names_neither_a_sold_class_nor_a_loss():
+    steps = (UK_CLASS, step("2030-02-05", "surrender", "GB", "by: Bob"))
+    clauses = list(iter_clauses(answer_status(read_facts(*steps), Question("status", right="nova")).answer))
+
+    assert [dict(clause.facts)["classes"] for clause in clauses if clause.key.endswith("classes")] == [(9,), (25,)]
+
+
+def test_a_licensee_of_a_divided_mark_is_named_only_where_it_has_a_licence():
+    licence = step("2029-03-06", "license", "GB", "from: Ann, to: Dee, territory: [GB]")
+    answer = run(JAPAN, licence, ask="{licensees: nova}").answer.questions[0].answer.en
+    (licensed,) = (clause for clause in answer.split(";") if "Dee" in clause)
+
+    assert "United Kingdom" in licensed
+    assert "Switzerland" not in licensed
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_the_exports_name_the_owner_of_each_office_and_class(mode, tmp_path):
+    result = run_story(mode)
+    owners = {
+        (row["office"], int(number)): row["owners"]
+        for row in table(result, "rights")
+        for number in row["classes"].split()
+    }
+    export(result, tmp_path, to="st96")
+    owners_in_xml = {
+        (office, int(number.text)): mark.findtext(".//{*}Applicant//{*}EntityName")
+        for office in ("GB", "JP", "CH")
+        for mark in ET.parse(tmp_path / f"{office}-trade-mark.xml").iterfind(".//{*}Trademark")
+        for number in mark.iterfind(".//{*}ClassNumber")
+    }
+
+    expected = {"GB": ("Ann", "Bob"), "JP": ("Cy", "Cy"), "CH": ("Ann", "Ann")}
+    assert {office: (owners[office, 9], owners[office, 25]) for office in expected} == expected
+    assert owners_in_xml == owners
+
+
+def test_the_workbench_offers_the_owner_at_the_office_of_filing():
+    sale = step("2029-02-06", "assign", "GB", "from: Ann, to: Bob, territory: [GB]")
+
+    assert [option.owner for option in _list_right_options(read_facts(sale))] == ["Bob"]
 
 
 @pytest.mark.parametrize("mode", ["one-title", "separate"])

@@ -1,17 +1,26 @@
 """Warns about an `at_end` that ignores a part which was sold, as it does before the edition 2027-06."""
 
 from ipchain.foundation.names import OfficeId
+from ipchain.governance.motions import Upgrade
 from ipchain.rights import clauses
+from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.expectations import AtEnd, Outcome, checks_divisions_by_name
-from ipchain.scenario.sections.steps import Assign, Extend, Register
+from ipchain.scenario.sections.steps import Assign, Extend, Propose, Register
+
+
+def may_resolve_scope(scenario: Scenario) -> bool:
+    """Return whether the scenario starts under an edition that follows all divisions, or proposes one."""
+    motions = (step.act.content for step in scenario.whole.steps if isinstance(step.act, Propose))
+    proposed_laws = (parse_law_version(motion.version) for motion in motions if isinstance(motion, Upgrade))
+    return any(map(clauses.RESOLVED_SCOPE.is_in_version, (scenario.law, *proposed_laws)))
 
 
 def warn_of_ignored_divisions(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about each `at_end` that the edition 2027-06 would also check on a division."""
-    if clauses.RESOLVED_SCOPE.is_in_version(scenario.law):
+    if may_resolve_scope(scenario):
         return
 
     blocks_by_line = {block.position.line: block for block in top.blocks("expect")}

@@ -483,6 +483,7 @@ class StatusSettlementChecker:
     """Checks how many days after filing a right's status is settled at each office (`LifeShown`).
 
     `ipchain.rights.settling` defines when a status is settled. At the offices in `open_at`, it must not be yet.
+    A divided right is settled at an office when its last division there is.
     """
 
     __slots__ = ("_check", "_ending", "_expectation", "_life_cycles", "id")
@@ -494,17 +495,16 @@ class StatusSettlementChecker:
         self._expectation = expectation
         self._check = expectation.check
         self._ending = RunEnding()
-        self._life_cycles: dict[OfficeId, TimedEvent] = {}
+        self._life_cycles: dict[OfficeId, tuple[Micros, LifeShown]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the right's life cycle at each office."""
-        if type(event) is LifeShown:
-            if event.right == self._check.right:
-                self._life_cycles[event.office] = (now, event)
-            elif event.right.startswith(f"{self._check.right}/"):  # it counts where the whole part was sold
-                self._life_cycles.setdefault(event.office, (now, event))
-        else:
+        if type(event) is not LifeShown:
             self._ending.observe(now, event)
+        elif f"{event.right}/".startswith(f"{self._check.right}/"):
+            _, latest = self._life_cycles.setdefault(event.office, (now, event))
+            if latest.settled_on and (not event.settled_on or event.settled_on > latest.settled_on):
+                self._life_cycles[event.office] = (now, event)
 
     def evaluate(self, end: Micros) -> Verdict:
         """Compare the days until settlement with the expected ones."""
@@ -538,8 +538,7 @@ class StatusSettlementChecker:
             if record is None:
                 yield office, observation_sentence("settles.no-part", office=office)
                 continue
-            life_cycle = record[1]
-            assert isinstance(life_cycle, LifeShown)
+            _, life_cycle = record
             actual_days = _count_days_to_settle(life_cycle)
             if actual_days is None and expected_days is not None:
                 yield office, observation_sentence("settles.open", office=office)
