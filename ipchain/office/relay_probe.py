@@ -114,7 +114,7 @@ class RelayProber:
         """Build the messages with the waiting entries for which these digests of a recent probe stand."""
         relays = []
         for digest in dict.fromkeys(digests):
-            run = self._own_runs.get(digest) or self._forwarded_runs.get(digest, ())
+            run = self._own_runs.get(digest) or self._forwarded_runs.get(digest, [])
             if entries := tuple(filter(self._mempool.is_waiting, run)):
                 relays.append(Relay(entries))
         return relays
