@@ -49,7 +49,8 @@ def drop_resolved_sales(
 
 
 def _was_resolved_after(act: RecordedAct, dividing_act: RecordedAct) -> bool:
-    if act.ledger_order is None or dividing_act.ledger_order is None or getattr(act.action, "part_of", ()):
+    classes: tuple[int, ...] = getattr(act.action, "part_of", ())
+    if act.ledger_order is None or dividing_act.ledger_order is None or classes:
         return False
     first_place, own_place = act.ledger_order
     return dividing_act.ledger_order[0] < first_place < own_place and dividing_act.contract_on <= act.contract_on
