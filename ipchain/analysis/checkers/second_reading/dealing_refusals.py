@@ -426,7 +426,7 @@ def check_orders_and_consents(
     yield "frozen", _is_frozen(act, case, offices)
 
     if case.looks_abroad and not case.first_slice:
-        yield "consent-by-stranger", _has_stranger(set(act.consent).difference(parties), case)
+        yield "consent-by-stranger", _has_stranger(set[str](act.consent).difference(parties), case)
 
     consenting = {*act.consent, *(parties or owners)}
     acting_owners = set(parties[:1] or owners)
@@ -478,8 +478,9 @@ def check_orders_and_consents(
 def is_in_register(case: EntryContext) -> bool:
     """Return whether the right has, had or awaits a part in the entry's register, or designations that WIPO keeps."""
     record = case.record
-    designations = (*record.parts.values(), *record.pending_designations.values())
-    if case.office == WIPO and record.treaty_route and any(item.route == record.treaty_route for item in designations):
+    routes = {part.route for part in record.parts.values()}
+    routes |= {designation.route for designation in record.pending_designations.values()}
+    if case.office == WIPO and record.treaty_route and record.treaty_route in routes:
         return True
     return case.office in record.parts or case.office in record.pending_designations
 

@@ -56,7 +56,7 @@ def is_table_known(case: EntryContext) -> bool:
 def build_table(family: Iterable[RightState], case: EntryContext) -> list[Cell]:
     """List the cells of these divisions that are live on the entry's day, or await their office's answer."""
     book = case.book
-    table = []
+    table: list[Cell] = []
     for record in family:
         accept_tacitly(record, book)
         for office in {**record.parts, **record.pending_designations}.keys() - {WIPO}:

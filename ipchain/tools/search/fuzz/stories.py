@@ -1497,7 +1497,8 @@ class _Story:
             self._follow_contract, self._follow_contract, self._win_title,
         )  # fmt: skip
         deals = [partial(self._deal_across_divisions, offices, verb) for verb in ("assign", "license", "pledge")]
-        acts = (*deals * 2, deals[0], deals[0], *[self._repeat_contract] * 4, *rng.sample(other_acts, 4))
+        acts: list[AddAct] = [*deals, *deals, deals[0], deals[0], *[self._repeat_contract] * 4]
+        acts += rng.sample(other_acts, 4)
         while len(self._steps) < max_steps:
             self._focus_on(right_id, rng.choose(registers))
             self._jump_to(self._today + rng.choose((0, 0, 0, 0, 1, 45)) * _DAY)
