@@ -1,6 +1,6 @@
 """Judges the slices of one request (`resolved_scope`) by the ordinary rules, all or nothing."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from typing import Any, cast
 
 from msgspec.structs import replace
@@ -49,6 +49,7 @@ def judge_slices(
     *,
     territory: Iterable[OfficeId] = (),
     parties: Iterable[PartyId] = (),
+    nothing_to_do: Collection[str] = _NOTHING_TO_DO,
 ) -> Ruling | None:
     """Judge the slices in order, each on what the earlier ones wrote. One refusal refuses all.
 
@@ -79,7 +80,7 @@ def judge_slices(
         if isinstance(ruling, Entered):
             entered.append(ruling)
             ledger.write(ruling)
-        elif ruling.reason in _NOTHING_TO_DO:
+        elif ruling.reason in nothing_to_do:
             skipped.append(ruling)
         elif ruling.reason == "licence-not-recordable":  # it may bind all the same, in every division
             unrecordable.append(ruling)

@@ -283,6 +283,49 @@ def test_a_right_that_has_crossed_a_link_needs_a_request_for_each_division(tmp_p
     assert result.ok
 
 
+# ---- insolvencies and changes of name -----------------------------------------------------------
+
+INSOLVENCY = step("insolvency", "GB", "of: ann, administrator: bank")
+HALF_OF_A_CLASS = sell("from: ann, to: bob, part_of: [25], share: 50 %, contract: half")
+NEW_NAME = "new_name: Ann Ltd"
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_an_insolvency_binds_all_divisions_of_the_debtor_until_it_is_discharged(mode):
+    sale = step("assign", "GB", "from: ann, to: cy, part_of: [25]")
+    steps = (
+        INSOLVENCY,
+        f"{INSOLVENCY} => already-entered",
+        f"{sale} => insolvent",
+        step("discharge", "GB", "by: bank"),
+    )
+    assert Story(*TWO_CLASSES, *steps, sale, mode=mode).map_owners("GB") == {9: "ann", 25: "cy"}
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_an_insolvency_passes_over_a_division_that_has_it_and_one_of_another_owner(mode):
+    earlier = step("insolvency", "GB", "of: ann, administrator: bank", right="nova/2")
+    Story(*TWO_CLASSES, earlier, INSOLVENCY, f"{step('surrender', 'GB', 'part_of: [9]')} => insolvent", mode=mode)
+    Story(*TWO_CLASSES[:3], INSOLVENCY, step("assign", "GB", "from: bob, to: cy, part_of: [25]"), mode=mode)
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize(
+    ("steps", "details", "renamed"),
+    [
+        (TWO_CLASSES, NEW_NAME, ["nova", "nova/2"]),
+        (TWO_CLASSES, f"{NEW_NAME}, holder: ann", ["nova", "nova/2"]),
+        (TWO_CLASSES[:3], NEW_NAME, ["nova"]),
+        (HALF_OF_A_CLASS, f"{NEW_NAME}, holder: ann", ["nova", "nova/2"]),
+        (HALF_OF_A_CLASS, NEW_NAME, ["nova"]),
+    ],
+)
+def test_a_change_of_name_reaches_all_divisions_of_the_holder(steps, details, renamed, mode):
+    change = step("record", "GB", details)
+    story = Story(*steps, change, f"{change} => name-unchanged", mode=mode)
+    assert [holding.right.id for holding in story.list_holdings("GB") if holding.right.name_changes] == renamed
+
+
 # ---- surrenders ---------------------------------------------------------------------------------
 
 

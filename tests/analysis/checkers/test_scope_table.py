@@ -46,6 +46,7 @@ SALE = deal("assign", "GB", "Ann", "Cy", signed="2029-01-10")
 SALE_OF_JAPAN = deal("assign", "JP", "Ann", "Cy", territory="[JP]")
 LICENCE = deal("license", "GB", "Ann", "Cy", territory="[GB, JP]", royalty="{amount: 100 USD, every: 1 month}")
 PLEDGE = deal("pledge", "GB", "Ann", "Cy")
+INSOLVENCY = request("insolvency", "GB", of="Ann", administrator="Cy")
 FREEZE = "freeze: {right: nova/2, at_office: JP}"
 LATE_RECORDAL = [
     deal("assign", "GB", "Ann", "Bob", signed="2028-02-01"),
@@ -101,6 +102,8 @@ def test_a_planted_bug_breaks_an_invariant_in_a_plain_run(mutant, steps, monkeyp
         (mutants.MISSED_DIVISION, [*BOUGHT_BACK, LICENCE], MODES, "scope-missed"),
         (mutants.MISSED_DIVISION, [*BOUGHT_BACK, PLEDGE], MODES, "scope-missed"),
         (mutants.MISSED_DIVISION, [*BOUGHT_BACK, request("surrender", "GB", by="Ann")], MODES, "scope-missed"),
+        (mutants.MISSED_DIVISION, [*BOUGHT_BACK, INSOLVENCY], MODES, "scope-missed"),
+        (mutants.MISSED_RECORDAL, [*BOUGHT_BACK, request("record", "GB", new_name="Ann Ltd")], MODES, "scope-missed"),
         (mutants.MISSED_RECORDAL, [*BOUGHT_BACK, SALE, SALE.replace("GB", "JP")], MODES[:1], "scope-missed"),
         (mutants.MISSED_RECORDAL, [*BOUGHT_BACK, SALE, request("record", "JP")], MODES[:1], "scope-missed"),
         (

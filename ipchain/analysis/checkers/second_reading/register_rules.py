@@ -18,6 +18,7 @@ from typing import Final
 
 from ipchain.analysis.checkers.second_reading import coverage, divisions, payments, shown
 from ipchain.analysis.checkers.second_reading.deposits import DepositRules, Violations
+from ipchain.analysis.checkers.second_reading.owner_scope import misses_division
 from ipchain.analysis.checkers.second_reading.record import UNSEEN, EntryContext, RightState
 from ipchain.analysis.checkers.second_reading.refusals import (
     JUDGED_REASONS,
@@ -207,6 +208,8 @@ class RegisterRules(TrackedGuarantee):
         violation, reasons = "", list[tuple[str, bool | None]]()
         if not coverage.has_scope(case):
             violation = "register-rules.other-division" if divisions.is_misdirected(act, case) else ""
+            if misses_division(case):
+                violation = "register-rules.scope-missed"
         elif not case.first_slice:
             violation, reasons = coverage.check_entry(case)
         self._check_outcome(now, act, variants, reasons)
