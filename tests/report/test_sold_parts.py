@@ -332,6 +332,21 @@ def test_the_exports_name_the_owner_of_each_office_and_class(mode, tmp_path):
     assert owners_in_xml == owners
 
 
+@pytest.mark.parametrize("more", ["", "registers: separate", OLD])
+def test_the_buyer_of_an_office_gets_a_certificate_for_its_goods(more):
+    steps = (
+        step("2029-03-06", "certify", "JP", "goods: lot, to: Cy", name="first"),
+        "{id: current, at: 2029-03-07, verify: {certificate_of: first, at_office: GB}}",
+        step("2029-03-08", "certify", "JP", "goods: lot, from: Cy, to: Dee", name="second"),
+        "{id: old, at: 2029-03-09, verify: {certificate_of: first, at_office: GB}}",
+    )
+    outcomes = {"first": "issued", "current": "valid", "second": "issued", "old": "outdated"}
+    result = run(JAPAN, *steps, more=more, expect=[f"outcome: {{step: {s}, is: {o}}}" for s, o in outcomes.items()])
+
+    assert result.ok
+    assert [line.tone for line in result.answer.steps if line.step in {"current", "old"}] == ["done", "doubt"]
+
+
 def test_the_workbench_offers_the_owner_at_the_office_of_filing():
     sale = step("2029-02-06", "assign", "GB", "from: Ann, to: Bob, territory: [GB]")
 

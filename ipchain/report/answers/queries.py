@@ -198,7 +198,7 @@ def _find_reported_change(run: RunFacts, step: Step) -> RightChange | None:
     certificate = next((event for _, event in run.events.select(CertificateIssued) if event.step == step.id), None)
     if certificate is None:
         return None
-    history = _get_ledger_at_response(run, step).list_changes(step.right, certificate.height)
+    history = _get_ledger_at_response(run, step).list_changes(certificate.right, certificate.height)
     return next((change for change in history if change.entry.entry == certificate.entry), None)
 
 

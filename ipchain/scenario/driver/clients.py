@@ -16,7 +16,7 @@ from msgspec.structs import replace
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import invariant
-from ipchain.foundation.names import DAY, MINUTE, SECOND, Digest, Height, Micros, OfficeId
+from ipchain.foundation.names import DAY, MINUTE, SECOND, Digest, Height, Micros, OfficeId, RightId
 from ipchain.foundation.run_clock import RunClock
 from ipchain.foundation.trace import (
     CalendarJumped,
@@ -218,6 +218,8 @@ class Clients:
         }
         self.certificates: Final[dict[str, Certificate]] = {}
         """The certificate that each `certify` step was issued. Read-only."""
+        self._rights_of_goods: dict[str, str] = {}
+        """For each `certify` step with goods, the right or division on which they were entered."""
         self._issuer_signatures: dict[str, bytes] = {}
         """The issuer's latest signature for each `certify` step."""
         self._newest_heights: dict[str, dict[OfficeId, Height]] = {
@@ -548,7 +550,7 @@ class Clients:
             return step.id
         if isinstance(act, Vote):
             return act.proposal
-        return step.right
+        return self._rights_of_goods.get(step.id, step.right)
 
     def _query(self, now: Micros, step: Step) -> None:
         """Run a read-only step, which one office answers from its own copy."""
@@ -569,7 +571,7 @@ class Clients:
     def _build_query(self, now: Micros, act: Certify | Verify | Query, right: str) -> Question | None:
         """Build the step's query. Return None for the check of a certificate that was never issued."""
         if isinstance(act, Certify):
-            return CertificateQuery(act.right, self.legal_date(now), act.goods)
+            return CertificateQuery(RightId(right), self.legal_date(now), act.goods)
         if isinstance(act, Query):
             return RightQuery(act.right, self.legal_date(now))
         certificate = self.certificates.get(act.certificate_of)
@@ -615,7 +617,7 @@ class Clients:
             CertificateIssued(
                 step.id,
                 act.at_office,
-                act.right,
+                self._find_subject(step),
                 certificate.entry.digest.hex(),
                 certificate.header.height,
                 certificate.size_bytes,
@@ -781,6 +783,8 @@ class Clients:
                 self._awaited_answers[format_answer_reference(entry_digest, office)] = (extension, office)
             return
         if isinstance(step.act, Certify) and event.outcome != "refused":
+            self._rights_of_goods[step.id] = event.right
+            self._newest_heights.setdefault(event.right, {})[event.office] = event.height
             self._world.at(now, lambda then: self._query(then, step))
             return
         vote = self._votes.get(step.id)
