@@ -347,6 +347,27 @@ def test_the_buyer_of_an_office_gets_a_certificate_for_its_goods(more):
     assert [line.tone for line in result.answer.steps if line.step in {"current", "old"}] == ["done", "doubt"]
 
 
+@pytest.mark.parametrize("mode", MODES)
+def test_an_office_certifies_the_division_that_took_its_part(mode):
+    steps = (
+        *(step("2029-03-06", "certify", office, name=office.lower()) for office in ("GB", "JP")),
+        step("2029-04-03", "assign", "JP", "from: Bob, to: Cy, territory: [JP]"),
+        "{id: late, at: 2029-05-08, verify: {certificate_of: jp, at_office: JP}}",
+    )
+    result = run(JAPAN, *steps, more=f"registers: {mode}", expect=["outcome: {step: late, is: outdated}"])
+    lines = {line.step: line.became.en for line in result.answer.steps}
+
+    assert result.ok
+    assert "Ann" in lines["gb"]
+    assert "Bob" in lines["jp"]
+
+
+def test_a_sold_class_is_no_rival_of_the_classes_that_are_left():
+    text = write(UK_CLASS, ask="{priority_date: nova}").replace("owner: Ann,", "owner: Ann, words: NOVA,")
+
+    assert ipchain.run(ipchain.load_text(text, "parts")).answer.questions[0].value["rivals"] == {}
+
+
 def test_the_workbench_offers_the_owner_at_the_office_of_filing():
     sale = step("2029-02-06", "assign", "GB", "from: Ann, to: Bob, territory: [GB]")
 

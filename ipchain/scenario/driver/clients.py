@@ -59,6 +59,7 @@ from ipchain.rights.right import Designation
 from ipchain.rights.routes import choose_route_from, choose_route_to, find_last_day_to_refuse
 from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.completing.guarantees import changes_keys, find_acts_needing_endorsement, find_initial_schemas
+from ipchain.scenario.driver.certified_rights import CertifiedRights
 from ipchain.scenario.driver.clause_adoption import ClauseAdoption
 from ipchain.scenario.driver.client_lines import ClientLinks
 from ipchain.scenario.driver.client_retries import ClientRetries
@@ -218,8 +219,7 @@ class Clients:
         }
         self.certificates: Final[dict[str, Certificate]] = {}
         """The certificate that each `certify` step was issued. Read-only."""
-        self._rights_of_goods: dict[str, str] = {}
-        """For each `certify` step with goods, the right or division on which they were entered."""
+        self._certified_rights = CertifiedRights(scenario.steps)
         self._issuer_signatures: dict[str, bytes] = {}
         """The issuer's latest signature for each `certify` step."""
         self._newest_heights: dict[str, dict[OfficeId, Height]] = {
@@ -340,6 +340,7 @@ class Clients:
     def observe(self, now: Micros, event: Event) -> None:
         """React to executed entries, restarts, confirmed reads, motions and offices that stop for a schema."""
         if type(event) is EntryExecuted:
+            self._certified_rights.observe(event)
             for right in event.rights or (event.right,):
                 if right in self._newest_heights:
                     self._newest_heights[right][event.office] = event.height
@@ -550,7 +551,7 @@ class Clients:
             return step.id
         if isinstance(act, Vote):
             return act.proposal
-        return self._rights_of_goods.get(step.id, step.right)
+        return self._certified_rights.get_right(step)
 
     def _query(self, now: Micros, step: Step) -> None:
         """Run a read-only step, which one office answers from its own copy."""
@@ -558,6 +559,8 @@ class Clients:
         assert isinstance(act, Certify | Verify | Query)
 
         def build_query(then: Micros) -> Question | None:
+            if isinstance(act, Certify):
+                self._certified_rights.choose_right(step, act)
             query = self._build_query(then, act, self._find_subject(step))
             if query is None:
                 self.record_outcome(then, step, "refused", "no-certificate")
@@ -612,6 +615,8 @@ class Clients:
 
     def _on_certificate_issued(self, now: Micros, certificate: Certificate, step: Step, act: Certify) -> None:
         self.certificates[step.id] = certificate
+        heights = self._newest_heights.setdefault(self._find_subject(step), {})  # a division is new here
+        heights.setdefault(act.at_office, certificate.header.height)
         self._world.record(
             now,
             CertificateIssued(
@@ -783,8 +788,7 @@ class Clients:
                 self._awaited_answers[format_answer_reference(entry_digest, office)] = (extension, office)
             return
         if isinstance(step.act, Certify) and event.outcome != "refused":
-            self._rights_of_goods[step.id] = event.right
-            self._newest_heights.setdefault(event.right, {})[event.office] = event.height
+            self._certified_rights.note_goods(step, event.right)
             self._world.at(now, lambda then: self._query(then, step))
             return
         vote = self._votes.get(step.id)
