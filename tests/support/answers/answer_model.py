@@ -339,9 +339,14 @@ def ranks_from(model, question, value):
     return value == {"day": day, "claim": claim, "rivals": rivals}
 
 
+def last_to_settle(model, names, office):
+    return max(names, key=lambda name: life_of(model, name, office).settled_on or "never")
+
+
 def settles(model, question, value):
     found = {}
-    for office, (right, *_) in held(model, question.right).items():
+    for office, names in held(model, question.right).items():
+        right = last_to_settle(model, names, office)
         life = life_of(model, right, office)
         state, since = life.stays[-1]
         is_hidden = value.get(office) == "unknown" and model.at(office).may_be_hidden(right, office)

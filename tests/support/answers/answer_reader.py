@@ -11,7 +11,7 @@ import calendar
 import re
 from datetime import date, timedelta
 
-from tests.support.answers.answer_model import ON_RIGHTS, CannotTell, held, is_day_of_effect, life_of
+from tests.support.answers.answer_model import ON_RIGHTS, CannotTell, held, is_day_of_effect, last_to_settle, life_of
 from tests.support.answers.legal_model import clauses_in, is_jurisdiction_of, parties, tags
 
 LANGUAGES = ("en", "zh")
@@ -212,7 +212,18 @@ class Reader:
 
     def licensees(self, clause, _question, value):
         answers = [piece for piece in clauses_in(clause) if piece.key in {"licensed-to", "no-licensee"}]
-        return [self.named(piece, "party") for piece in answers] == list(value.values())
+        named = [self.named(piece, "party") for piece in answers]
+
+        def covers(named, expected):
+            """A division may have a clause for each group of offices. Together they name its licensees."""
+            if not expected:
+                return not named
+            return any(
+                set().union(*named[:count]) == set(expected[0]) and covers(named[count:], expected[1:])
+                for count in range(1, len(named) + 1)
+            )
+
+        return named == list(value.values()) or (len(value) > 1 and covers(named, list(value.values())))
 
     def _title(self, clause, title):
         if not (self.has(clause, "record") and self.owns(clause.arguments["owners"], title["record"])):
@@ -267,7 +278,8 @@ class Reader:
         def says(said, office, one):
             if one in {"open", "unknown"}:
                 return self.begins(said, one)
-            life = life_of(self.model, held(self.model, question.right)[office][0], office)
+            right = last_to_settle(self.model, held(self.model, question.right)[office], office)
+            life = life_of(self.model, right, office)
             day = life.stays[-1][1] if one == "ended" else one
             days = (date.fromisoformat(day) - date.fromisoformat(life.filed_on)).days
             is_never = self.begins(said, "ended")
