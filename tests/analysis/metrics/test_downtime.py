@@ -124,7 +124,7 @@ def test_a_first_election_that_fails_counts_from_a_fault_that_strikes_during_it(
     result = run(
         offices=["EM", "GB", "JP", "US"],
         duration="12 s",
-        network={"loss": "10 %"},
+        network={"loss": "20 %"},
         load={"rate": "1/s", "until": "8 s"},
         faults=[{"at": "3 s", "for": "4 s", "crash": "leader"}],
     )

@@ -269,7 +269,8 @@ def test_a_client_that_hands_in_too_much_is_refused_and_consensus_goes_on():
 def test_every_kind_has_a_class_and_the_heavy_ones_are_sync():
     of_class = {traffic: {kind.name for kind in KINDS if kind.traffic is traffic} for traffic in Traffic}
 
-    may_wait = {"relay", "record-wanted", "endorsement-wanted", "endorsement-given", "notes", "evidence"}
+    may_wait = {"relay", "relay-probe", "relay-wanted"}
+    may_wait |= {"record-wanted", "endorsement-wanted", "endorsement-given", "notes", "evidence"}
     assert of_class[Traffic.CLIENT] == may_wait, "what may wait behind everything else"
     assert {"catch-up", "decided", "batch-wanted", "batch-given", "record-given"} <= of_class[Traffic.SYNC]
     assert {"prepare", "commit", "append-entries", "request-vote", "view-change"} <= of_class[Traffic.CONSENSUS]
