@@ -27,7 +27,14 @@ from ipchain.rights.interests import Disposal, check_consent
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.own_divisions import Dealing
 from ipchain.rights.recorded_act import RecordedAct, Transfer
-from ipchain.rights.resolved_scope import cut_sale, list_named_holdings, map_territory, resolve_licence, resolve_scope
+from ipchain.rights.resolved_scope import (
+    cut_sale,
+    is_filed_outside_territory,
+    list_named_holdings,
+    map_territory,
+    resolve_licence,
+    resolve_scope,
+)
 from ipchain.rights.right import Right
 from ipchain.rights.ruling import JudgedRequest, Refused, RuleContext, Ruling, SliceContext
 from ipchain.rights.slices import collect_parties
@@ -46,9 +53,9 @@ _DealingT = TypeVar("_DealingT", bound=Dealing)
 def resolve_own_scope(act: Dealing, holdings: Sequence[Holding], case: RuleContext) -> list[Holding]:
     """Find what a dealing covers in this register. An office records the assigned classes that it still protects."""
     own_holdings = list_kept_holdings(holdings, case.office)
-    if isinstance(act, License):
+    if isinstance(act, License) and not is_filed_outside_territory(act, holdings, case):
         return resolve_licence(act, own_holdings, case)
-    if isinstance(act, Pledge):
+    if isinstance(act, License | Pledge):
         return resolve_scope(act, own_holdings, (), case)
 
     named = list_named_holdings(act, own_holdings, case)
@@ -162,7 +169,8 @@ def lacks_territory_abroad(act: License, holdings: Sequence[Holding], case: Rule
     """Return whether an owner licenses another office's part in which it has no share, by any entry on the ledger."""
     named = list_named_holdings(act, holdings, case)
     own_holdings = [holding for holding in named if holding.title.share_of(act.licensor)]
-    if not list_kept_holdings(own_holdings, case.office):
+    candidates = limit_holdings(holdings, (), act.part_of) if is_filed_outside_territory(act, holdings, case) else named
+    if act.licensor not in collect_owners(list_kept_holdings(candidates, case.office)):
         return False  # a sub-licence is judged by its head licence in this register
     return not all(map_territory(act, own_holdings, case).values())
 

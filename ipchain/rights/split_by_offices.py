@@ -55,6 +55,22 @@ def split_off_offices(
     return Entered(_link_to_sibling(remainder, divided), divided_right=_link_to_sibling(divided, remainder))
 
 
+def pass_designations(split: Entered, right: Right) -> Entered:
+    """Let the classes that were split off all parts of a right leave its unanswered designations too.
+
+    Each of those offices then answers for both halves.
+    """
+    remainder = split.right
+    division = split.divided_right
+    assert division is not None, right.id
+    division = replace(division, pending_designations=remainder.pending_designations, tacit=remainder.tacit)
+    if right.international is not None and division.find_designation(right.international.basic_mark_office):
+        division = replace(division, international=right.international)  # it will have a basic mark of its own
+
+    remaining_goods = tuple(nice_class for nice_class in right.nice_classes if nice_class not in division.nice_classes)
+    return Entered(replace(remainder, nice_classes=remaining_goods), divided_right=division)
+
+
 def _replace_parts(right: Right, parts: tuple[RegisterPart, ...], dropped_offices: Collection[OfficeId]) -> Right:
     """Return the right with these parts, and without the challenges and interests at the dropped offices."""
     return replace(right, parts=parts).with_items(

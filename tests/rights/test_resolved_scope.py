@@ -252,6 +252,32 @@ def test_a_closed_edition_still_passes_one_division():
     assert story.map_owners("GB") == {9: "cy", 25: "ann"}
 
 
+UNANSWERED_DESIGNATION = """\
+ipchain: 1
+title: Classes of two divisions are sold while an office has yet to answer
+offices: [GB, JP, CH]
+parties: [ann, bob, cy]
+steps:
+  - register: {{right: nova, kind: trade-mark, at_office: GB, owner: ann, words: NOVA, nice_classes: [9, 12, 25, 35]}}
+  - assign: {{right: nova, at_office: GB, from: ann, to: bob, part_of: [25, 35]}}
+  - assign: {{right: nova, at_office: GB, from: bob, to: ann, part_of: [25, 35]}}
+  - {{at: 20 s, extend: {{right: nova/2, at_office: GB, to: [CH], route: {route}}}}}
+  - {{at: 25 s, assign: {{right: nova, at_office: GB, from: ann, to: cy, part_of: [9, 25]}}}}
+faults:
+  - {{at: 15 s, crash: CH, for: 20 s}}
+expect:
+  - at_end: {{right: nova/2/2, at_offices: [CH], owner: cy}}
+  - at_end: {{right: nova/2, at_offices: [CH], classes: [35], owner: ann}}
+"""
+
+
+@pytest.mark.parametrize("route", ["direct", "madrid"])
+def test_a_sale_of_classes_passes_the_unanswered_designations_of_every_division(route, tmp_path):
+    path = tmp_path / "unanswered.ipchain.yaml"
+    path.write_text(UNANSWERED_DESIGNATION.format(route=route))
+    assert ipchain.run(ipchain.load(path)).ok
+
+
 LINKED_LEDGERS = """\
 ipchain: 1
 title: A divided mark crosses a link
@@ -425,6 +451,84 @@ def test_a_pledge_encumbers_all_divisions_until_it_is_discharged(mode):
 
     assert count_pledges() == [1, 1]
     assert count_pledges(step("discharge", "GB", "by: bank")) == [0, 0]
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize(("territory", "offices"), [("GB", ("GB", "JP")), ("JP", ("JP", "GB")), ("JP", ("GB", "EM"))])
+def test_an_office_outside_the_territory_records_a_licence_as_for_an_undivided_mark(territory, offices, mode):
+    terms = f"from: ann, to: lea, territory: [{territory}], {ROYALTY}"
+    requests = [step("license", office, terms) for office in offices]
+    assert Story(*TWO_TERRITORIES, *requests, "jump: 13 months", mode=mode).sum_debts() == 1000
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_recordal_outside_the_territory_reaches_all_divisions(mode):
+    requests = (step("license", office, "from: ann, to: lea, territory: [GB]") for office in ("GB", "JP"))
+    holdings = Story(*TWO_CLASSES, *requests, mode=mode).list_holdings("JP")
+    assert [[licence.office for licence in holding.right.licences] for holding in holdings] == [["GB", "JP"]] * 2
+
+
+def test_a_cross_checked_office_outside_the_territory_refuses_a_licence_of_what_was_sold():
+    sale = step("assign", "JP", "from: ann, to: bob, territory: [JP]")
+    licence = step("license", "GB", "from: ann, to: lea, territory: [JP]")
+    Story(sale, licence + " => territory-outside-right", mode="cross-checked")
+
+
+DIVIDED_AT = pytest.mark.parametrize("offices", [("GB", "JP"), ("GB",)], ids=["both", "first"])
+RELEASED_CLASS = pytest.mark.parametrize(("released", "kept"), [(9, 25), (25, 9)])
+
+
+@pytest.mark.parametrize("mode", MODES)
+@DIVIDED_AT
+@RELEASED_CLASS
+def test_a_further_recordal_leaves_out_the_class_whose_licence_has_ended(released, kept, offices, mode):
+    story = Story(
+        *sell_and_buy_back("part_of: [25]", offices),
+        step("license", "GB", LICENCE),
+        step("end-licence", "GB", f"licensee: lea, part_of: [{released}]"),
+        step("license", "JP", LICENCE),
+        mode=mode,
+    )
+    classes = {
+        number
+        for holding in story.list_holdings("JP")
+        for licence in holding.right.licences
+        if licence.office == "JP"
+        for number in licence.goods or holding.classes
+    }
+    assert classes == {kept}
+
+
+@pytest.mark.parametrize("mode", MODES)
+@DIVIDED_AT
+@RELEASED_CLASS
+def test_a_further_recordal_leaves_out_the_class_whose_pledge_was_discharged(released, kept, offices, mode):
+    story = Story(
+        *sell_and_buy_back("part_of: [25]", offices),
+        step("pledge", "GB", "from: ann, to: bank"),
+        step("discharge", "GB", f"by: bank, part_of: [{released}]"),
+        step("pledge", "JP", "from: ann, to: bank"),
+        mode=mode,
+    )
+    classes = {
+        number
+        for holding in story.list_holdings("JP")
+        for pledge in holding.right.list_active_interests(story.today)
+        if pledge.office == "JP"
+        for number in pledge.goods or holding.classes
+    }
+    assert classes == {kept}
+
+
+def test_an_office_refuses_a_licence_that_has_ended_in_its_only_division():
+    licence = "from: ann, to: lea, territory: [GB, JP, EM]"
+    Story(
+        *sell_and_buy_back("territory: [GB, JP]", ["GB", "JP"]),
+        step("license", "GB", licence),
+        step("end-licence", "GB", "licensee: lea", "nova/2"),
+        step("license", "JP", licence) + " => contract-ended",
+        step("license", "EM", licence),
+    )
 
 
 # ---- other offices' divisions -------------------------------------------------------------------

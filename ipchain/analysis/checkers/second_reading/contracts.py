@@ -24,10 +24,16 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
     TrackedRecordal,
     list_terms,
 )
+from ipchain.analysis.checkers.second_reading.dealing_refusals import find_unsold_classes
 from ipchain.analysis.checkers.second_reading.legal_days import add_term
 from ipchain.analysis.checkers.second_reading.licences import classes_overlap
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, Reasons, RightState
-from ipchain.analysis.checkers.second_reading.scope_table import build_table, get_grantor, select_own_cells
+from ipchain.analysis.checkers.second_reading.scope_table import (
+    build_table,
+    get_grantor,
+    is_table_known,
+    select_own_cells,
+)
 from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_owners
 from ipchain.analysis.checkers.second_reading.territory import find_covered_offices
 from ipchain.foundation.names import OfficeId, RightId
@@ -250,7 +256,7 @@ def has_ended(act: License | Pledge, contract: Contract, case: EntryContext, day
     """Return whether a contract has certainly ended at an office that recorded all of it."""
     recordals = contract.whole_recordals
     if isinstance(act, Pledge):
-        standing = {(interest.office, interest.reference) for interest in case.record.interests}
+        standing = _find_standing_interests(case)
         if not case.record.contents_untracked_reason:
             recordals = [recordal for recordal in recordals if (recordal.office, recordal.reference) not in standing]
         return any(_is_discharged(recordal, case) for recordal in recordals)
@@ -267,6 +273,19 @@ def has_ended(act: License | Pledge, contract: Contract, case: EntryContext, day
         if all(_is_licence_over(recordal, record, day) or _has_lost_territory(recordal, record) for record in holders):
             return True
     return False
+
+
+def _find_standing_interests(case: EntryContext) -> set[tuple[OfficeId, str]]:
+    """Find the office and reference of each interest. From 2027-06, one lasts while any division has it."""
+    if not is_table_known(case):
+        return {(interest.office, interest.reference) for interest in case.record.interests}
+    return {
+        (interest.office, interest.reference)
+        for record in list_descendants(case.original_record, case.book)
+        for interest in record.interests
+        if not record.nice_classes
+        or find_unsold_classes(interest.goods, (interest.office,), replace(case, record=record))
+    }
 
 
 def _has_lost_territory(recordal: TrackedRecordal, record: RightState) -> bool:

@@ -10,10 +10,10 @@ from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading.contract_history import get_history, list_descendants, list_named_family
 from ipchain.analysis.checkers.second_reading.contract_records import ContractReading
-from ipchain.analysis.checkers.second_reading.dealing_refusals import check_orders_and_consents
+from ipchain.analysis.checkers.second_reading.dealing_refusals import check_orders_and_consents, find_unsold_classes
 from ipchain.analysis.checkers.second_reading.holders import is_name_change
 from ipchain.analysis.checkers.second_reading.owner_changes import list_changes
-from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, Reasons
+from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, Reasons, RightState
 from ipchain.analysis.checkers.second_reading.scope_table import (
     NO_CLASS,
     Cell,
@@ -25,6 +25,7 @@ from ipchain.analysis.checkers.second_reading.scope_table import (
     find_owners_on_ledger,
     get_grantor,
     has_share,
+    is_filed_elsewhere,
     is_table_known,
     keep_cells,
     resolve_scope,
@@ -32,6 +33,7 @@ from ipchain.analysis.checkers.second_reading.scope_table import (
     select_own_cells,
 )
 from ipchain.analysis.checkers.second_reading.shares import are_same_owners
+from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace.events import JudgedSlice
 from ipchain.rights import actions as acts
 
@@ -58,6 +60,11 @@ def check_entry(case: EntryContext) -> tuple[str, list[tuple[str, bool | None]]]
     table = _build_requested_table(act.right, case)
     scope = _find_scope(act, table, case)
     reasons: list[tuple[str, bool | None]] = []
+    running_cells = [cell for cell in scope.cells if not _is_released(cell, case)]
+    if len(running_cells) < len(scope.cells) and not any(cell.is_certain for cell in running_cells):
+        reasons.append(("contract-ended", None if running_cells else True))
+    if case.is_accepted:
+        scope = scope._replace(cells=running_cells)
     if scope.is_held is not True:
         reasons.append(("not-owner", True if scope.is_held is False and case.event.slices else None))
     if isinstance(act, acts.Assign | acts.License) and case.book.registers == "cross-checked" and scope.cells:
@@ -66,7 +73,7 @@ def check_entry(case: EntryContext) -> tuple[str, list[tuple[str, bool | None]]]
             reasons.append((reason, applies if is_certain or not applies else None))
 
     if case.is_accepted:
-        return _check_covered_cells(scope, case), reasons
+        return _check_covered_cells(scope, case, is_elsewhere=is_filed_elsewhere(act, table, case)), reasons
     is_excused = any(reason == case.event.reason and applies is not False for reason, applies in reasons)
     return "" if is_excused else _check_refusal(scope, table, case), reasons
 
@@ -102,8 +109,32 @@ def _find_scope(act: acts.Action, table: list[Cell], case: EntryContext) -> Scop
         return None if is_granted or has_share(act, cell, case) is not False else False
 
     offices = find_licensed_offices(getattr(act, "territory", ()), table, case)
-    cells = keep_cells(select_cells(own_cells, offices, act.part_of), is_covered)
-    return Scope(cells, None)
+    candidates = table if is_filed_elsewhere(act, table, case) else own_cells
+    return Scope(keep_cells(select_cells(candidates, offices, act.part_of), is_covered), None)
+
+
+def _is_released(cell: Cell, case: EntryContext) -> bool:
+    """Return whether the entry's licence or pledge has ended for this cell, at an office that recorded all of it."""
+    contract = case.reading.contract
+    if contract is None or not isinstance(case.act, acts.License | acts.Pledge):
+        return False
+    if isinstance(case.act, acts.License) and case.book.has_one_title:
+        return bool(_list_ended_grants(cell.record, contract.key, case))
+
+    # That office may have the class in another division.
+    return any(
+        cell.nice_class in find_unsold_classes(goods, (office,), replace(case, record=record))
+        for record in list_descendants(case.original_record, case.book)
+        for office, goods in _list_ended_grants(record, contract.key, case)
+    )
+
+
+def _list_ended_grants(record: RightState, contract: str, case: EntryContext) -> list[tuple[OfficeId, tuple[int, ...]]]:
+    """List the office and classes of each whole recordal of a contract that has ended in this division."""
+    licences = (licence for licence in record.licences if licence.contract == contract and not licence.is_extract)
+    grants = [(licence.office, licence.act.part_of) for licence in licences if licence.end_day <= case.book.ledger_day]
+    grants += ((pledge.office, pledge.goods) for pledge in record.discharged_interests if pledge.contract == contract)
+    return grants
 
 
 def _awaits_recordal(cell: Cell, case: EntryContext) -> bool | None:
@@ -139,11 +170,11 @@ def _check_refusal(scope: Scope, table: list[Cell], case: EntryContext) -> str:
     return "register-rules.scope-refused" if is_found and event.reason in _REASONS_OF_SCOPE else ""
 
 
-def _check_covered_cells(scope: Scope, case: EntryContext) -> str:
+def _check_covered_cells(scope: Scope, case: EntryContext, *, is_elsewhere: bool) -> str:
     """Check that an accepted entry covers its scope, and no more."""
     event = case.event
     required_keys = {cell.key for cell in scope.cells if cell.is_certain}
-    covered_cells = _list_covered_cells(case)
+    covered_cells = _list_covered_cells(case, is_elsewhere=is_elsewhere)
     if required_keys - {cell.key for cell in covered_cells}:
         return "register-rules.scope-missed"
     if not event.slices:
@@ -152,8 +183,11 @@ def _check_covered_cells(scope: Scope, case: EntryContext) -> str:
     return "register-rules.scope-exceeded" if extra_keys else ""
 
 
-def _list_covered_cells(case: EntryContext) -> list[Cell]:
-    """List the cells that the entry's slices state, as far as this register enters it for them."""
+def _list_covered_cells(case: EntryContext, *, is_elsewhere: bool) -> list[Cell]:
+    """List the cells that the entry's slices state, as far as this register enters it for them.
+
+    A licence that `is_elsewhere` is entered for its whole territory, or in an own register on the licensor's classes.
+    """
     act = case.act
     extents = [(judged.right, judged.offices, judged.classes) for judged in case.event.slices]
     extents = extents or [(case.record.name, getattr(act, "territory", ()), getattr(act, "part_of", ()))]
@@ -163,8 +197,8 @@ def _list_covered_cells(case: EntryContext) -> list[Cell]:
         table = build_table((case.book.get_or_create_record(name),), case)
         is_licence = isinstance(act, acts.License)
         offices = find_licensed_offices(territory, table, case) if is_licence else territory
-        cells += select_cells(table, offices, classes)
-    is_for_all_offices = isinstance(act, acts.Assign | acts.License) and not case.reading.contract
+        cells += select_cells(table, () if is_elsewhere and not case.book.has_one_title else offices, classes)
+    is_for_all_offices = isinstance(act, acts.Assign | acts.License) and (is_elsewhere or not case.reading.contract)
     return cells if is_for_all_offices and case.book.has_one_title else select_own_cells(cells, case.office)
 
 
@@ -185,7 +219,11 @@ def _check_other_registers(act: acts.Assign | acts.License, case: EntryContext) 
     )
 
     own_keys = {cell.key for cell in select_own_cells(cells, case.office)}
-    if is_licence and contract is None and (own_keys or not is_certain):
+    is_owner = bool(own_keys)
+    if is_filed_elsewhere(act, table, case):
+        own_owners = (find_owners_on_ledger(cell, case) for cell in select_own_cells(table, case.office))
+        is_owner = any(party == grantor for cell_owners in own_owners for party, _, _ in cell_owners)
+    if is_licence and contract is None and (is_owner or not is_certain):
         grantors_offices = {cell.office for cell in cells}
         meant_offices = (find_licensed_offices((code,), cells, case) for code in act.territory)
         lacks_office = any(map(grantors_offices.isdisjoint, meant_offices))

@@ -133,7 +133,7 @@ def resolve_scope(act: Disposal, table: Sequence[Cell], case: EntryContext) -> S
     offices = _find_offices_of_licence(act, table, case) if isinstance(act, acts.License) else set(territory)
     if isinstance(act, acts.License) or not has_one_title:  # the rule for one division judges a lost office
         offices &= {cell.office for cell in table}
-    if territory and not offices:
+    if territory and not offices and (has_one_title or not is_filed_elsewhere(act, table, case)):
         return Scope((), is_held=False)
 
     named_cells = select_cells(table, offices, act.part_of)
@@ -157,6 +157,14 @@ def find_licensed_offices(territory: Collection[OfficeId], table: Sequence[Cell]
         regions = {cell.office for cell in table if _stands_for_state(cell, code, case)}
         offices |= {code, *(regions & {case.office})} if code in live_offices else regions or {code}
     return offices
+
+
+def is_filed_elsewhere(act: acts.Action | None, table: Sequence[Cell], case: EntryContext) -> bool:
+    """Return whether this is a licence whose territory has no cell of the register in which it is filed."""
+    if not isinstance(act, acts.License) or case.office in act.territory:
+        return False
+    own_cells = select_own_cells(table, case.office)
+    return find_licensed_offices(act.territory, own_cells, case).isdisjoint(cell.office for cell in own_cells)
 
 
 def _stands_for_state(cell: Cell, state: OfficeId, case: EntryContext) -> bool:
