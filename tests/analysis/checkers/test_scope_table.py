@@ -107,6 +107,17 @@ def test_a_planted_bug_breaks_an_invariant_in_a_plain_run(mutant, steps, monkeyp
         (mutants.MISSED_RECORDAL, [*BOUGHT_BACK, SALE, SALE.replace("GB", "JP")], MODES[:1], "scope-missed"),
         (mutants.MISSED_RECORDAL, [*BOUGHT_BACK, SALE, request("record", "JP")], MODES[:1], "scope-missed"),
         (
+            mutants.RELEASE_IGNORED,
+            [
+                *BOUGHT_BACK,
+                LICENCE,
+                request("end-licence", "GB", licensee="Cy", part_of=[25]),
+                LICENCE.replace("at_office: GB", "at_office: JP"),
+            ],
+            MODES,
+            "scope-exceeded",
+        ),
+        (
             mutants.OTHER_CLASSES,
             [*JAPAN_BOUGHT_BACK, deal("pledge", "JP", "Ann", "Bob", part_of=[9])],
             MODES,

@@ -84,6 +84,11 @@ ALWAYS_BARRED = _build_mutant(
 MISSED_BY_RECORD = _build_mutant(
     "SC12", "in an own register, a `record` misses a division", around(own_register, "cut_own_sale", _cut_record_short)
 )
+RELEASE_IGNORED = _build_mutant(
+    "SC13",
+    "a further recordal revives a contract in the division where it has ended",
+    put(across_divisions, "drop_released_holdings", lambda scope, *_: list(scope)),
+)
 ANY_OWNER = _build_mutant(
     "SC11",
     "an unstated scope includes other owners' divisions",
