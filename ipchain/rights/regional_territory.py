@@ -12,6 +12,7 @@ from collections.abc import Collection
 from ipchain.foundation.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import License
+from ipchain.rights.family import list_family
 from ipchain.rights.items import MissingFact
 from ipchain.rights.right import Right
 from ipchain.rights.ruling import Refused, RuleContext
@@ -33,7 +34,7 @@ def _resolve_code(code: OfficeId, act: License, case: RuleContext, right: Right)
     live_offices = _collect_live_offices(case, right)
     regional_offices = _find_regional_offices(code, live_offices, case)
     if not regional_offices:
-        return {code}
+        return {code} if code in live_offices else _resolve_in_other_divisions(code, case, right)
     if code not in live_offices:
         return regional_offices
 
@@ -43,6 +44,17 @@ def _resolve_code(code: OfficeId, act: License, case: RuleContext, right: Right)
     # A sub-licence covers whichever of the two rights its licensor holds.
     held_offices = _collect_held_offices(act, case, right)
     return (offices & held_offices) or (regional_offices & held_offices) or offices
+
+
+def _resolve_in_other_divisions(state: OfficeId, case: RuleContext, right: Right) -> set[OfficeId]:
+    """Resolve a state that this division does not reach. In an own register, each slice has the whole territory."""
+    if case.slice is None or case.kept_offices is None:
+        return {state}
+    family = list_family(right, case.ledger.right)
+    live_offices = {office for member in family for office in _collect_live_offices(case, member)}
+    if state in live_offices:
+        return {state}
+    return _find_regional_offices(state, live_offices, case) or {state}
 
 
 def check_partial_territory(

@@ -468,6 +468,16 @@ def test_a_recordal_outside_the_territory_reaches_all_divisions(mode):
     assert [[licence.office for licence in holding.right.licences] for holding in holdings] == [["GB", "JP"]] * 2
 
 
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("territory", ["[FR]", "[GB, FR]"])
+def test_a_member_state_means_the_regional_mark_of_another_division(territory, mode):
+    licence = step("license", "GB", f"from: ann, to: lea, territory: {territory}, {ROYALTY}")
+    story = Story(*sell_and_buy_back("territory: [GB]", ["GB"]), licence, "jump: 13 months", mode=mode)
+    family = walk_family("nova", story.registers.right)
+    assert {code for right in family for licence in right.licences for code in licence.territory} - {"GB"} == {"EM"}
+    assert story.sum_debts() == 1000
+
+
 def test_a_cross_checked_office_outside_the_territory_refuses_a_licence_of_what_was_sold():
     sale = step("assign", "JP", "from: ann, to: bob, territory: [JP]")
     licence = step("license", "GB", "from: ann, to: lea, territory: [JP]")

@@ -113,6 +113,7 @@ def note_royalty(act: License, case: EntryContext) -> None:
 
     record = case.record
     offices = set(record.licences[-1].offices) - {WIPO} or {case.office}
+    offices &= case.book.profiles.keys()  # a separate register does not check the other codes
     is_shared_by_law = all(case.get_fact("royalties.shared", office) for office in offices)
     is_shared = is_shared_by_law if terms.shared is None else terms.shared
     creditors = record.owners if is_shared and act.licensor in record.owner_names else ((act.licensor, 1, 1),)

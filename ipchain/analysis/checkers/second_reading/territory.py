@@ -5,6 +5,7 @@ Sources: EUTMR Art. 1(2), 19 and 25(1). A *part* is a right as it stands in one 
 
 from collections.abc import Collection
 
+from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
 from ipchain.analysis.checkers.second_reading.licences import LicenceScope
 from ipchain.analysis.checkers.second_reading.record import EntryContext
 from ipchain.foundation.names import OfficeId
@@ -27,7 +28,7 @@ def find_covered_offices(act: License, case: EntryContext, live_offices: Collect
     for code in act.territory:
         regional_offices = list_regional_offices(code, case, live_offices)
         if code not in live_offices:
-            covered_offices |= regional_offices or {code}
+            covered_offices |= regional_offices or _find_regions_of_other_divisions(code, case) or {code}
             continue
 
         # The right has a national part too. The regional register adds its own part, and a licensee is confined to
@@ -39,6 +40,18 @@ def find_covered_offices(act: License, case: EntryContext, live_offices: Collect
             offices = regional_offices & held_offices
         covered_offices |= offices
     return frozenset(covered_offices)
+
+
+def _find_regions_of_other_divisions(state: OfficeId, case: EntryContext) -> set[OfficeId]:
+    """Find the regional offices that a state means in a slice of an own register, which has the whole territory."""
+    book = case.book
+    if case.slice is None or book.has_one_title:
+        return set()
+    family = list_descendants(case.original_record, book)
+    offices = {
+        code for member in family for code in member.parts if book.is_live_on(member, code, case.day) is not False
+    }
+    return set() if state in offices else list_regional_offices(state, case, offices)
 
 
 def build_licence_scope(covered_offices: frozenset[OfficeId], case: EntryContext) -> LicenceScope:
