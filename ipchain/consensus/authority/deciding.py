@@ -70,6 +70,8 @@ class Finalizer:
             return
         if message.batch.entries:
             replica.loaded_at = now
+        if header.turn == replica.next_turn:
+            replica.forgive(header.signer)
         chain.add(message)
         self.follow(now, sender, out)
         if header.turn > chain.turn:

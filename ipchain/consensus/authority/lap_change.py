@@ -202,7 +202,8 @@ class LapChange:
         awaited = self._replica.in_turn
         if awaited is not None:  # otherwise the lap's first signer was barred, and no office failed
             self._replica.failures += 1
-            if awaited not in self.gone() and not self._replica.is_behind:
+            was_waited_for = awaited not in self.gone() and not self.awaits_silent_signer
+            if was_waited_for and not self._replica.is_behind:
                 self._replica.penalise(awaited)
         planned_lap = self._replica.planned_lap
         is_planned = planned_lap is not None and lap <= planned_lap

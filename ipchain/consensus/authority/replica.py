@@ -169,6 +169,13 @@ class Replica:
         failures = min(failures + 1, MAX_PENALTY) if self.executed < penalty_end + (member_count << MAX_PENALTY) else 1
         self.penalties[office] = failures, self.executed + (member_count << failures if failures > 1 else 0)
 
+    def forgive(self, office: OfficeId) -> None:
+        """Note that this office has signed in time, which cancels one failure: it may merely have been absent."""
+        if office in self.penalties and self.is_trusted(office):
+            failures, penalty_end = self.penalties.pop(office)
+            if failures > 1:
+                self.penalties[office] = failures - 1, penalty_end
+
     def is_trusted(self, office: OfficeId) -> bool:
         """False while the office is penalised: the others skip it if they are enough without it."""
         return office not in self.penalties or self.executed >= self.penalties[office][1]

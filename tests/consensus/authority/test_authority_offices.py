@@ -76,7 +76,7 @@ def test_an_office_that_is_always_late_is_waited_for_ever_more_rarely(monkeypatc
     assert laps[0] > laps[4] > 0, "rarely, but it gets its turn again"
     assert laps[5] <= 1
     monkeypatch.setattr(Replica, "is_trusted", lambda _self, _office: True)
-    assert min(given_up()[1:5]) > 2 * max(laps[2:5])
+    assert sum(given_up()[2:5]) > 2.5 * sum(laps[2:5])  # a single minute has one or two of its turns, by chance
 
 
 @pytest.mark.slow

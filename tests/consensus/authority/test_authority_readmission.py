@@ -155,3 +155,22 @@ def test_an_idle_network_is_quiet_after_an_office_has_caught_up():
 
     result.assert_holds()
     assert not [at for at, sent in result.trace.only(Sent) if sent.kind == "GiveUp" and at > 50 * SECOND]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", [{"partition": {"isolate": "QN"}}, {"crash": "QN"}], ids=["cut", "crash"])
+@pytest.mark.parametrize("starts_s", [(3,), (3, 18, 33)])
+def test_an_office_that_was_absent_is_not_penalised_like_a_slow_one(starts_s, fault):
+    back_s = starts_s[-1] + 7
+    scenario = {
+        "duration": f"{back_s + 25} s",
+        "offices": 4,
+        "consensus": "authority",
+        "network": {"delay": "30 ms"},
+        "load": {"rate": "20 / min", "at_offices": ["QM"], "arrivals": "evenly-spaced"},
+        "faults": [{"at": f"{start_s} s", "for": "7 s", **fault} for start_s in starts_s],
+    }
+    blocks = ipchain.run(ipchain.load(scenario)).trace.only(BlockCommitted)
+    signers = [block.proposer for at, block in blocks if at > (back_s + 6) * SECOND and block.office == "QM"]
+
+    assert "QN" in signers[:4]
