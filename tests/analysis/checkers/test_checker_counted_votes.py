@@ -2,6 +2,7 @@
 
 import pytest
 
+import ipchain
 from ipchain.analysis.checkers.consensus.counted_votes import (
     AuthorityVoteRecord,
     CommitVoteRecord,
@@ -12,7 +13,15 @@ from ipchain.analysis.checkers.consensus.counted_votes import (
 from ipchain.analysis.checkers.consensus.safety import QuorumCommitGuarantee
 from ipchain.analysis.checkers.consensus.voters import VoterHistory
 from ipchain.analysis.checkers.second_reading.title import OneOwner
-from ipchain.foundation.trace import LeaderChosen, NodeProposed, QuorumReached, RoundEntered, VoteCast, VotersChanged
+from ipchain.foundation.trace import (
+    LeaderChosen,
+    NodeProposed,
+    OfficeStopped,
+    QuorumReached,
+    RoundEntered,
+    VoteCast,
+    VotersChanged,
+)
 from tests.support.checkers.made_events import AURORA, block, executed, filing, sale, started, tally_of
 
 FOUR = ("AU", "CN", "EM", "RU")
@@ -81,6 +90,36 @@ def test_under_authority_an_office_that_crashed_in_its_turn_may_have_signed():
     assert observed("authority", AuthorityVoteRecord(), *two, turn, counted(round_=2)) == EM_DID_NOT
     assert observed("authority", AuthorityVoteRecord(), *two, restart, counted(round_=2)) == EM_DID_NOT
     assert observed("authority", AuthorityVoteRecord(), *two, turn, restart, counted(round_=2)) is None
+
+
+def test_under_authority_an_office_may_have_signed_the_next_turn_before_it_stopped():
+    two = (*cast(("AU",), "sign", 2), *cast(("CN",), "sign", 3))
+    stop, restart = OfficeStopped("EM", 1), started("EM", again=True)
+    assert observed("authority", AuthorityVoteRecord(), *two, stop, restart, counted(round_=2)) is None
+    assert observed("authority", AuthorityVoteRecord(), *two, stop, counted(round_=2)) == EM_DID_NOT
+    assert observed("authority", AuthorityVoteRecord(), stop, *two, restart, counted(round_=2)) == EM_DID_NOT
+
+
+@pytest.mark.slow
+def test_a_signature_that_survives_a_failed_write_is_no_missing_vote():
+    scenario = {
+        "seed": 2,
+        "duration": "15 s",
+        "offices": 4,
+        "consensus": "authority",
+        "network": {"delay": "30 ms", "jitter": "5 ms"},
+        "load": {
+            "rate": "15 / min",
+            "at_offices": ["QM", "QN", "QO", "QP"],
+            "until": "9 s",
+            "arrivals": "evenly-spaced",
+        },
+        "faults": [
+            {"at": "4826 ms", "for": "5645 ms", "disk": {"office": "QN", "what": "failing"}},
+            {"at": "3615 ms", "for": "8349 ms", "latency": {"delay": "+100 ms", "uneven": True}},
+        ],
+    }
+    ipchain.run(ipchain.load(scenario)).assert_holds()
 
 
 def test_under_raft_a_counted_office_has_been_in_the_term_or_crashed_before_it_could_say_so():

@@ -22,7 +22,15 @@ from ipchain.consensus.authority.rotation import lap_of
 from ipchain.consensus.hotstuff.rules import RULES
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.foundation.names import Height, Micros, OfficeId
-from ipchain.foundation.trace import Event, LeaderChosen, NodeProposed, OfficeStarted, RoundEntered, VoteCast
+from ipchain.foundation.trace import (
+    Event,
+    LeaderChosen,
+    NodeProposed,
+    OfficeStarted,
+    OfficeStopped,
+    RoundEntered,
+    VoteCast,
+)
 from ipchain.scenario.sections.consensus import Consensus
 
 _NOBODY: Final[frozenset[OfficeId]] = frozenset()
@@ -130,23 +138,29 @@ class HotStuffVoteRecord(VoteRecord):
 class AuthorityVoteRecord(VoteRecord):
     """Authority rotation: each office's last signed turn in each lap."""
 
-    __slots__ = ("_laps", "_last_led_turn", "_signed_turns")
-    watches = (VoteCast, LeaderChosen, OfficeStarted)
+    __slots__ = ("_laps", "_last_led_turn", "_next_turn_at_stop", "_signed_turns")
+    watches = (VoteCast, LeaderChosen, OfficeStarted, OfficeStopped)
 
     def __init__(self) -> None:
         self._laps: list[int] = []
         self._signed_turns: dict[int, dict[OfficeId, int]] = {}
         self._last_led_turn: dict[OfficeId, int] = {}
         """The last turn that each office led. It may crash after persisting its signature and before reporting it."""
+        self._next_turn_at_stop: dict[OfficeId, int] = {}
+        """Even the report of its turn is lost if that waits for the same sync, behind a committed block."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Record a signature, a turn or a restart."""
+        """Record a signature, a turn, a stop or a restart."""
         if type(event) is VoteCast and event.phase == "sign":
             self._add_signature(event.office, event.round)
         elif type(event) is LeaderChosen:
             self._last_led_turn[event.office] = event.round
-        elif type(event) is OfficeStarted and event.office in self._last_led_turn:
-            self._add_signature(event.office, self._last_led_turn.pop(event.office))
+        elif type(event) is OfficeStopped and self._laps:
+            self._next_turn_at_stop[event.office] = max(self._signed_turns[self._laps[-1]].values()) + 1
+        elif type(event) is OfficeStarted:
+            for possible_turns in (self._last_led_turn, self._next_turn_at_stop):
+                if event.office in possible_turns:
+                    self._add_signature(event.office, possible_turns.pop(event.office))
 
     def _add_signature(self, office: OfficeId, turn: int) -> None:
         lap = lap_of(turn)
