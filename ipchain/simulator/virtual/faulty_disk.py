@@ -109,7 +109,7 @@ class FaultyDisk(Disk):
             self._revert_to_snapshot(how)
         if unsynced and not broken_promises and ("failing" in self._active_faults or not self.write_faults):
             lost = self._tear_writes(unsynced)
-        for how in self._active_faults.keys() & {"failing", "lost"}:
+        for how in self._active_faults.keys() & self.write_faults:
             self.hit_counts[how] += 1
         return lost
 

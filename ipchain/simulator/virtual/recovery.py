@@ -446,7 +446,8 @@ class Recovery:
         If the damage shows only at a start, the office is stopped; the caller starts it.
         """
         host = self._hosts[office]
-        if how not in {"slow", "failing"}:
+        is_replaced = how == "lost" and how not in host.disk.write_faults
+        if how not in {"slow", "failing"} and not is_replaced:
             host.crash(now, "disk-fault")
         hit_count = self._disks[office].end_fault(how)
         if how == "slow" and host.office is not None:

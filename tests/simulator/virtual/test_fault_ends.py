@@ -18,6 +18,7 @@ parties: [Ann]
 load: {{rate: 1 / s, at_offices: [QM], arrivals: evenly-spaced, until: 12 s}}
 steps:
   - {{id: later, at: 20 s, register: {{right: nova, kind: trade-mark, at_office: QN, owner: Ann}}}}
+{steps}
 faults: [{faults}]
 {more}
 """
@@ -25,8 +26,8 @@ RAFT = "{protocol: raft, first_leader: QM}"
 COSTS = "costs: {receive: 1 us}"
 
 
-def run(*faults, consensus=RAFT, disk="1 ms", more=""):
-    text = SCENARIO.format(consensus=consensus, disk=disk, faults=", ".join(faults), more=more)
+def run(*faults, consensus=RAFT, disk="1 ms", steps="", more=""):
+    text = SCENARIO.format(consensus=consensus, disk=disk, steps=steps, faults=", ".join(faults), more=more)
     scenario, problems = parse(text, "faults.ipchain.yaml")
     assert scenario is not None, problems
     world = SimulatedWorld(scenario, keep_messages=False)
@@ -109,6 +110,16 @@ def test_a_disk_that_is_lost_while_its_office_is_down_has_an_effect(end):
     crash = "{at: 5 s, crash: QN}" if end else "{at: 5 s, for: 5 s, crash: QN}"
     world = run(crash, f"{{id: lost, at: 7 s, {end}disk: {{office: QN, what: lost}}}}")
 
+    assert count_hits(world) == {"lost": 1}
+
+
+@pytest.mark.slow
+def test_the_loss_of_a_disk_does_not_affect_its_replacement():
+    lost = "{id: lost, at: 7 s, for: 10 s, disk: {office: QN, what: lost}}"
+    crashes = ("{at: 5 s, for: 3 s, crash: QN}", "{at: 13 s, for: 1 s, crash: QN}")
+    world = run(lost, *crashes, steps="  - {at: 10 s, new-store: {at_office: QN}}")
+
+    assert list_starts_s(world) == [0, 10, 14]
     assert count_hits(world) == {"lost": 1}
 
 
