@@ -111,13 +111,16 @@ class RelayProber:
         return _is_probe_full(len(runs), sum(map(len, runs)), sum(len(entry.body) for run in runs for entry in run))
 
     def build_relays(self, digests: Sequence[Digest]) -> list[Relay]:
-        """Build the messages with the waiting entries for which these digests of a recent probe stand."""
-        relays = []
+        """Build the messages with the waiting entries for which these digests of a recent probe stand.
+
+        Runs share a message, so that entries without a sequence, such as key changes, do not overtake each other.
+        """
+        entries: list[SignedTransaction] = []
         for digest in dict.fromkeys(digests):
-            run = self._own_runs.get(digest) or self._forwarded_runs.get(digest, ())
-            if entries := tuple(filter(self._mempool.is_waiting, run)):
-                relays.append(Relay(entries))
-        return relays
+            run = self._own_runs.get(digest) or self._forwarded_runs.get(digest, [])
+            entries += filter(self._mempool.is_waiting, run)
+        starts = range(0, len(entries), MAX_RELAYED_ENTRIES)
+        return [Relay(tuple(entries[start : start + MAX_RELAYED_ENTRIES])) for start in starts]
 
 
 def _split_into_runs(entries: Iterable[SignedTransaction]) -> _Runs:
