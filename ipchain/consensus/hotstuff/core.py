@@ -322,6 +322,8 @@ class HotStuffCore:
             self._catch_up.ask(now, out)
         else:
             out.append(Broadcast(self._catch_up.status(asks=False)))
+        if not replica.has_pending_work and not replica.leads:
+            self._pacemaker.show(replica.leader, out)  # so that the leader ends a window in which this one cannot vote
 
     def _watch_progress(self, now: Micros, out: list[Effect]) -> None:
         """Run the timer while work is pending. The elapsed time is checked only when it fires."""

@@ -66,6 +66,12 @@ class Pacemaker:
         """True while this office votes in no view, because it gave up the current one."""
         return self._replica.safety.gave_up >= self._replica.view
 
+    @property
+    def is_window_refused(self) -> bool:
+        """True if a member has timed out the current window, and so votes again only in the next."""
+        last_view = self._replica.committee.last_of_window(self._replica.view)
+        return any(timeout.view == last_view for timeout in self._latest.values())
+
     def resend(self, out: list[Effect]) -> None:
         """Broadcast a TIMEOUT that has had no effect yet."""
         timeout = self._replica.safety.timeout

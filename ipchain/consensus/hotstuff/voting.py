@@ -27,7 +27,17 @@ from ipchain.ledger.block import Batch
 class Voting:
     """One replica's proposals and votes. `unannounced` is True until it has sent its newest certificate."""
 
-    __slots__ = ("_chaining", "_handed_out", "_pacemaker", "_replica", "collector", "pause", "unannounced")
+    __slots__ = (
+        "_chaining",
+        "_finished_after",
+        "_finished_view",
+        "_handed_out",
+        "_pacemaker",
+        "_replica",
+        "collector",
+        "pause",
+        "unannounced",
+    )
 
     def __init__(self, replica: Replica, chaining: Chaining, pacemaker: Pacemaker) -> None:
         self._replica = replica
@@ -36,6 +46,9 @@ class Voting:
         self.pause = BlockPacer()
         self._handed_out: Digest | None = None
         """The end of the branch whose entries the mempool counts as handed out."""
+        self._finished_view = 0
+        self._finished_after: Micros | None = None
+        """The last view of the latest window that was filled with empty nodes, and `loaded_at` at that time."""
         self.collector = VoteCollector()
         self.unannounced = False
 
@@ -52,7 +65,7 @@ class Voting:
         chain = parent.proposals()
         batch = self._entries(now, parent, chain, out)
         if batch is None:
-            if not any(proposal.batch.entries for proposal in chain):
+            if not any(proposal.batch.entries for proposal in chain) and not self._should_finish_window():
                 return False
             batch = Batch(replica.me, replica.seat.wall_clock.read(now), ())
         committee, view = replica.committee, replica.view
@@ -67,6 +80,19 @@ class Voting:
         out.append(Broadcast(proposal))
         self._collect(now, proposal, out)
         return True
+
+    def _should_finish_window(self) -> bool:
+        """Return whether to fill this window with empty nodes, for a member that has timed it out alone.
+
+        A leader does so once between two entries, or a Byzantine member could keep an idle ledger growing.
+        """
+        replica = self._replica
+        if replica.has_pending_work or not self._pacemaker.is_window_refused:
+            return False
+        if replica.loaded_at != self._finished_after:
+            self._finished_after = replica.loaded_at
+            self._finished_view = replica.committee.last_of_window(replica.view)
+        return replica.view <= self._finished_view
 
     def _collect(self, now: Micros, proposal: Proposal, out: list[Effect]) -> None:
         """Start collecting votes for the proposal, beginning with this office's own."""

@@ -124,7 +124,7 @@ def test_an_office_that_is_stuck_in_a_view_of_the_past_is_told_where_the_others_
 
 
 def test_an_office_that_gave_up_alone_repeats_it_only_while_something_waits():
-    """The others go on with the leader. It gets their decisions, and has no vote to give until the window is over."""
+    """The others go on with the leader. It gets their decisions, and the idle leader then ends the window."""
     net = Net(4, QUICK).start()
     last = net.offices[3]
     net.groups = [set(net.offices[:3]), {last}]
@@ -133,7 +133,7 @@ def test_an_office_that_gave_up_alone_repeats_it_only_while_something_waits():
     net.groups = None
     assert net.run(2_000 * MS, until=lambda: net.all_done(1))
     net.run(2_000 * MS)
-    assert net.places[last].core.status.role == "waiting"
+    assert net.places[last].core.status.role == "replica"
 
     def repeats():
         before = net.counts[Timeout.__name__]
