@@ -228,7 +228,8 @@ def test_the_checks_follow_the_divisions_after_the_members_adopt_the_edition():
     )
     expect = (*at_end("owner: Bob, at_offices: [JP]"), "owed: {right: nova, by: Dee, to: Bob, exactly: 9 EUR}")
 
-    assert not parse(write(*steps, more=OLD, expect=expect), "parts")[1]
+    # The vote could fail, and `check` cannot know.
+    assert [problem.code for problem in parse(write(*steps, more=OLD, expect=expect), "parts")[1]] == ["W676"]
     assert judge(*steps, more=OLD, expect=expect) == ["HOLDS"] * 2
 
 

@@ -20,9 +20,11 @@ def may_resolve_scope(scenario: Scenario) -> bool:
 
 def warn_of_ignored_divisions(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about each `at_end` that the edition 2027-06 would also check on a division."""
-    if may_resolve_scope(scenario):
+    if clauses.RESOLVED_SCOPE.is_in_version(scenario.law):
         return
 
+    edition = clauses.RESOLVED_SCOPE.first_edition
+    condition = f", unless the members adopt {edition}" if may_resolve_scope(scenario) else ""
     blocks_by_line = {block.position.line: block for block in top.blocks("expect")}
     checks = [(expectation.line, expectation.check) for expectation in scenario.expect]
     refused_ids = {check.step for _, check in checks if isinstance(check, Outcome) and check.outcome == "refused"}
@@ -32,9 +34,8 @@ def warn_of_ignored_divisions(top: ParsedMapping, scenario: Scenario, report: Pr
             continue
         if any(sale.right == check.right and _ignores_sale(check, sale, scenario) for sale in sales):
             message = f"this edition of the law checks only what is left of '{check.right}', and ignores the sold part"
-            edition = clauses.RESOLVED_SCOPE.first_edition
             advice = f"Write 'law: {edition}', or check the division by its name, such as '{check.right}/2'."
-            report.add("W676", blocks_by_line[line].position, message, "", advice)
+            report.add("W676", blocks_by_line[line].position, message + condition, "", advice)
 
 
 def _ignores_sale(check: AtEnd, sale: Assign, scenario: Scenario) -> bool:
