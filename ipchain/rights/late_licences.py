@@ -29,9 +29,12 @@ def _is_lost(act: License, office: OfficeId, signed_on: date, case: RuleContext,
     today = case.today
     if right.find_former_part(office, case.at.entry, signed_on, today):
         return True
-    if right.find_part(office, today) is None:
+    part = right.find_part(office, today)
+    if part is None:
         return office not in right.remote_offices and _was_recorded_for(office, act, signed_on, case, right)
 
+    # A designation stays live if it has lost some classes itself, and the others with its basic mark.
+    has_no_classes = bool(right.nice_classes) and not right.list_remaining_classes(part)
     end_days = []
     single_classes: list[tuple[int, ...]] = [(nice_class,) for nice_class in act.part_of]
     for goods in single_classes or [()]:
@@ -39,6 +42,8 @@ def _is_lost(act: License, office: OfficeId, signed_on: date, case: RuleContext,
             return _was_recorded_for(office, act, signed_on, case, right)
         if end := right.without_retroactivity().find_end_at(office, today, goods):
             end_days.append(end.day)
+        elif has_no_classes and case.law.has(clauses.RESOLVED_SCOPE):
+            end_days.append(right.without_retroactivity().find_loss_of_goods(part, goods or right.nice_classes, today))
     if not end_days:
         return False
     return signed_on < min(end_days) or _was_recorded_for(office, act, signed_on, case, right)

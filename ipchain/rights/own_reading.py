@@ -35,7 +35,7 @@ from ipchain.rights.recorded_act import RecordedAct, Transfer
 from ipchain.rights.right import Right
 from ipchain.rights.shared_notice import add_publication_days
 from ipchain.rights.shared_recordal import accepts_shared_entries
-from ipchain.rights.unrecorded_changes import correct_assignee, settles_title
+from ipchain.rights.unrecorded_changes import correct_assignee, map_corrected_assignees, settles_title
 from ipchain.rights.unrecorded_contracts import add_unrecorded_licences, judge_unrecorded, mark_as_unrecorded
 from ipchain.rights.view import Owners
 
@@ -93,6 +93,7 @@ class _Reader:
                 self._former_owners[transfer.right].append((place, transfer.owners))
             if isinstance(act.action, License | Pledge) and not act.refusal and self._is_own_request(act):
                 self._recorded_at.setdefault(act.contract_key, place)
+        self._corrected_assignees = map_corrected_assignees(acts)
         self._requested_keys = {act.contract_key for act in acts if self._is_own_request(act)}
 
         self._root = next(iter(family))
@@ -181,8 +182,6 @@ class _Reader:
                 self._read_transfer(place, act, transfer)
                 seller = get_grantor(self._find_source(transfer, act).action)
                 self._last_sales[seller] = [other for other in transfers if other.source == transfer.source]
-        elif isinstance(action, Correct):
-            self._unrecorded = {key: correct_assignee(sale, action) for key, sale in self._unrecorded.items()}
         elif self._is_own_request(act):
             self._read_own_request(place, act)
         elif isinstance(action, Assign | License):
@@ -231,9 +230,7 @@ class _Reader:
         self._entries.append(self._localise(self._date_by_contract(entry, place, is_copy=source is act), name))
 
     def _find_corrected_sale(self, sale: RecordedAct, place: int) -> Assign:
-        for act in self._acts[self._places[sale.entry] : place]:
-            if isinstance(act.action, Correct):
-                sale = correct_assignee(sale, act.action)
+        sale = correct_assignee(sale, map_corrected_assignees(self._acts[:place]))
         assert isinstance(sale.action, Assign), sale
         return sale.action
 
@@ -271,6 +268,7 @@ class _Reader:
             act = replace(act, refusal="not-owner")
 
         if act.refusal == "not-owner" and not act.pending_on and self._depends_on_unrecorded_contract(place, act):
+            act = correct_assignee(act, self._corrected_assignees)
             self._unrecorded[key] = mark_as_unrecorded(act, (place, len(self._acts) + place), is_own=True)
             return
         if act.refusal:
@@ -357,7 +355,7 @@ class _Reader:
         request = next((request for request in requests if not request.refusal), act)
         bar = dict(request.coverage).get(self._office, "")
         is_own = request.register == INTERNATIONAL_BUREAU and self._is_designation
-        request = replace(request, days=act.all_days)
+        request = replace(correct_assignee(request, self._corrected_assignees), days=act.all_days)
         self._unrecorded[key] = mark_as_unrecorded(request, (place, len(self._acts) + place), is_own=is_own, bar=bar)
 
     def _settle_unrecorded(self, act: RecordedAct) -> None:

@@ -1,6 +1,6 @@
 """Notes the recordals and ends of contracts, from this ledger's entries and from what linked ledgers publish."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from copy import deepcopy
 from typing import Final
 
@@ -8,6 +8,8 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
     Contract,
     ContractHistory,
     Dealing,
+    RefusedPledge,
+    RequestId,
     Sale,
     TrackedRecordal,
     list_terms,
@@ -74,9 +76,29 @@ def note_entry(case: EntryContext, *, is_named: bool) -> None:
             _note_change_of_register(record.contracts, case)
     elif isinstance(request, acts.License) and case.identity.first_reference:
         case.book.refused_licences.add((case.office, case.event.reference))
+    elif isinstance(request, acts.Pledge) and not case.book.has_one_title:
+        _note_refused_pledge(request, case)
 
     if isinstance(request, acts.Assign) and record.contracts:
         record.contracts.sale_counts.setdefault((case.office, case.event.reference), len(record.contracts.sales))
+
+
+def _note_refused_pledge(act: acts.Pledge, case: EntryContext) -> None:
+    if case.event.reason == "contract-differs":
+        return
+    day = act.signed_on if act.signed_on > 0 else case.request_day or case.day
+    pledge = RefusedPledge(
+        case.office, case.event.reference, case.identity.contract, case.first_request, day, act.knew_of
+    )
+    case.book.refused_pledges.setdefault(case.record.name.partition("/")[0], []).append(pledge)
+
+
+def list_refused_pledges(
+    name: str, requests: Collection[RequestId], record: RightState, book: RecordBook
+) -> list[RefusedPledge]:
+    """List the refused requests for the pledge that has this name, or these original requests, oldest first."""
+    pledges = book.refused_pledges.get(record.name.partition("/")[0], ())
+    return [pledge for pledge in pledges if (name and pledge.name == name) or pledge.first_request in requests]
 
 
 def _get_contract_name(case: EntryContext) -> str:

@@ -62,6 +62,17 @@ class Contract(Struct):
         return [recordal for recordal in self.recordals if not recordal.is_extract]
 
 
+class RefusedPledge(NamedTuple):
+    """A refused request for a pledge. With own registers, it still shows the contract's day and notice of a rival."""
+
+    office: OfficeId
+    reference: str
+    name: str
+    first_request: RequestId
+    contract_day: int
+    known_rival_reference: str
+
+
 class Sale(Struct):
     """An accepted assignment, and the offices that need not record it. With `is_split_off`, it made another right."""
 

@@ -7,7 +7,8 @@ any difference. A *part* is a right as it stands in one register. Days are date 
 from collections.abc import Iterable, Iterator
 from datetime import date
 
-from ipchain.analysis.checkers.second_reading import own_legal_owners
+from ipchain.analysis.checkers.second_reading import contract_history, own_legal_owners
+from ipchain.analysis.checkers.second_reading.contract_records import RefusedPledge
 from ipchain.analysis.checkers.second_reading.holders import find_name
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER
 from ipchain.analysis.checkers.second_reading.licences import classes_overlap
@@ -177,15 +178,18 @@ def _compare_pledge_ranks(items: ItemsShown, record: RightState, office: OfficeI
 
 def _restate_notice(pledge: Deal, rival: Deal, record: RightState, book: RecordBook) -> Deal:
     """Give a pledge notice of its rival if any request for the one contract names any request for the other."""
+    family_name = record.name.partition("/")[0]
 
     def find_references(deal: Deal) -> set[str]:
-        for contract in book.contracts.get(record.name.partition("/")[0], ()):
+        for contract in book.contracts.get(family_name, ()):
             if (deal.office, deal.reference) in contract.requests:
-                return {reference for _, reference in contract.requests}
+                refused = contract_history.list_refused_pledges(contract.name, contract.requests, record, book)
+                return {reference for _, reference in contract.requests} | {request.reference for request in refused}
         return {deal.reference}
 
     own_references = {pledge.reference} if pledge.known_rival_reference else find_references(pledge)
-    known_references = {deal.known_rival_reference for deal in record.deals if deal.reference in own_references}
+    requests: list[Deal | RefusedPledge] = [*record.deals, *book.refused_pledges.get(family_name, ())]
+    known_references = {request.known_rival_reference for request in requests if request.reference in own_references}
     if known_references.isdisjoint(find_references(rival)):
         return pledge
     return pledge._replace(known_rival_reference=rival.reference)
