@@ -30,6 +30,7 @@ from ipchain.rights.recorded_act import RecordedAct, Transfer
 from ipchain.rights.resolved_scope import (
     cut_sale,
     is_filed_outside_territory,
+    is_licensee,
     list_named_holdings,
     map_territory,
     resolve_licence,
@@ -169,8 +170,10 @@ def lacks_territory_abroad(act: License, holdings: Sequence[Holding], case: Rule
     """Return whether an owner licenses another office's part in which it has no share, by any entry on the ledger."""
     named = list_named_holdings(act, holdings, case)
     own_holdings = [holding for holding in named if holding.title.share_of(act.licensor)]
-    candidates = limit_holdings(holdings, (), act.part_of) if is_filed_outside_territory(act, holdings, case) else named
-    if act.licensor not in collect_owners(list_kept_holdings(candidates, case.office)):
+    is_outside = is_filed_outside_territory(act, holdings, case)
+    candidates = list_kept_holdings(limit_holdings(holdings, (), act.part_of) if is_outside else named, case.office)
+    has_head_licence = is_outside and any(is_licensee(act, holding, case) for holding in candidates)
+    if has_head_licence or act.licensor not in collect_owners(candidates):
         return False  # a sub-licence is judged by its head licence in this register
     return not all(map_territory(act, own_holdings, case).values())
 

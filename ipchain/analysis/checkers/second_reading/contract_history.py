@@ -113,6 +113,8 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     contract = case.reading.contract
     if case.slice and contract is None:
         history.owners_at_grant[event.entry] = (case.record.owners, len(history.sales))
+        if isinstance(act, acts.Pledge) and case.book.has_one_title:
+            _note_pledgors_divisions(act, case)
     if case.first_slice:  # which has noted the contract and its recordal
         history.keys.add(contract.key if contract else event.entry)
         history.recordals.add(event.entry)
@@ -139,6 +141,14 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     )
     history.keys.add(contract.key)
     history.recordals.add(event.entry)
+
+
+def _note_pledgors_divisions(act: acts.Pledge, case: EntryContext) -> None:
+    """Note the owners of all that the pledgor has. Other offices may record the pledge after it has sold that."""
+    for member in list_descendants(case.original_record, case.book):
+        if act.by in member.owner_names:
+            history = _ensure_history(member)
+            history.owners_at_grant[case.event.entry] = (member.owners, len(history.sales))
 
 
 def _note_end(act: acts.EndLicence | acts.Discharge, case: EntryContext) -> None:

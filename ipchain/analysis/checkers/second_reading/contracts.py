@@ -92,7 +92,7 @@ def _read_dealing(
         return Record(RightId(case.record.name)), ContractReading(act, contract, reasons, frozenset({contract.key}))
 
     reasons = tuple(_check_further_grant(act, contract, case, variants))
-    reading = ContractReading(act, contract, reasons, former_owners=_find_former_owners(act, contract, case))
+    reading = ContractReading(act, contract, reasons, former_owners=find_former_owners(act, contract, case))
     if not case.stated_signing_day and contract.concluded_day < case.day:
         act = replace(act, signed_on=contract.concluded_day)
     if isinstance(act, License) and contract.whole_recordals:
@@ -406,7 +406,7 @@ def _check_further_grant(
                 yield "office-not-concerned", case.office not in licence.offices
 
 
-def _find_former_owners(act: License | Pledge, contract: Contract, case: EntryContext) -> Owners:
+def find_former_owners(act: License | Pledge, contract: Contract, case: EntryContext) -> Owners:
     """Find the owners at the time of the contract. Empty if this office has recorded a change of owner since."""
     record = case.record
     history = get_history(record)
@@ -419,7 +419,8 @@ def _find_former_owners(act: License | Pledge, contract: Contract, case: EntryCo
         holders = record.owner_names | {licence.act.licensee for licence in case.licences_in_force}
         return () if grantor in holders or case.event.reason == "not-owner" else ((grantor, 1, 1),)
 
-    if contract.key not in history.keys or record.has_upheld_title_claim:
+    is_covered = contract.key in history.keys or contract.key in history.owners_at_grant
+    if not is_covered or record.has_upheld_title_claim:
         return ()
     if record.pending_recordals.get(case.office, False) is False:
         return ()

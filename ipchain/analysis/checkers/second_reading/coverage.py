@@ -9,7 +9,8 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading.contract_history import get_history, list_descendants, list_named_family
-from ipchain.analysis.checkers.second_reading.contract_records import ContractReading
+from ipchain.analysis.checkers.second_reading.contract_records import Contract, ContractReading
+from ipchain.analysis.checkers.second_reading.contracts import find_former_owners
 from ipchain.analysis.checkers.second_reading.dealing_refusals import check_orders_and_consents, find_unsold_classes
 from ipchain.analysis.checkers.second_reading.holders import is_name_change
 from ipchain.analysis.checkers.second_reading.owner_changes import list_changes
@@ -24,6 +25,7 @@ from ipchain.analysis.checkers.second_reading.scope_table import (
     find_licensed_offices,
     find_owners_on_ledger,
     get_grantor,
+    has_head_licence,
     has_share,
     is_filed_elsewhere,
     is_table_known,
@@ -100,9 +102,9 @@ def _find_scope(act: acts.Action, table: list[Cell], case: EntryContext) -> Scop
 
     # The first recordal has fixed the scope, whoever owns it now. A pledge is of each office's own part.
     def is_covered(cell: Cell) -> bool | None:
-        is_granted = contract.key in get_history(cell.record).keys
         if isinstance(act, acts.Pledge):
-            return is_granted or has_share(act, cell, case)
+            return _is_pledged(act, contract, cell, case)
+        is_granted = contract.key in get_history(cell.record).keys
         licences = (licence for licence in cell.record.licences if licence.contract == contract.key)
         if any(cell.office in licence.offices and not licence.is_extract for licence in licences):
             return True
@@ -111,6 +113,18 @@ def _find_scope(act: acts.Action, table: list[Cell], case: EntryContext) -> Scop
     offices = find_licensed_offices(getattr(act, "territory", ()), table, case)
     candidates = table if is_filed_elsewhere(act, table, case) else own_cells
     return Scope(keep_cells(select_cells(candidates, offices, act.part_of), is_covered), None)
+
+
+def _is_pledged(act: acts.Pledge, contract: Contract, cell: Cell, case: EntryContext) -> bool | None:
+    """Return whether a further recordal of a pledge covers this cell, which its pledgor may have sold since."""
+    history = get_history(cell.record)
+    if contract.key in history.recordals or has_share(act, cell, case):
+        return True
+    if contract.key not in history.owners_at_grant:
+        return False
+    if not find_former_owners(act, contract, replace(case, record=cell.record)):
+        return False
+    return cell.record.pending_recordals[case.office]
 
 
 def _is_released(cell: Cell, case: EntryContext) -> bool:
@@ -220,9 +234,11 @@ def _check_other_registers(act: acts.Assign | acts.License, case: EntryContext) 
 
     own_keys = {cell.key for cell in select_own_cells(cells, case.office)}
     is_owner = bool(own_keys)
-    if is_filed_elsewhere(act, table, case):
-        own_owners = (find_owners_on_ledger(cell, case) for cell in select_own_cells(table, case.office))
+    if isinstance(act, acts.License) and is_filed_elsewhere(act, table, case):
+        own_cells = select_own_cells(table, case.office)
+        own_owners = (find_owners_on_ledger(cell, case) for cell in own_cells)
         is_owner = any(party == grantor for cell_owners in own_owners for party, _, _ in cell_owners)
+        is_owner &= not any(has_head_licence(act, cell, case) for cell in own_cells)
     if is_licence and contract is None and (is_owner or not is_certain):
         grantors_offices = {cell.office for cell in cells}
         meant_offices = (find_licensed_offices((code,), cells, case) for code in act.territory)

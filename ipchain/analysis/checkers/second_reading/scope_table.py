@@ -192,11 +192,17 @@ def has_share(act: Disposal, cell: Cell, case: EntryContext) -> bool | None:
         return True if act.part_of else None
     if grantor in cell.record.get_owner_names_at(case.office):
         return True
-    if not isinstance(act, acts.License):
-        return False
+    return isinstance(act, acts.License) and has_head_licence(act, cell, case)
 
+
+def has_head_licence(act: acts.License, cell: Cell, case: EntryContext) -> bool | None:
+    """Return whether the licensor is a licensee of this cell."""
+    offices = {cell.office}
+    if not case.book.has_one_title and is_filed_elsewhere(act, (cell,), case):  # the cell stands for the territory
+        regions = (code for code, states in case.book.member_states.items() if set(act.territory).intersection(states))
+        offices = {*act.territory, *regions}
     licences = list_licences_in_force(cell.record.licences, case.day)
-    heads = [head for head in licences if head.act.licensee == grantor and cell.office in head.offices]
+    heads = [head for head in licences if head.act.licensee == act.licensor and not offices.isdisjoint(head.offices)]
     if any(case.has_recorded(head) and classes_overlap(head.act.part_of, (cell.nice_class,)) for head in heads):
         return True
     return None if heads else False  # a sub-licence that names no classes has only those of its head licence
