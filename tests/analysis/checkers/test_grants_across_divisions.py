@@ -2,7 +2,14 @@
 
 import pytest
 
-from tests.analysis.checkers.test_scope_table import build_scenario, deal, list_entries, map_violations
+from tests.analysis.checkers.test_scope_table import (
+    build_scenario,
+    deal,
+    list_entries,
+    map_violations,
+    request,
+    win_title,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -48,4 +55,18 @@ def test_a_sublicence_for_another_country_covers_the_divisions_of_its_head_licen
     ]
     scenario = build_scenario(steps, registers)
     assert list_covered_rights(scenario) == ["nova", "nova/2"]
+    assert not map_violations(scenario)
+
+
+def test_a_claim_to_a_part_without_classes_awards_nothing():
+    steps = [
+        deal("assign", "JP", "Ann", "Bob", part_of=[25], territory="[JP, CH]"),
+        *win_title("GB", "Bob", [9]),
+        "jump: 1 month",
+        request("challenge", "JP", by="Cy", ground="title"),
+        request("decide", "JP", upheld="yes"),
+    ]
+    scenario = build_scenario(steps)
+    decision = list_entries(scenario)[-1]
+    assert (decision.right, decision.reason, decision.owners) == ("nova", "", (("Ann", 1, 1),))
     assert not map_violations(scenario)
