@@ -35,7 +35,8 @@ def hand_over(act: HandOver, case: RuleContext, right: Right, part: RegisterPart
     if not act.goods or not act.to:
         return Refused("name-missing")
 
-    batch = right.find_goods_batch(act.goods)
+    family = list_rights_sharing_goods(right, case.ledger.right, spans_divisions=case.law.has(clauses.RESOLVED_SCOPE))
+    batch = find_newest_hand_over(act.goods, right, family)
     if batch is None:
         if act.by and not right.title.share_of(act.by):
             return Refused("not-owner")
@@ -44,6 +45,25 @@ def hand_over(act: HandOver, case: RuleContext, right: Right, part: RegisterPart
     elif act.to == batch.holder:
         return Refused("same-party")
     return Entered(replace(right, goods=(*right.goods, GoodsBatch(act.goods, act.to, case.at))))
+
+
+def list_rights_sharing_goods(right: Right, find_right: RightLookup, *, spans_divisions: bool) -> list[Right]:
+    """List the rights on which this right's batches are handed over: under `resolved-scope`, its whole family."""
+    return list_family(right, find_right) if spans_divisions else [right]
+
+
+def find_newest_hand_over(name: str, right: Right, family: Sequence[Right]) -> GoodsBatch | None:
+    """Find the newest hand-over of a batch on the right, or on another member of its family."""
+    own_batch = right.find_goods_batch(name)
+    batches: list[GoodsBatch] = []
+    for member in family:
+        batch = member.find_goods_batch(name)
+        if batch is None:
+            continue
+        if own_batch is not None and member.cross_ledger is not None and batch.at not in member.history:
+            return own_batch  # another ledger entered it, and the heights of two ledgers give no order
+        batches.append(batch)
+    return max(batches, key=lambda batch: (batch.at.height, batch.at.index), default=own_batch)
 
 
 def find_entry_to_certify(right: Right) -> EntryAt:
@@ -135,12 +155,21 @@ def _find_further_entries(right: Right) -> set[Digest]:
 
 
 def find_outdated_reason(
-    right: Right, issuer: OfficeId, entry: Digest, act: Action | None, *, entered_on: date, retitled: int, on: date
+    right: Right,
+    issuer: OfficeId,
+    entry: Digest,
+    act: Action | None,
+    *,
+    entered_on: date,
+    retitled: int,
+    on: date,
+    family: Sequence[Right] = (),
 ) -> str:
     """Return why a certificate of this entry is no longer true, or "" if it is true or the right lacks the entry.
 
     `retitled` is the length of the right's history when its owners or goods last changed. A certificate of the entry
-    that ended the right stays true, and goods stay genuine when the right is assigned.
+    that ended the right stays true, and goods stay genuine when the right is assigned. They may have been handed on
+    under any right in `family`.
     """
     position = next((number for number, past in enumerate(right.history, 1) if past.entry == entry), None)
     if position is None:
@@ -164,7 +193,7 @@ def find_outdated_reason(
         if position < len(right.history) or ended_on > entered_on:
             return "right-ended"
     if isinstance(act, HandOver):
-        batch = right.find_goods_batch(act.goods)
+        batch = find_newest_hand_over(act.goods, right, family)
         is_latest_hand_over = batch is not None and batch.at.entry == entry
         return "" if is_latest_hand_over else "goods-handed-on"
     return "owner-changed" if retitled > position else ""

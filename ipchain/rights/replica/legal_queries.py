@@ -10,7 +10,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights import clauses, priority
 from ipchain.rights.accounts import DutyAccount, list_accounts
 from ipchain.rights.calendar import is_ordinal
-from ipchain.rights.certificates import find_outdated_reason
+from ipchain.rights.certificates import find_outdated_reason, list_rights_sharing_goods
 from ipchain.rights.corrected_dealings import list_contested_grants
 from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.extracts import RegisterExtract, list_extracts
@@ -200,8 +200,10 @@ class LegalQueries:
         if not self._store.law.has_one_title:
             retitled = find_last_transfer(right, issuer, self._dealings.list_family_dealings(right.id))
         day = max(on, self._store.today)
+        spans_divisions = self._store.law.has(clauses.RESOLVED_SCOPE)
+        family = list_rights_sharing_goods(right, self._store.rights.get, spans_divisions=spans_divisions)
         return find_outdated_reason(
-            right, issuer, parsed.entry, parsed.action, entered_on=entered_on, retitled=retitled, on=day
+            right, issuer, parsed.entry, parsed.action, entered_on=entered_on, retitled=retitled, on=day, family=family
         )
 
     # ---- for the reading of each register (`own_views.Ledger`) ----------------------------------

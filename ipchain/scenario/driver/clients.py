@@ -341,9 +341,7 @@ class Clients:
         """React to executed entries, restarts, confirmed reads, motions and offices that stop for a schema."""
         if type(event) is EntryExecuted:
             self._certified_rights.observe(event)
-            for right in event.rights or (event.right,):
-                if right in self._newest_heights:
-                    self._newest_heights[right][event.office] = event.height
+            self._note_height(event)
             if event.reason == ENDORSEMENT_OUTDATED:
                 open_requests = self._deliveries[event.signer].open_requests
                 self._endorsement_stage.renew(now, event.signer, event.reference, open_requests)
@@ -527,6 +525,16 @@ class Clients:
         running_members = set(consensus.members) - self._missing_schemas.keys()
         running_power = sum(consensus.power_of(office) for office in scenario.offices if office.code in running_members)
         return running_power >= MODELS[consensus.model].quorum(sum(scenario.powers))
+
+    def _note_height(self, event: EntryExecuted) -> None:
+        """Note the entry for the certified rights that it concerns. A hand-over concerns all divisions."""
+        rights = event.rights or (event.right,)
+        if event.verb == VERB_OF[HandOver]:
+            filed_right = event.right.partition("/")[0]
+            rights = tuple(name for name in self._newest_heights if name.partition("/")[0] == filed_right)
+        for right in rights:
+            if right in self._newest_heights:
+                self._newest_heights[right][event.office] = event.height
 
     def _is_verifier_behind(self, step: Step) -> bool:
         """Return whether this is a `verify` that follows another step, and its office lacks an entry on the right.

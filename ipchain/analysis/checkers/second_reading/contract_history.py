@@ -46,6 +46,19 @@ def list_descendants(record: RightState, book: RecordBook) -> list[RightState]:
     return records
 
 
+def list_records_with_same_batches(record: RightState, book: RecordBook) -> list[RightState]:
+    """List the rights in which a batch of goods has the same holder as in this one, which is among them."""
+    if not book.resolves_scope:
+        return [record]
+    relatives = list_descendants(book.records.get(record.name.partition("/")[0], record), book)
+    return [record, *(relative for relative in relatives if relative is not record)]
+
+
+def are_batches_tracked(record: RightState, book: RecordBook) -> bool:
+    """Return whether every hand-over of this right's goods is known."""
+    return not any(member.contents_untracked_reason for member in list_records_with_same_batches(record, book))
+
+
 def list_named_family(name: str, case: EntryContext) -> list[RightState]:
     """List the right that a request names, and all that were split off it."""
     return list_descendants(case.book.records.get(name, case.record), case.book)

@@ -9,7 +9,7 @@ An act's `part_of` lists the Nice classes that it concerns, and is empty for all
 from collections.abc import Callable, Collection
 from fractions import Fraction
 
-from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
+from ipchain.analysis.checkers.second_reading.contract_history import are_batches_tracked, list_descendants
 from ipchain.analysis.checkers.second_reading.designations import is_route_closed_to
 from ipchain.analysis.checkers.second_reading.licences import GrantedLicence, build_licence, classes_overlap
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
@@ -554,6 +554,9 @@ def is_discharged_by(act: acts.Discharge, interest: Interest, case: EntryContext
 
 def check_hand_over(act: acts.HandOver, case: EntryContext) -> Reasons:
     """Check that a batch of goods is handed over by its current holder, or for the first time by an owner."""
+    if not are_batches_tracked(case.record, case.book):
+        yield from (("not-holder", None), ("not-owner", None), ("same-party", None))
+        return
     holder, _ = case.record.goods_batches.get(act.goods, ("", ""))
     if holder:
         yield "not-holder", act.by not in {"", holder}

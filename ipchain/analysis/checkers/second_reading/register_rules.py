@@ -17,6 +17,7 @@ from itertools import chain
 from typing import Final
 
 from ipchain.analysis.checkers.second_reading import coverage, divisions, payments, shown
+from ipchain.analysis.checkers.second_reading.contract_history import list_records_with_same_batches
 from ipchain.analysis.checkers.second_reading.deposits import DepositRules, Violations
 from ipchain.analysis.checkers.second_reading.owner_scope import misses_division
 from ipchain.analysis.checkers.second_reading.record import UNSEEN, EntryContext, RightState
@@ -57,7 +58,7 @@ from ipchain.foundation.trace import (
     StepDecided,
 )
 from ipchain.rights import clauses
-from ipchain.rights.actions import DEPOSIT_VERBS, Action, Discharge, EndLicence, Import, Register, Unfreeze
+from ipchain.rights.actions import DEPOSIT_VERBS, Action, Discharge, EndLicence, HandOver, Import, Register, Unfreeze
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import build_neighbours
@@ -96,8 +97,8 @@ class RegisterRules(TrackedGuarantee):
         self._issuing_steps = {step.id: step.act.certificate_of for step in steps if isinstance(step.act, Verify)}
         """For each `verify` step, the step whose certificate it verifies."""
         self._certificates_by_step: dict[str, CertificateIssued] = {}
-        self._entry_counts_at_request: dict[str, int] = {}
-        """For each `verify` step at an up-to-date office, the number of accepted entries on the right at that time."""
+        self._progress_at_request: dict[str, tuple[int, dict[str, tuple[str, str]]]] = {}
+        """For each `verify` step at an up-to-date office, the right's entry count and batches at that time."""
         self._last_register: RegisterShown | None = None
         self._last_names: tuple[tuple[OfficeId, str, str], ...] = ()
 
@@ -166,6 +167,9 @@ class RegisterRules(TrackedGuarantee):
                     self._last_entry_heights[holding.right] = event.height
         if isinstance(act, Discharge | EndLicence | Unfreeze):
             self._last_entry_heights |= {member.name: event.height for member in divisions.list_family(act, case)}
+        if isinstance(act, HandOver):
+            members = list_records_with_same_batches(record, self._book)
+            self._last_entry_heights |= {member.name: event.height for member in members if member is not record}
         if not self.tracker.can_track(record.name):
             return
 
@@ -304,14 +308,14 @@ class RegisterRules(TrackedGuarantee):
         if not certificate:
             return
         if record := self._find_comparable_record(event.office, certificate.right):
-            self._entry_counts_at_request[event.request] = len(record.entries)
+            self._progress_at_request[event.request] = (len(record.entries), dict(record.goods_batches))
 
     def _check_certificate(self, now: Micros, event: CertificateChecked) -> None:
         """Check whether an office rightly calls a genuine certificate current or outdated."""
         record = self._find_comparable_record(event.office, event.right)
         if record is None or not event.valid:
             return
-        if self._entry_counts_at_request.get(event.step) != len(record.entries):
+        if self._progress_at_request.get(event.step) != (len(record.entries), record.goods_batches):
             return  # the office may have answered before it had the newest entry
 
         certificate = self._certificates_by_step[self._issuing_steps[event.step]]

@@ -273,8 +273,16 @@ def list_allowed_certificate_reasons(
     An empty string among them means that the office may call it current. None means that any answer is accepted.
     """
     entry_hashes = [entry_hash for entry_hash, _ in record.entries]
-    if entry not in entry_hashes or issuer not in record.parts:
+    if entry not in entry_hashes:
         return None
+    is_hand_over = entry in record.hand_over_entries
+    if is_hand_over and not contract_history.are_batches_tracked(record, book):
+        return None
+    is_latest_hand_over = any(entry == latest_entry for _, latest_entry in record.goods_batches.values())
+    goods_reason = "" if is_latest_hand_over else "goods-handed-on"
+    if issuer not in record.parts:  # its part may have been sold since
+        return {goods_reason, "right-ended"} if is_hand_over else None
+
     entry_number = entry_hashes.index(entry) + 1
     _, signer = record.entries[entry_number - 1]
 
@@ -283,9 +291,8 @@ def list_allowed_certificate_reasons(
     if liveness == {False} and (is_issuers_older_entry or entry_number < record.parts[issuer].ending_entry_number):
         return {"right-ended"}
 
-    if entry in record.hand_over_entries:
-        is_latest_hand_over = any(entry == latest_entry for _, latest_entry in record.goods_batches.values())
-        reason = "" if is_latest_hand_over else "goods-handed-on"
+    if is_hand_over:
+        reason = goods_reason
     else:
         reason = "owner-changed" if record.titles.get(issuer, record).entry_count_at_owner_change > entry_number else ""
     return {reason} if liveness == {True} else {reason, "right-ended"}

@@ -1,0 +1,106 @@
+"""A batch of goods has one holder, whichever division of the right it is handed over on."""
+
+import pytest
+
+import ipchain
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.errors import UsageError
+from ipchain.rights import certificates
+from ipchain.simulator.certificates import export_certificates
+
+pytestmark = pytest.mark.slow
+
+STORY = """\
+ipchain: 1
+title: Goods under a divided mark
+consensus: hub
+offices: [GB, JP]
+parties: [Ann, Bob, Cy, Dee, Oak]
+{setting}
+steps:
+  - {{at: 2027-02-01, register: {{right: nova, kind: trade-mark, at_office: GB, owner: Ann, nice_classes: [9, 25]}}}}
+  - {{at: 2027-03-02, extend: {{right: nova, at_office: GB, to: [JP], route: direct}}}}
+  - {{id: first, at: 2029-01-09, certify: {{right: nova, at_office: JP, goods: lot, to: Cy}}}}
+  - {{at: 2029-02-06, assign: {{right: nova, at_office: JP, from: Ann, to: Bob, {scope}}}}}
+"""
+JAPAN = "territory: [JP]"
+
+
+def hand_over(parties, right="nova", office="JP"):
+    return f"certify: {{right: {right}, at_office: {office}, goods: lot, {parties}}}"
+
+
+def verify(step):
+    return f"verify: {{certificate_of: {step}, at_office: GB}}"
+
+
+def load(steps, scope=JAPAN, setting=""):
+    """Load the story with further steps, each a pair of an act and its expected outcome."""
+    lines = [f"  - {{id: s{day}, at: 2029-03-{day:02}, {act}}}" for day, (act, _) in enumerate(steps, 1)]
+    lines.append("expect:")
+    lines += (
+        f"  - {{id: e{day}, outcome: {{step: s{day}, is: {outcome}}}}}" for day, (_, outcome) in enumerate(steps, 1)
+    )
+    return ipchain.load_text(STORY.format(scope=scope, setting=setting) + "\n".join(lines) + "\n", "goods")
+
+
+@pytest.mark.parametrize("mode", ["one-title", "separate"])
+@pytest.mark.parametrize(("scope", "right"), [(JAPAN, "nova"), ("part_of: [25]", "nova/2")])
+def test_only_the_newest_holder_hands_a_batch_on(scope, right, mode):
+    steps = (
+        (verify("first"), "valid"),
+        (hand_over("from: Bob, to: Oak", right), "refused"),
+        (hand_over("to: Cy", right), "refused"),
+        (hand_over("from: Cy, to: Dee", right), "issued"),
+        (verify("first"), "outdated"),
+        (verify("s4"), "valid"),
+        (hand_over("from: Cy, to: Oak", office="GB"), "refused"),
+        (hand_over("from: Dee, to: Oak", office="GB"), "issued"),
+        (verify("s4"), "outdated"),
+        (verify("s8"), "valid"),
+    )
+    result = ipchain.run(load(steps, scope, f"registers: {mode}"))
+
+    assert result.ok
+    tones = {line.step: line.tone for line in result.answer.steps}
+    assert [tones[step] for step in ("s1", "s5", "s6", "s9", "s10")] == ["done", "doubt", "done", "doubt", "done"]
+
+
+@pytest.mark.parametrize(("law", "outcome", "tone"), [("2027-05", "valid", "done"), ("2027-06", "outdated", "doubt")])
+def test_a_hand_over_on_a_division_outdates_the_certificate_since_2027_06(law, outcome, tone):
+    result = ipchain.run(load([(hand_over("to: Dee"), "issued"), (verify("first"), outcome)], setting=f"law: {law}"))
+
+    assert result.ok
+    assert [line.tone for line in result.answer.steps if line.step == "s2"] == [tone]
+
+
+def test_a_verifier_waits_for_a_hand_over_on_another_division():
+    steps = (
+        f"  - {{id: second, at: 2029-03-01, {hand_over('from: Cy, to: Dee')}}}",
+        f"  - {{id: check, {verify('first')}}}",
+        "expect: [{id: old, outcome: {step: check, is: outdated}}]",
+    )
+    assert ipchain.run(ipchain.load_text(STORY.format(scope=JAPAN, setting="") + "\n".join(steps), "goods")).ok
+
+
+def test_no_certificate_is_issued_for_a_former_holder():
+    scenario = load([(hand_over("from: Cy, to: Dee"), "issued")]).value
+
+    assert export_certificates(scenario, "nova/2", "JP", "lot")
+    with pytest.raises(UsageError, match="goods 'lot' under a right 'nova'"):
+        export_certificates(scenario, "nova", "", "lot")
+
+
+@pytest.mark.parametrize(
+    "steps",
+    [
+        [(hand_over("from: Cy, to: Dee"), "refused")],
+        [(hand_over("to: Dee"), "issued"), (verify("first"), "valid")],
+    ],
+)
+def test_reading_only_one_division_breaks_an_invariant(steps, monkeypatch):
+    monkeypatch.setattr(certificates, "find_newest_hand_over", lambda name, right, _: right.find_goods_batch(name))
+
+    result = ipchain.run(load(steps))
+
+    assert "register-rules" in [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
