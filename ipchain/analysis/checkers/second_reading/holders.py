@@ -140,7 +140,12 @@ def follow_correction(
     owners, _ = _trace_shares(entries)
     if not are_same_owners(owners, corrected.owners):
         return replace(corrected, is_settlement_uncertain=True)
-    return replace(corrected, owner_entries=tuple(entries), is_title_settled=title.is_title_settled)
+    return replace(
+        corrected,
+        owner_entries=tuple(entries),
+        is_title_settled=title.is_title_settled,
+        is_settlement_uncertain=title.is_settlement_uncertain or corrected.is_settlement_uncertain,
+    )
 
 
 def note_first_owners(record: RightState, entry: str, office: OfficeId) -> None:
