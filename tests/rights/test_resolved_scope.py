@@ -55,9 +55,9 @@ TWO_TERRITORIES = sell_and_buy_back("territory: [JP]", ["JP"])
 
 
 class Story(StandaloneRegisters):
-    def __init__(self, *steps, mode="one-title", tail=""):
+    def __init__(self, *steps, mode="one-title", head=HEAD, tail=""):
         lines = (f"  - {{id: s{number}, {text.partition(' => ')[0]}}}\n" for number, text in enumerate(steps, 1))
-        scenario, problems = parse(HEAD.format(mode=mode) + "".join(lines) + tail, "story")
+        scenario, problems = parse(head.format(mode=mode) + "".join(lines) + tail, "story")
         assert scenario is not None, problems
         super().__init__(scenario, [office.code for office in scenario.offices])
         for scenario_step in scenario.steps:
@@ -538,6 +538,78 @@ def test_an_office_refuses_a_licence_that_has_ended_in_its_only_division():
         step("end-licence", "GB", "licensee: lea", "nova/2"),
         step("license", "JP", licence) + " => contract-ended",
         step("license", "EM", licence),
+    )
+
+
+# ---- a court's decision on a right that has ended -----------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("office", "reason"),
+    [("US", "life-cycle"), ("GB", "use-on-record")],
+    ids=["cancelled for a missing declaration of use", "expired"],
+)
+def test_a_revocation_outlasts_the_expiry_of_a_mark_but_not_its_cancellation(office, reason):
+    Story(
+        step("register", office, "kind: trade-mark, owner: ann, words: VEGA, nice_classes: [9], fees: played", "vega"),
+        "jump: 68 months",
+        step("use", office, right="vega"),
+        "jump: 1 day",
+        step("challenge", office, "by: bob, ground: non-use", "vega"),
+        "jump: 10 years",
+        step("decide", "QP", "upheld: yes, challenge: s5", "vega") + f" => {reason}",
+        head=HEAD.replace("DE: {{}}", "US: {{}}").replace("near: GB", f"near: {office}"),
+    )
+
+
+# ---- the head of a sub-licence ------------------------------------------------------------------
+
+
+def license_to_lea(term, goods=""):
+    return step("license", "GB", f"from: ann, to: lea, territory: [GB], sublicence: yes, term: {term}{goods}")
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("sold", ["territory: [JP]", "part_of: [25]"])
+def test_a_sublicence_takes_the_longer_head_licence_although_that_follows_a_division(sold, mode):
+    Story(
+        license_to_lea("1 year"),
+        step("assign", "JP" if "JP" in sold else "GB", f"from: ann, to: bob, {sold}"),
+        license_to_lea("5 years"),
+        step("license", "GB", "from: lea, to: sub, territory: [GB]"),
+        "jump: 2 years",
+        step("use", "GB", "by: sub, part_of: [9]"),
+        mode=mode,
+    )
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_head_licence_for_all_the_classes_that_are_left_covers_a_sublicence(mode):
+    Story(
+        license_to_lea("1 year"),
+        license_to_lea("5 years", ", part_of: [9]"),
+        step("assign", "GB", "from: ann, to: bob, part_of: [25]"),
+        step("license", "GB", "from: lea, to: sub, territory: [GB]"),
+        "jump: 2 years",
+        step("use", "GB", "by: sub, part_of: [9]"),
+        mode=mode,
+    )
+
+
+# ---- a correction in a register that has followed another's -------------------------------------
+
+
+@pytest.mark.parametrize(("party", "reason"), [("dan", "entry-of-another-office"), ("sub", "owner-not-entered")])
+def test_a_follower_leaves_a_correction_to_another_office_only_if_that_has_entered_the_party(party, reason):
+    Story(
+        step("assign", "GB", "from: ann, to: bob"),
+        step("assign", "GB", "from: bob, to: cy"),
+        step("assign", "GB", "from: cy, to: ann"),
+        step("correct", "GB", "owner: lea, in_place_of: cy"),
+        step("correct", "GB", "owner: dan, in_place_of: bob"),
+        step("correct", "GB", "owner: bank, in_place_of: ann"),
+        step("correct", "JP", f"owner: lea, in_place_of: {party}") + f" => {reason}",
+        mode="cross-checked",
     )
 
 

@@ -31,6 +31,7 @@ from ipchain.analysis.checkers.second_reading.shares import are_same_owners, fin
 from ipchain.analysis.checkers.second_reading.territory import (
     build_licence_scope,
     find_covered_offices,
+    find_unsold_classes,
     guess_covered_offices,
 )
 from ipchain.rights import actions as acts
@@ -213,8 +214,9 @@ def _apply_licence(act: acts.License | acts.EndLicence, case: EntryContext) -> N
                 record.stop_tracking("life-unknown")  # it may be for the earlier right or for the new one
         if case.slice and case.kept_offices is not None:  # it does not cover what this register has split off
             own_offices = case.kept_offices.intersection(licence.offices)
-            classes = dealing_refusals.find_unsold_classes(licence.act.part_of, own_offices, case)
-            licence = licence._replace(act=replace(licence.act, part_of=tuple(sorted(classes)) or licence.act.part_of))
+            classes = find_unsold_classes(licence.act.part_of, own_offices, case)
+            if classes and classes != record.nice_classes:
+                licence = licence._replace(act=replace(licence.act, part_of=tuple(sorted(classes))))
         licence = licence._replace(contract=case.contract_key, is_extract=bool(case.identity.extract_of))
         record.licences.append(licence._replace(entry=case.event.entry))
         if not record.contents_untracked_reason:

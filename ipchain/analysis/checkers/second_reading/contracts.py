@@ -24,7 +24,6 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
     TrackedRecordal,
     list_terms,
 )
-from ipchain.analysis.checkers.second_reading.dealing_refusals import find_unsold_classes
 from ipchain.analysis.checkers.second_reading.legal_days import add_term
 from ipchain.analysis.checkers.second_reading.licences import classes_overlap
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, Reasons, RightState
@@ -35,7 +34,7 @@ from ipchain.analysis.checkers.second_reading.scope_table import (
     select_own_cells,
 )
 from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_owners
-from ipchain.analysis.checkers.second_reading.territory import find_covered_offices
+from ipchain.analysis.checkers.second_reading.territory import find_covered_offices, find_unsold_classes
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.actions import Assign, Discharge, EndLicence, License, Pay, Pledge, Record
 from ipchain.rights.contract_terms import digest_terms

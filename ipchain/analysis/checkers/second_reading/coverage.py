@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from ipchain.analysis.checkers.second_reading.contract_history import get_history, list_descendants, list_named_family
 from ipchain.analysis.checkers.second_reading.contract_records import Contract, ContractReading
 from ipchain.analysis.checkers.second_reading.contracts import find_former_owners
-from ipchain.analysis.checkers.second_reading.dealing_refusals import check_orders_and_consents, find_unsold_classes
+from ipchain.analysis.checkers.second_reading.dealing_refusals import check_orders_and_consents
 from ipchain.analysis.checkers.second_reading.holders import is_name_change
 from ipchain.analysis.checkers.second_reading.owner_changes import list_changes
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, Reasons, RightState
@@ -35,6 +35,7 @@ from ipchain.analysis.checkers.second_reading.scope_table import (
     select_own_cells,
 )
 from ipchain.analysis.checkers.second_reading.shares import are_same_owners
+from ipchain.analysis.checkers.second_reading.territory import find_unsold_classes
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace.events import JudgedSlice
 from ipchain.rights import actions as acts

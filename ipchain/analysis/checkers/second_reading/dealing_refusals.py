@@ -30,6 +30,7 @@ from ipchain.analysis.checkers.second_reading.scope_table import Disposal
 from ipchain.analysis.checkers.second_reading.territory import (
     build_licence_scope,
     find_covered_offices,
+    find_unsold_classes,
     list_regional_offices,
 )
 from ipchain.foundation.names import OfficeId
@@ -334,18 +335,6 @@ def is_ended_by(act: acts.EndLicence, licence: GrantedLicence, case: EntryContex
         return False
     is_named = (licence.office, licence.act.licensee) == (case.office, act.licensee)
     return is_named and case.reading.can_end(licence.contract)
-
-
-def find_unsold_classes(goods: tuple[int, ...], offices: Collection[OfficeId], case: EntryContext) -> set[int]:
-    """Find which of these classes, or of all, this division still has at some of these offices."""
-    record = case.record
-    classes: set[int] = set()
-    for office in offices:
-        if part := record.parts.get(office):
-            classes |= record.nice_classes - part.sold_classes
-        elif office in record.pending_designations:
-            classes |= record.nice_classes
-    return classes.intersection(goods or classes)
 
 
 def _check_released_classes(

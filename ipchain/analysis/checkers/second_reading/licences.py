@@ -54,6 +54,8 @@ class LicenceScope(NamedTuple):
     kept_offices: frozenset[OfficeId] = frozenset()
     """If each register has its own title: the covered offices for which this one judges a sub-licence."""
     is_on_record: Callable[[GrantedLicence], bool] = lambda _licence: True
+    classes: frozenset[int] = frozenset()
+    """The classes that the right still has there. A head licence that names them all is as good as one without any."""
 
 
 def list_licences_in_force(licences: Sequence[GrantedLicence], day: int) -> list[GrantedLicence]:
@@ -90,7 +92,8 @@ def build_licence(
             sublicence = licence._replace(act=replace(act, part_of=goods), end_day=until, parent_index=index)
             if not law.has(clauses.RELATED_LICENCES):
                 return sublicence
-            merits = (parent.start_day <= start_day, goods == act.part_of, parent.end_day, parent.office == law.office)
+            has_classes = goods == act.part_of or (bool(scope.classes) and scope.classes.issubset(goods))
+            merits = (parent.start_day <= start_day, has_classes, parent.end_day, parent.office == law.office)
             options.append((merits, sublicence))
     return max(options, key=lambda option: option[0])[1] if options else None
 

@@ -54,10 +54,23 @@ def _find_regions_of_other_divisions(state: OfficeId, case: EntryContext) -> set
     return set() if state in offices else list_regional_offices(state, case, offices)
 
 
+def find_unsold_classes(goods: tuple[int, ...], offices: Collection[OfficeId], case: EntryContext) -> set[int]:
+    """Find which of these classes, or of all, this division still has at some of these offices."""
+    record = case.record
+    classes: set[int] = set()
+    for office in offices:
+        if part := record.parts.get(office):
+            classes |= record.nice_classes - part.sold_classes
+        elif office in record.pending_designations:
+            classes |= record.nice_classes
+    return classes.intersection(goods or classes)
+
+
 def build_licence_scope(covered_offices: frozenset[OfficeId], case: EntryContext) -> LicenceScope:
     """Build the scope by which this register judges a licence for these offices."""
     kept_offices = covered_offices.intersection(case.kept_offices or ())
-    return LicenceScope(covered_offices, case.book.member_states, kept_offices, case.has_recorded)
+    classes = find_unsold_classes((), kept_offices or covered_offices, case) if case.book.resolves_scope else ()
+    return LicenceScope(covered_offices, case.book.member_states, kept_offices, case.has_recorded, frozenset(classes))
 
 
 def guess_covered_offices(act: License, case: EntryContext) -> frozenset[OfficeId]:
