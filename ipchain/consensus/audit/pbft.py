@@ -40,7 +40,7 @@ from ipchain.consensus.pbft.records import (
     ViewChangeRecord,
 )
 from ipchain.consensus.pbft.settings import VIEW_CHANGE, PbftSettings
-from ipchain.consensus.pbft.view_changer import MOST_PER_MEMBER
+from ipchain.consensus.pbft.view_changer import FAR, MOST_PER_MEMBER
 from ipchain.foundation.names import Digest, Height, Micros, OfficeId
 from ipchain.foundation.trace import CopyConfirmed, Event, QuorumReached
 from ipchain.ledger.block import Batch
@@ -147,7 +147,8 @@ class PbftAuditor(Auditor):
             if self._is_of_epoch(message.view) and (
                 sender not in self.byzantine_offices or self._is_valid_view_change(message, sender)
             ):
-                self._view_change_senders[message.view].add(sender)
+                if message.view <= self._view + FAR:  # the office keeps only the view of a later one
+                    self._view_change_senders[message.view].add(sender)
                 self._requested_views[sender] = max(message.view, self._requested_views.get(sender, 0))
         elif type(message) in _COUNTED_TYPES and sender not in self.byzantine_offices:
             self._count_vote(sender, message)

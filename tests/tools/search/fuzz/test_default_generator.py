@@ -76,3 +76,13 @@ def test_a_schedule_with_a_withdrawal_passes_and_repeats_from_its_file():
     assert result.broken == ()
     assert reloaded is not None, problems
     assert play_for("raft", reloaded, "ideal").digest == result.digest
+
+
+@pytest.mark.slow
+def test_the_audit_expects_no_timer_for_view_changes_that_were_too_far_ahead_to_keep(monkeypatch):
+    schedule = schedule_of("pbft", 30111)
+    assert play_for("pbft", schedule, "ideal").broken == ()
+
+    # The schedule does reach that situation: an audit that counts them objects.
+    monkeypatch.setattr("ipchain.consensus.audit.pbft.FAR", 1_000)
+    assert play_for("pbft", schedule, "ideal").broken == ("messages-keep-rules",)
