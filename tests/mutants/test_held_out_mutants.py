@@ -337,7 +337,8 @@ def w26():
     cluster = rotation()
     cluster.file(AB, AC, entry=cluster.entry(1))
     while not cluster.places[AB].core._replica.chain.blocks:
-        cluster.pass_time(100 * MILLISECOND, lambda _sender, _receiver, message: type(message) is not Signed)
+        assert cluster.now < 60 * SECOND, "AB signs no block of its own"
+        cluster.pass_time(100 * MILLISECOND, lambda sender, _, message: sender != AA and type(message) is not Signed)
     cluster.crash(AC)
     cluster.pass_time(8 * SECOND)
     assert cluster.all_done(1, among=(AA, AB))
