@@ -239,15 +239,17 @@ class Scenario:
         """
         if self._value.cell:
             raise UsageError("this is one cell of a comparison; sweep the comparison")
+        overrides = []
         if not values and not self.compares:
             # A comparison needs an axis, so sweep one setting over only its current value.
             if self._value.ledgers:
                 values = {"duration": [format_duration(self._value.duration_us)]}
+                overrides += [] if self._value.counts_idle_tail else ["measure.idle_tail=no"]
             else:
                 values = {"consensus.model": [self._value.consensus.name]}
 
         sweep = expand_sweep(self._value, values or {}, allow_large=self._allow_large)
-        overrides = list(sweep.overrides)
+        overrides += sweep.overrides
         seed_list = self._seeds if seeds is None else _parse_seeds(seeds)
         if seed_list:
             overrides.append(f"compare.seeds={_format_seeds(seed_list)}")
