@@ -1,0 +1,102 @@
+"""A correction of an owner finds its sale in every register and division."""
+
+import pytest
+
+from tests.support.rights.divided_stories import OWN_REGISTERS, Story, step
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize(("party", "reason"), [("dan", "entry-of-another-office"), ("sub", "owner-not-entered")])
+def test_a_follower_leaves_a_correction_to_another_office_only_if_that_has_entered_the_party(party, reason):
+    Story(
+        step("assign", "GB", "from: ann, to: bob"),
+        step("assign", "GB", "from: bob, to: cy"),
+        step("assign", "GB", "from: cy, to: ann"),
+        step("correct", "GB", "owner: lea, in_place_of: cy"),
+        step("correct", "GB", "owner: dan, in_place_of: bob"),
+        step("correct", "GB", "owner: bank, in_place_of: ann"),
+        step("correct", "JP", f"owner: lea, in_place_of: {party}") + f" => {reason}",
+        mode="cross-checked",
+    )
+
+
+@pytest.mark.parametrize("true_buyer", ["ann", "cy"])
+def test_a_follower_corrects_its_own_entry_of_an_equal_sale(true_buyer):
+    Story(
+        step("assign", "JP", "from: ann, to: bob, share: 25 %, contract: one"),
+        step("assign", "GB", "from: ann, to: bob, share: 25 %, contract: two"),
+        step("correct", "GB", f"owner: {true_buyer}, in_place_of: bob"),
+        step("correct", "GB", "owner: dan, in_place_of: ann"),
+        step("correct", "JP", "owner: lea, in_place_of: ann") + " => owner-not-entered",
+        step("correct", "JP", "owner: lea, in_place_of: bob") + " => owner-not-entered",
+        mode="cross-checked",
+    )
+
+
+@pytest.mark.parametrize("corrected_at", ["GB", "JP"])
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_a_correction_reaches_a_register_that_only_a_later_entry_of_the_sale_covers(mode, corrected_at):
+    correction = step("correct", corrected_at, "owner: cy, in_place_of: bob")
+    recordal = step("assign", "JP", "from: ann, to: bob")
+    story = Story(
+        step("extend", "GB", "to: [IB], route: direct"),
+        step("assign", "GB", "from: ann, to: bob"),
+        step("extend", "GB", "to: [CH], route: madrid"),
+        *((correction, recordal) if corrected_at == "GB" else (recordal, correction)),
+        step("record", "IB"),
+        mode=mode,
+    )
+    assert story.map_owners("CH") == {9: "cy", 25: "cy"}
+
+
+def test_a_sale_whose_assignee_was_corrected_is_no_sale_back():
+    sale = "from: bob, to: ann, part_of: [25], signed: 2029-01-04"
+    Story(
+        step("assign", "GB", "from: ann, to: bob, part_of: [25], signed: 2029-01-03"),
+        step("assign", "GB", sale),
+        step("assign", "GB", "from: ann, to: bob, part_of: [9, 25], signed: 2029-01-04"),
+        step("correct", "GB", "owner: cy, in_place_of: bob"),
+        step("freeze", "EM"),
+        step("assign", "JP", sale) + " => not-owner",
+        mode="cross-checked",
+    )
+
+
+def test_the_second_reading_corrects_one_of_two_sales_that_one_record_has_entered():
+    sale = step("assign", "GB", "from: ann, to: bob, share: 25 %")
+    correction = step("correct", "JP", "owner: cy, in_place_of: bob")
+    earlier_correction = step("correct", "GB", "owner: dan, in_place_of: bob")
+    Story(sale, sale, step("record", "JP"), correction, mode="cross-checked")
+    Story(sale, sale, step("record", "JP"), earlier_correction, correction, mode="cross-checked")
+
+
+@pytest.mark.parametrize(
+    "division",
+    [
+        (step("assign", "JP", "from: ann, to: bob, share: 25 %, territory: [JP]"),),
+        (
+            step("assign", "JP", "from: ann, to: bob, share: 25 %, part_of: [25]"),
+            step("surrender", "JP", "part_of: [9]"),
+        ),
+    ],
+    ids=["territory", "class"],
+)
+def test_a_new_filing_and_an_older_division_are_corrected_apart(division):
+    story = Story(
+        *division,
+        step("extend", "GB", "to: [JP], route: direct"),
+        step("correct", "JP", "owner: dan"),
+        step("correct", "JP", "owner: cy, in_place_of: ann", "nova/2"),
+        mode="separate",
+    )
+    assert story.registers.right("nova/2").get_title_at("JP").list_owners() == (("cy", 1, 1),)
+
+
+def test_a_pledgee_that_was_named_as_buyer_by_mistake_has_not_consented():
+    Story(
+        "register: {right: rose, kind: variety, at_office: CH, owner: ann, words: ROSE}",
+        step("pledge", "CH", "from: ann, to: bank", "rose"),
+        step("assign", "CH", "from: ann, to: bank", "rose"),
+        step("correct", "CH", "owner: bob, in_place_of: bank", "rose"),
+    )

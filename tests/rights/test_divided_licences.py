@@ -1,0 +1,407 @@
+"""A licence or pledge is one contract, however many divisions it covers."""
+
+import pytest
+
+from ipchain.rights.family import walk_family
+from ipchain.rights.recorded_dealings import build_requested_licence
+from ipchain.scenario.data.law_editions import load_profiles_under
+from tests.support.rights.divided_stories import (
+    LICENCE,
+    MODES,
+    OWN_REGISTERS,
+    ROYALTY,
+    TWO_CLASSES,
+    TWO_TERRITORIES,
+    Story,
+    sell,
+    sell_and_buy_back,
+    step,
+)
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("division", [TWO_CLASSES, TWO_TERRITORIES], ids=["classes", "territories"])
+def test_any_office_that_recorded_a_licence_takes_its_one_royalty_and_ends_it(division, mode):
+    steps = (*division, step("license", "GB", LICENCE), step("license", "JP", LICENCE), "jump: 13 months")
+    assert Story(*steps, mode=mode).sum_debts() == 1000
+
+    steps += (step("pay", "JP", "for: royalty, amount: 400 EUR", "nova/2"),)
+    assert Story(*steps, mode=mode).sum_debts() == 600
+
+    story = Story(*steps, step("end-licence", "JP", "licensee: lea"), "jump: 3 years", mode=mode)
+    assert 600 < story.sum_debts() < 700
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_royalty_runs_while_any_division_is_licensed(mode):
+    licence = (step("license", "GB", LICENCE), step("license", "JP", LICENCE))
+    story = Story(*TWO_TERRITORIES, *licence, step("surrender", "GB", "consent: [lea]"), "jump: 25 months", mode=mode)
+    assert story.sum_debts() == 2000
+
+
+def test_a_royalty_stops_when_the_buyer_surrenders_the_licensed_class():
+    story = Story(
+        step("license", "JP", f"from: ann, to: lea, territory: [JP], part_of: [25], {ROYALTY}"),
+        step("assign", "JP", "from: ann, to: bob, territory: [JP], part_of: [25]"),
+        "jump: 1 year",
+        step("surrender", "JP", "by: bob, consent: [lea]"),
+        "jump: 3 years",
+    )
+    assert story.sum_debts() == 1000
+
+
+def test_an_office_ends_the_licence_that_it_recorded_for_a_division_abroad():
+    sale = step("assign", "JP", "from: ann, to: bob, territory: [JP]")
+    licence = step("license", "GB", "from: bob, to: lea, territory: [JP]")
+    assert Story(sale, step("freeze", "GB"), licence).list_licensed_classes("lea", "JP") == [9, 25]
+    assert Story(sale, licence, step("end-licence", "GB", "licensee: lea")).list_licensed_classes("lea", "JP") == []
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_sub_licence_reaches_all_divisions_of_its_head_licence(mode):
+    head = step("license", "GB", "from: ann, to: lea, territory: [GB], sublicence: yes")
+    sublicence = step("license", "GB", f"from: lea, to: sub, territory: [GB], {ROYALTY}")
+    story = Story(*TWO_CLASSES, head, sublicence, "jump: 13 months", mode=mode)
+    assert story.list_licensed_classes("sub", "GB") == [9, 25]
+    assert story.sum_debts() == 1000
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_licence_for_a_member_state_reaches_all_divisions_of_the_regional_mark(mode):
+    story = Story(*TWO_CLASSES, step("license", "EM", "from: ann, to: lea, territory: [FR]"), mode=mode)
+    assert story.list_licensed_classes("lea", "EM") == [9, 25]
+
+
+def test_a_territory_that_was_lost_since_the_contract_is_no_bar_to_a_licence_of_two_divisions():
+    story = Story(*TWO_CLASSES, step("surrender", "JP"), step("license", "GB", LICENCE))
+    assert story.list_licensed_classes("lea", "GB") == [9, 25]
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_a_licence_does_not_follow_a_class_that_was_sold_before_it(mode):
+    sale = "from: ann, to: bob, part_of: [25], contract: x"
+    story = Story(step("assign", "JP", sale), step("license", "JP", LICENCE), step("assign", "GB", sale), mode=mode)
+    assert story.list_licensed_classes("lea", "GB") == [9]
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_pledge_encumbers_all_divisions_until_it_is_discharged(mode):
+    def count_pledges(*steps):
+        story = Story(*TWO_CLASSES, step("pledge", "GB", "from: ann, to: bank"), *steps, mode=mode)
+        return [len(holding.right.list_active_interests(story.today)) for holding in story.list_holdings("GB")]
+
+    assert count_pledges() == [1, 1]
+    assert count_pledges(step("discharge", "GB", "by: bank")) == [0, 0]
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize(("territory", "offices"), [("GB", ("GB", "JP")), ("JP", ("JP", "GB")), ("JP", ("GB", "EM"))])
+def test_an_office_outside_the_territory_records_a_licence_as_for_an_undivided_mark(territory, offices, mode):
+    terms = f"from: ann, to: lea, territory: [{territory}], {ROYALTY}"
+    requests = [step("license", office, terms) for office in offices]
+    assert Story(*TWO_TERRITORIES, *requests, "jump: 13 months", mode=mode).sum_debts() == 1000
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_recordal_outside_the_territory_reaches_all_divisions(mode):
+    requests = (step("license", office, "from: ann, to: lea, territory: [GB]") for office in ("GB", "JP"))
+    holdings = Story(*TWO_CLASSES, *requests, mode=mode).list_holdings("JP")
+    assert [[licence.office for licence in holding.right.licences] for holding in holdings] == [["GB", "JP"]] * 2
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("territory", ["[FR]", "[GB, FR]"])
+def test_a_member_state_means_the_regional_mark_of_another_division(territory, mode):
+    licence = step("license", "GB", f"from: ann, to: lea, territory: {territory}, {ROYALTY}")
+    story = Story(*sell_and_buy_back("territory: [GB]", ["GB"]), licence, "jump: 13 months", mode=mode)
+    family = walk_family("nova", story.registers.right)
+    assert {code for right in family for licence in right.licences for code in licence.territory} - {"GB"} == {"EM"}
+    assert story.sum_debts() == 1000
+
+
+def test_a_cross_checked_office_outside_the_territory_refuses_a_licence_of_what_was_sold():
+    sale = step("assign", "JP", "from: ann, to: bob, territory: [JP]")
+    licence = step("license", "GB", "from: ann, to: lea, territory: [JP]")
+    Story(sale, licence + " => territory-outside-right", mode="cross-checked")
+
+
+DIVIDED_AT = pytest.mark.parametrize("offices", [("GB", "JP"), ("GB",)], ids=["both", "first"])
+RELEASED_CLASS = pytest.mark.parametrize(("released", "kept"), [(9, 25), (25, 9)])
+
+
+@pytest.mark.parametrize("mode", MODES)
+@DIVIDED_AT
+@RELEASED_CLASS
+def test_a_further_recordal_leaves_out_the_class_whose_licence_has_ended(released, kept, offices, mode):
+    story = Story(
+        *sell_and_buy_back("part_of: [25]", offices),
+        step("license", "GB", LICENCE),
+        step("end-licence", "GB", f"licensee: lea, part_of: [{released}]"),
+        step("license", "JP", LICENCE),
+        mode=mode,
+    )
+    classes = {
+        number
+        for holding in story.list_holdings("JP")
+        for licence in holding.right.licences
+        if licence.office == "JP"
+        for number in licence.goods or holding.classes
+    }
+    assert classes == {kept}
+
+
+@pytest.mark.parametrize("mode", MODES)
+@DIVIDED_AT
+@RELEASED_CLASS
+def test_a_further_recordal_leaves_out_the_class_whose_pledge_was_discharged(released, kept, offices, mode):
+    story = Story(
+        *sell_and_buy_back("part_of: [25]", offices),
+        step("pledge", "GB", "from: ann, to: bank"),
+        step("discharge", "GB", f"by: bank, part_of: [{released}]"),
+        step("pledge", "JP", "from: ann, to: bank"),
+        mode=mode,
+    )
+    classes = {
+        number
+        for holding in story.list_holdings("JP")
+        for pledge in holding.right.list_active_interests(story.today)
+        if pledge.office == "JP"
+        for number in pledge.goods or holding.classes
+    }
+    assert classes == {kept}
+
+
+def test_an_office_refuses_a_licence_that_has_ended_in_its_only_division():
+    licence = "from: ann, to: lea, territory: [GB, JP, EM]"
+    Story(
+        *sell_and_buy_back("territory: [GB, JP]", ["GB", "JP"]),
+        step("license", "GB", licence),
+        step("end-licence", "GB", "licensee: lea", "nova/2"),
+        step("license", "JP", licence) + " => contract-ended",
+        step("license", "EM", licence),
+    )
+
+
+def license_to_lea(term, goods=""):
+    return step("license", "GB", f"from: ann, to: lea, territory: [GB], sublicence: yes, term: {term}{goods}")
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("sold", ["territory: [JP]", "part_of: [25]"])
+def test_a_sublicence_takes_the_longer_head_licence_although_that_follows_a_division(sold, mode):
+    Story(
+        license_to_lea("1 year"),
+        step("assign", "JP" if "JP" in sold else "GB", f"from: ann, to: bob, {sold}"),
+        license_to_lea("5 years"),
+        step("license", "GB", "from: lea, to: sub, territory: [GB]"),
+        "jump: 2 years",
+        step("use", "GB", "by: sub, part_of: [9]"),
+        mode=mode,
+    )
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_head_licence_for_all_the_classes_that_are_left_covers_a_sublicence(mode):
+    Story(
+        license_to_lea("1 year"),
+        license_to_lea("5 years", ", part_of: [9]"),
+        step("assign", "GB", "from: ann, to: bob, part_of: [25]"),
+        step("license", "GB", "from: lea, to: sub, territory: [GB]"),
+        "jump: 2 years",
+        step("use", "GB", "by: sub, part_of: [9]"),
+        mode=mode,
+    )
+
+
+@pytest.mark.parametrize("offices", [("GB", "JP"), ("JP", "GB")])
+def test_a_licence_that_an_office_outside_its_territory_records_has_one_royalty(offices):
+    requests = (step("license", office, f"from: ann, to: lea, territory: [GB], {ROYALTY}") for office in offices)
+    assert Story(*TWO_TERRITORIES, *requests, "jump: 13 months", mode="separate").sum_debts() == 1000
+
+
+def test_a_state_means_the_national_part_although_the_licensed_class_was_sold_there():
+    Story(
+        step("extend", "GB", "to: [DE], route: direct"),
+        step("assign", "DE", "from: ann, to: bob, territory: [DE], part_of: [25]"),
+        step("license", "DE", "from: ann, to: lea, territory: [DE], part_of: [25]") + " => goods-outside-right",
+    )
+
+
+def test_a_cross_checked_office_refuses_a_licence_of_a_territory_that_was_sold():
+    sale = step("assign", "JP", "from: ann, to: bob, territory: [JP]")
+    Story(sale, step("license", "GB", LICENCE) + " => territory-outside-right", mode="cross-checked")
+
+
+@pytest.mark.parametrize(
+    ("signed", "result"), [("2030-02-10", ""), ("2030-03-01", " => territory-outside-right")], ids=["before", "after"]
+)
+@pytest.mark.parametrize("classes", ["", ", part_of: [25]"], ids=["all", "one"])
+def test_a_designation_without_classes_bars_only_a_licence_that_was_signed_after_the_loss(classes, signed, result):
+    Story(
+        "register: {right: luna, kind: trade-mark, at_office: GB, owner: ann, words: LUNA, nice_classes: [9, 25, 42]}",
+        step("extend", "GB", "to: [CH, DE], route: madrid", "luna"),
+        "jump: 400 days",
+        step("surrender", "DE", "by: ann, part_of: [9]", "luna"),
+        "jump: 10 days",
+        step("surrender", "DE", "by: ann, part_of: [25]", "luna"),
+        step("surrender", "GB", "by: ann, part_of: [42]", "luna"),
+        "jump: 30 days",
+        step("license", "CH", f"from: ann, to: lea, territory: [CH, DE], signed: {signed}{classes}", "luna") + result,
+    )
+
+
+@pytest.mark.parametrize(("signed", "result"), [("2029-01-04", ""), ("2029-01-15", " => territory-outside-right")])
+@pytest.mark.parametrize("mode", MODES[:2])
+def test_a_division_that_ended_abroad_bars_only_a_licence_that_was_signed_after_that(mode, signed, result):
+    licence = step("license", "GB", f"from: ann, to: lea, territory: [GB, JP], signed: {signed}")
+    surrender = step("surrender", "JP", "by: ann")
+    Story(*TWO_TERRITORIES, "jump: 10 days", surrender, "jump: 3 days", licence + result, mode=mode)
+
+
+def test_an_unrecorded_sublicence_takes_the_longer_head_licence_that_names_all_remaining_classes():
+    head = "from: ann, to: lea, territory: [GB], sublicence: yes"
+    story = Story(
+        step("license", "GB", f"{head}, part_of: [9], term: 5 years"),
+        step("license", "GB", f"{head}, term: 1 year"),
+        step("assign", "GB", "from: ann, to: bob, part_of: [25]"),
+        step("freeze", "GB"),
+        step("license", "GB", "from: lea, to: sub, territory: [GB]") + " => frozen",
+    )
+    act = story.registers.list_dealings("nova")[-1]
+    profile = load_profiles_under("2027-06", ["GB"])["GB"]
+    assert build_requested_licence(act, act.action, story.registers.right("nova"), profile).parent_number == 1
+
+
+def test_a_part_that_a_sale_leaves_without_classes_keeps_no_royalty_running():
+    story = Story(
+        step("surrender", "JP", "by: ann, part_of: [9]"),
+        step("license", "JP", f"from: ann, to: lea, territory: [JP], {ROYALTY}"),
+        step("assign", "GB", "from: ann, to: bob, part_of: [25]"),
+        "jump: 73 days",
+        step("surrender", "JP", "by: bob, consent: [lea]", "nova/2"),
+        "jump: 3 years",
+    )
+    assert story.sum_debts() == 200
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+@pytest.mark.parametrize("is_divided", [False, True], ids=["whole", "divided"])
+@pytest.mark.parametrize(("office", "reason"), [("IB", "sublicence-not-recordable"), ("CH", "not-owner")])
+def test_a_division_does_not_change_why_wipo_refuses_a_sub_licence(mode, is_divided, office, reason):
+    Story(
+        step("extend", "GB", "to: [CH], route: madrid"),
+        "jump: 2 years",
+        step("license", office, "from: ann, to: lea, territory: [CH], sublicence: yes"),
+        *(sell("from: ann, to: bob, part_of: [25], territory: [CH]", ["IB"]) if is_divided else ()),
+        step("license", "IB", "from: lea, to: sub, territory: [CH]") + f" => {reason}",
+        step("license", "IB", "from: lea, to: cy, territory: [CH], part_of: [9, 25]") + f" => {reason}",
+        mode=mode,
+    )
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_a_sub_licence_survives_only_where_its_head_licence_was(mode):
+    Story(
+        "register: {right: pump, kind: patent, at_office: GB, owner: ann}",
+        step("extend", "GB", "to: [DE], route: direct", "pump"),
+        step("license", "GB", "from: ann, to: lea, territory: [GB], exclusive: yes, sublicence: yes", "pump"),
+        step("license", "GB", "from: lea, to: sub, territory: [GB, DE]", "pump"),
+        step("end-licence", "GB", "licensee: lea", "pump"),
+        mode=mode,
+    )
+
+
+@pytest.mark.parametrize("classes", ["", "part_of: [9], "], ids=["all", "some"])
+@pytest.mark.parametrize("office", ["GB", "EM"])
+def test_equal_terms_are_a_new_licence_once_the_first_has_ended_with_the_right(classes, office):
+    terms = f"from: ann, to: lea, territory: [JP], {classes}{ROYALTY}"
+    Story(
+        step("license", "GB", terms),
+        step("license", "JP", terms),
+        step("surrender", "JP", f"{classes}consent: [lea]"),
+        "jump: 30 days",
+        step("license", office, terms),
+        mode="separate",
+    )
+
+
+def test_wipo_records_a_licence_abroad_on_a_division_that_it_has_yet_to_split_off():
+    Story(
+        step("extend", "GB", "to: [CH, DE], route: madrid"),
+        step("assign", "GB", "from: ann, to: bob, share: 50 %, part_of: [25], territory: [GB, CH]"),
+        step("license", "IB", "from: ann, to: lea, territory: [GB], consent: [bob]", "nova/2"),
+        mode="separate",
+    )
+
+
+def test_the_royalty_of_an_unrecordable_sub_licence_stops_with_its_head_licence():
+    Story(
+        "register: {right: pump, kind: patent, at_office: DE, owner: ann}",
+        step(
+            "license",
+            "DE",
+            "from: ann, to: lea, territory: [DE], exclusive: yes, sublicence: yes, term: 1 year",
+            "pump",
+        ),
+        step("license", "DE", f"from: lea, to: sub, territory: [DE], {ROYALTY}", "pump") + " => licence-not-recordable",
+        "jump: 3 years",
+    )
+
+
+def test_a_backdated_licence_finds_a_part_that_has_since_sold_its_last_class():
+    Story(
+        step("register", "IB", "kind: trade-mark, owner: ann, words: LUNA, nice_classes: [9, 25]", "luna"),
+        step("extend", "IB", "to: [CH], route: direct", "luna"),
+        "jump: 10 days",
+        step("surrender", "IB", "by: ann, part_of: [9]", "luna"),
+        step("assign", "CH", "from: ann, to: bob, part_of: [25]", "luna"),
+        step("surrender", "IB", "by: ann", "luna") + " => life-cycle",
+        "received_on: 2029-01-08, " + step("license", "IB", "from: ann, to: lea, territory: [CH]", "luna"),
+    )
+
+
+def test_wipo_records_no_pledge_of_a_divided_mark_without_a_part():
+    Story(
+        step("extend", "GB", "to: [CH], route: madrid"),
+        step("assign", "IB", "from: ann, to: bob, territory: [CH], part_of: [25]"),
+        step("pledge", "IB", "from: ann, to: bank") + " => no-part-here",
+    )
+
+
+def list_pledge_ranks(story, office):
+    interests = story.registers.build_view("nova", story.today).interests
+    return [(interest.holder, rank) for interest, rank in interests if interest.office == office]
+
+
+@pytest.mark.parametrize(
+    ("notice", "ranks"), [("", [("dan", 1), ("bank", 2)]), (", notice_of: s1", [("bank", 1), ("dan", 2)])]
+)
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_an_undated_pledge_ranks_from_its_first_request_although_another_office_refused_that(mode, notice, ranks):
+    story = Story(
+        step("pledge", "CH", "from: ann, to: bank, contract: loan") + " => no-part-here",
+        "jump: 45 days",
+        step("pledge", "EM", "from: ann, to: bank, contract: loan"),
+        step("pledge", "EM", f"from: ann, to: dan, signed: 2029-02-01{notice}"),
+        mode=mode,
+    )
+    assert list_pledge_ranks(story, "EM") == ranks
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("scope", ["territory: [EM]", "part_of: [25]"])
+def test_a_sale_leaves_pledges_the_ranks_that_a_notice_abroad_has_given_them(mode, scope):
+    story = Story(
+        step("pledge", "EM", "from: ann, to: lea"),
+        step("pledge", "EM", "from: ann, to: bank, signed: 2029-01-03"),
+        step("pledge", "GB", "from: ann, to: lea, notice_of: s2"),
+        step("assign", "EM", f"from: ann, to: bob, {scope}, consent: [lea, bank]"),
+        mode=mode,
+    )
+    interests = story.registers.build_view("nova/2", story.today).interests
+    assert [(interest.holder, rank) for interest, rank in interests if interest.office == "EM"] == [
+        ("bank", 1),
+        ("lea", 2),
+    ]
