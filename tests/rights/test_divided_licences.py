@@ -405,3 +405,20 @@ def test_a_sale_leaves_pledges_the_ranks_that_a_notice_abroad_has_given_them(mod
         ("bank", 1),
         ("lea", 2),
     ]
+
+
+@pytest.mark.parametrize(
+    "division", [(), (step("assign", "IB", "from: ann, to: bob, part_of: [25]", "vega"),)], ids=["whole", "divided"]
+)
+@pytest.mark.parametrize(("surrendered_at", "reason"), [("JP", "life-cycle"), ("IB", "contract-ended")])
+def test_a_licence_for_wipo_lasts_as_long_as_the_international_registration(surrendered_at, reason, division):
+    terms = "from: ann, to: lea, territory: [IB], contract: one"
+    Story(
+        step("register", "IB", "kind: trade-mark, owner: ann, words: VEGA, nice_classes: [9, 25]", "vega"),
+        step("extend", "IB", "to: [JP]", "vega"),
+        "jump: 2 years",
+        *division,
+        step("license", "IB", terms, "vega"),
+        step("surrender", surrendered_at, "part_of: [9, 25], consent: [lea]", "vega"),
+        step("license", "JP", terms, "vega") + f" => {reason}",
+    )

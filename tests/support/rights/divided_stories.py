@@ -57,8 +57,9 @@ class Story(StandaloneRegisters):
             self.execute_step(scenario_step)
         refusals = {receipt.reference: receipt.reason for _, receipt in self.executed_entries if receipt.reason}
         reasons = {f"s{number}": text.partition(" => ")[2] for number, text in enumerate(steps, 1) if " => " in text}
-        assert refusals == reasons
-        assert list_violations(scenario) == []
+        assert refusals == reasons, refusals
+        violations = list_violations(scenario)
+        assert violations == [], violations
 
     def list_holdings(self, office):
         holdings = list_holdings(walk_family("nova", self.registers.right), self.today)

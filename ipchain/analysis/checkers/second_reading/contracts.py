@@ -287,9 +287,7 @@ def _has_ended_with_right(contract: Contract, case: EntryContext, day: int) -> b
     licences = [licence for record in family for licence in record.licences if licence.entry in entries]
     if not licences or any(record.contents_untracked_reason for record in family):
         return False
-    if any(WIPO in licence.offices for licence in licences):
-        return False  # the table has no cells for WIPO's own part
-    table = build_table(family, replace(case, day=day))
+    table = build_table(family, replace(case, day=day), includes_wipo=True)
     return not any(select_cells(table, licence.offices, licence.act.part_of) for licence in licences)
 
 

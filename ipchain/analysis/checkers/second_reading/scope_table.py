@@ -53,13 +53,17 @@ def is_table_known(case: EntryContext) -> bool:
     return not any(member.contents_untracked_reason for member in list_descendants(case.original_record, case.book))
 
 
-def build_table(family: Iterable[RightState], case: EntryContext) -> list[Cell]:
-    """List the cells of these divisions that are live on the entry's day, or await their office's answer."""
+def build_table(family: Iterable[RightState], case: EntryContext, *, includes_wipo: bool = False) -> list[Cell]:
+    """List the cells of these divisions that are live on the entry's day, or await their office's answer.
+
+    WIPO's own part protects in no territory, and has cells only with `includes_wipo`.
+    """
     book = case.book
+    omitted_offices = set() if includes_wipo else {WIPO}
     table: list[Cell] = []
     for record in family:
         accept_tacitly(record, book)
-        for office in {**record.parts, **record.pending_designations}.keys() - {WIPO}:
+        for office in {**record.parts, **record.pending_designations}.keys() - omitted_offices:
             is_live = book.is_live_on(record, office, case.day)
             if office in record.pending_designations and is_live is not True:
                 classes = record.nice_classes
