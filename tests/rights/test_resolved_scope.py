@@ -344,3 +344,22 @@ def test_a_refused_request_in_the_united_states_is_a_recordal_in_time():
         head=HEAD.replace("CN: ", "US: "),
         mode="separate",
     )
+
+
+@pytest.mark.parametrize(
+    ("law", "second_buyer", "days", "owner"),
+    [("2027-06", "cy", 1, ""), ("2027-06", "cy", 200, "cy"), ("2027-06", "bob", 1, "bob"), ("2027-05", "bob", 1, "")],
+)
+def test_the_owner_is_unknown_while_another_buyer_can_still_record_in_time(law, second_buyer, days, owner):
+    story = Story(
+        step("extend", "GB", "to: [US], route: direct"),
+        "jump: 2 years",
+        step("assign", "GB", "from: ann, to: bob, signed: 2031-01-02"),
+        "jump: 5 days",
+        step("assign", "US", f"from: ann, to: {second_buyer}, signed: 2031-01-08"),
+        f"jump: {days} days",
+        mode="separate",
+        head=HEAD.replace("DE:", "US:"),
+        tail=f"law: {law}\n",
+    )
+    assert story.map_owners_in_law("US") == {9: owner, 25: owner}

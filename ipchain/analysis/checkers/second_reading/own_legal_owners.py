@@ -18,8 +18,8 @@ from ipchain.foundation.names import OfficeId
 from ipchain.rights.legal_profile import Effect, LegalProfile
 
 
-def find_owners_in_law(record: RightState, office: OfficeId, book: RecordBook) -> Owners | None:
-    """Find the owners under this office's law. Return None for a history that is not covered."""
+def find_owners_in_law(record: RightState, office: OfficeId, book: RecordBook, final_day: int | None) -> Owners | None:
+    """Find the owners under this office's law on the run's last day. Return None for a history not covered."""
     law = book.profiles[office]
     title = record.titles[office]
     if record.parent_name or record.is_divided or record.corrected_owners or title.is_title_settled:
@@ -50,7 +50,9 @@ def find_owners_in_law(record: RightState, office: OfficeId, book: RecordBook) -
     (effect,) = effects
     if effect is Effect.CONSTITUTIVE:
         return title.owners
-    return _follow_chain(sales, deals, title.owners, office) or _rank_rivals(deals, effect, record, law)
+    return _follow_chain(sales, deals, title.owners, office) or _rank_rivals(
+        deals, effect, record, law, book, final_day
+    )
 
 
 def _may_cover(sale: OwnerChange, office: OfficeId) -> bool:
@@ -109,8 +111,18 @@ def _follow_chain(
     return owners
 
 
-def _rank_rivals(deals: Sequence[Deal], effect: Effect | None, record: RightState, law: LegalProfile) -> Owners | None:
-    """Rank two sales of the whole right by one seller, of which this office has itself entered one."""
+def _rank_rivals(
+    deals: Sequence[Deal],
+    effect: Effect | None,
+    record: RightState,
+    law: LegalProfile,
+    book: RecordBook,
+    final_day: int | None,
+) -> Owners | None:
+    """Rank two sales of the whole right by one seller, of which this office has itself entered one.
+
+    Return no owners, for unknown ones, while a request within the time limit could still change them (35 USC 261).
+    """
     if len(deals) != 2 or deals[0].grantor != deals[1].grantor:
         return None
     if any(not deal.covers_entire_right or deal.is_succession or deal.was_processed for deal in deals):
@@ -131,4 +143,15 @@ def _rank_rivals(deals: Sequence[Deal], effect: Effect | None, record: RightStat
         )
         unrecorded = unrecorded._replace(entry_day=min((deal.entry_day for deal in own_requests), default=NEVER))
     winner = rival_deals.find_prevailing_deal(recorded, unrecorded, effect, record.kind, law)
-    return None if winner is None else ((winner.grantee, 1, 1),)
+    if winner is None:
+        return None
+
+    owners = ((winner.grantee, 1, 1),)
+    has_one_buyer = book.resolves_scope and recorded.grantee == unrecorded.grantee
+    if winner is unrecorded or has_one_buyer:
+        return owners
+
+    last_request = unrecorded._replace(entry_day=min(unrecorded.entry_day, final_day or book.ledger_day))
+    if rival_deals.find_prevailing_deal(recorded, last_request, effect, record.kind, law) is not last_request:
+        return owners
+    return None if final_day is None else ()

@@ -366,12 +366,13 @@ class RegisterRules(TrackedGuarantee):
         if not record:
             return
 
-        for subject, reported, expected in shown.compare_right(register, event, record, self._book):
+        final_day = self._calendar_day if self._is_final_day_known(now) else None
+        for subject, reported, expected in shown.compare_right(register, event, record, self._book, final_day):
             self._check_equal(now, event, subject, reported, expected)
         for subject, reported, expected in shown.compare_names(register, self._last_names, record):
             self._check_equal(now, event, subject, reported, expected)
-        if self._is_final_day_known(now):
-            for subject, reported, expected in shown.compare_liveness(register, record, self._book, self._calendar_day):
+        if final_day is not None:
+            for subject, reported, expected in shown.compare_liveness(register, record, self._book, final_day):
                 self._check_equal(now, event, subject, reported, expected)
 
     def _check_rank(self, now: Micros, event: RankShown) -> None:

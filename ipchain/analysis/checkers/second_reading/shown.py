@@ -32,7 +32,9 @@ Comparisons = Iterator[tuple[str, object, object]]
 """Triples of a subject, the value that the office reports, and the expected value."""
 
 
-def compare_right(register: RegisterShown, items: ItemsShown, record: RightState, book: RecordBook) -> Comparisons:
+def compare_right(
+    register: RegisterShown, items: ItemsShown, record: RightState, book: RecordBook, final_day: int | None
+) -> Comparisons:
     """Compare the classes, uses, licensees, challenges, interests and owners that an office reports for a right."""
     live_offices = frozenset(
         office for office, state in register.statuses if state in LIVE_STATES and office in record.parts
@@ -59,7 +61,7 @@ def compare_right(register: RegisterShown, items: ItemsShown, record: RightState
         if book.has_one_title:
             expected_owners = find_owners_in_law(record, book.profiles[office])
         else:
-            expected_owners = own_legal_owners.find_owners_in_law(record, office, book)
+            expected_owners = own_legal_owners.find_owners_in_law(record, office, book, final_day)
         if expected_owners is not None and not are_same_owners(reported_owners, expected_owners):
             reported_parties = [party for party, _, _ in reported_owners]
             expected_parties = [party for party, _, _ in expected_owners]
