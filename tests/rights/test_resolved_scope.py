@@ -363,3 +363,18 @@ def test_the_owner_is_unknown_while_another_buyer_can_still_record_in_time(law, 
         tail=f"law: {law}\n",
     )
     assert story.map_owners_in_law("US") == {9: owner, 25: owner}
+
+
+def test_an_undated_request_is_for_an_entered_sale_before_a_refused_one():
+    sale = "from: ann, to: bob, part_of: [25]"
+    Story(
+        step("extend", "GB", "to: [CH], route: direct"),
+        "jump: 2 years",
+        step("surrender", "JP", "part_of: [25]"),
+        step("assign", "GB", f"{sale}, territory: [GB, JP]"),
+        step("assign", "GB", sale) + " => goods-outside-right",
+        step("assign", "JP", sale) + " => goods-outside-right",
+        step("freeze", "CH"),
+        step("assign", "EM", sale),
+        mode="cross-checked",
+    )
