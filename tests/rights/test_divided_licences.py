@@ -422,3 +422,19 @@ def test_a_licence_for_wipo_lasts_as_long_as_the_international_registration(surr
         step("surrender", surrendered_at, "part_of: [9, 25], consent: [lea]", "vega"),
         step("license", "JP", terms, "vega") + f" => {reason}",
     )
+
+
+@pytest.mark.parametrize("office", ["GB", "EM"])
+@pytest.mark.parametrize("mode", MODES)
+def test_a_licence_ends_with_the_licensors_class_although_a_sold_class_lives_on(mode, office):
+    result = "" if mode == "separate" else " => territory-outside-right"
+    terms = f"from: ann, to: lea, territory: [JP], {ROYALTY}"
+    Story(
+        *sell("from: ann, to: bob, part_of: [25], contract: sale"),
+        step("license", "GB", terms),
+        step("license", "JP", terms),
+        step("surrender", "JP", "consent: [lea]"),
+        "jump: 30 days",
+        step("license", office, terms) + result,
+        mode=mode,
+    )

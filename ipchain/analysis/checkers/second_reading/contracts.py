@@ -279,16 +279,24 @@ def has_ended(act: License | Pledge, contract: Contract, case: EntryContext, day
 
 
 def _has_ended_with_right(contract: Contract, case: EntryContext, day: int) -> bool:
-    """Return whether the right has certainly ended, by this day, for all offices and classes of a licence."""
+    """Return whether the right has certainly ended, by this day, for all that one recordal of a licence covers."""
     family = list_descendants(case.original_record, case.book)
     if len(family) > 1 and not case.resolves_scope:
         return False
-    entries = {recordal.entry for recordal in contract.whole_recordals}
-    licences = [licence for record in family for licence in record.licences if licence.entry in entries]
-    if not licences or any(record.contents_untracked_reason for record in family):
+    if any(record.contents_untracked_reason for record in family):
         return False
+
     table = build_table(family, replace(case, day=day), includes_wipo=True)
-    return not any(select_cells(table, licence.offices, licence.act.part_of) for licence in licences)
+    for recordal in contract.whole_recordals:
+        cells_by_division = [
+            select_cells(table, licence.offices, licence.act.part_of or record.nice_classes)
+            for record in family
+            for licence in record.licences
+            if licence.entry == recordal.entry
+        ]
+        if cells_by_division and not any(cells_by_division):
+            return True
+    return False
 
 
 def _find_standing_interests(case: EntryContext) -> set[tuple[OfficeId, str]]:
