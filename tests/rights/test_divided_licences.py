@@ -438,3 +438,16 @@ def test_a_licence_ends_with_the_licensors_class_although_a_sold_class_lives_on(
         step("license", office, terms) + result,
         mode=mode,
     )
+
+
+@pytest.mark.parametrize("buyer", ["lea", "bob"])
+def test_a_sub_licence_for_a_state_covers_only_the_regional_part_that_its_licensor_has(buyer):
+    story = Story(
+        step("extend", "GB", "to: [DE], route: direct"),
+        "jump: 2 years",
+        *sell(f"from: ann, to: {buyer}, part_of: [25], contract: sale", ("GB", "JP", "EM", "DE")),
+        step("license", "EM", "from: ann, to: lea, territory: [GB, EM], sublicence: yes"),
+        step("license", "EM", "from: lea, to: sub, territory: [GB, DE]"),
+    )
+    assert 9 in story.list_licensed_classes("sub", "GB")
+    assert 9 not in story.list_licensed_classes("sub", "DE")

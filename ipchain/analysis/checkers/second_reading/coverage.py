@@ -4,6 +4,7 @@ Before the entry, its slices must cover exactly the cells of its scope. Afterwar
 show the table's classes and owners. Functions that return a string return the sentence key of a violation, or "".
 """
 
+from collections.abc import Collection
 from typing import Final
 
 from msgspec.structs import replace
@@ -24,6 +25,7 @@ from ipchain.analysis.checkers.second_reading.scope_table import (
     build_named_table,
     build_table,
     find_licensed_offices,
+    find_offices_of_licence,
     find_owners_on_ledger,
     get_grantor,
     has_head_licence,
@@ -216,8 +218,9 @@ def _list_covered_cells(case: EntryContext, *, is_elsewhere: bool) -> list[Cell]
     cells = []
     for name, territory, classes in extents:
         table = build_table((case.book.get_or_create_record(name),), case)
-        is_licence = isinstance(act, acts.License)
-        offices = find_licensed_offices(territory, table, case) if is_licence else territory
+        offices: Collection[OfficeId] = territory
+        if isinstance(act, acts.License):
+            offices = find_offices_of_licence(replace(act, territory=territory, part_of=classes), table, case)
         cells += select_cells(table, () if is_elsewhere and not case.book.has_one_title else offices, classes)
     is_for_all_offices = isinstance(act, acts.Assign | acts.License) and (is_elsewhere or not case.reading.contract)
     return cells if is_for_all_offices and case.book.has_one_title else select_own_cells(cells, case.office)

@@ -134,7 +134,7 @@ def resolve_scope(act: Disposal, table: Sequence[Cell], case: EntryContext) -> S
     filed_classes = {number for cell in table for number in cell.record.nice_classes}
     if isinstance(act, acts.Pledge | acts.Surrender) or not has_one_title:
         table = own_cells
-    offices = _find_offices_of_licence(act, table, case) if isinstance(act, acts.License) else set(territory)
+    offices = find_offices_of_licence(act, table, case) if isinstance(act, acts.License) else set(territory)
     if isinstance(act, acts.License) or not has_one_title:  # the rule for one division judges a lost office
         offices &= {cell.office for cell in table}
     if territory and not offices and (has_one_title or not is_filed_elsewhere(act, table, case)):
@@ -178,7 +178,7 @@ def _stands_for_state(cell: Cell, state: OfficeId, case: EntryContext) -> bool:
     return cell.office == case.office or not case.book.is_live_on(cell.record, state, case.day)
 
 
-def _find_offices_of_licence(act: acts.License, table: Sequence[Cell], case: EntryContext) -> set[OfficeId]:
+def find_offices_of_licence(act: acts.License, table: Sequence[Cell], case: EntryContext) -> set[OfficeId]:
     """Find the offices that a licence means. In a state with two parts, it means those that the licensor has."""
     cells = keep_cells(select_cells(table, (), act.part_of), lambda cell: has_share(act, cell, case))
     licensors_offices = {cell.office for cell in cells}
