@@ -1,58 +1,33 @@
-"""Presents a run's main measures as tiles: a value with a label, for the HTML report and the workbench.
+"""Presents a run's main measures as tiles: a value with a label, for the HTML report and the workbench."""
 
-A tile is the clause of `measures` in other words, with the same key and facts, so the terminal and a page agree.
-"""
-
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.analysis.metrics.outcome_metrics import break_down_outcome, list_target_offices, measure_outcome
-from ipchain.analysis.metrics.outcomes import Outcomes
-from ipchain.foundation.names import OfficeId
-from ipchain.report.answers.figures import get_outcomes
+from ipchain.analysis.metrics.targets import UNKNOWN_DESTINATION
+from ipchain.report.effect_summary import TransactionEffects, summarise_effects
 from ipchain.report.measures import (
+    Headline,
     Topic,
-    find_consensus_measures,
-    find_copy_measures,
-    find_governance_measures,
-    find_link_measures,
+    word_consensus,
+    word_copies,
+    word_effects,
+    word_governance,
+    word_links,
+    word_missing_effects,
 )
-from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Limit
-from ipchain.sentences.clauses import round_duration
+from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.sentence import Count, Section, Sentence
 from ipchain.simulator.facts.run_facts import RunFacts
 
-_measures: Final = Section("measures")
-_values: Final = Section("tile-value")
-_labels: Final = Section("tile-label")
+EFFECT_KEYS: Final = {verb: f"effect_{verb}" for verb in OUTCOME_VERBS}
+"""The key of the tile that says where the transactions with a verb are effective."""
 
-_QUALIFIED_FACTS: Final = {
-    "without-refused": "latency",
-    "requests-refused": "before",
-    "requests-lost": "before",
-    "requests-pending": "before",
-    "of-answered": "recognised",
-    "by-default": "rule",
-    "at-first": "rule",
-    "blocks-some": "clause",
-    "undecided": "motions",
-    "in-periods": "clause",
-    "with-worst-office": "clause",
-    "on-all-ledgers": "clause",
-}
-"""The clauses that qualify another clause, with the name of the fact that holds it."""
-
-_KEYS_WITHOUT_VALUE: Final = frozenset({
-    "not-measured", "only-refused", "downtime-unknown", "unobserved-fault", "no-requests", "no-client-requests",
-    "no-transaction", "no-motion",
-})  # fmt: skip
-
-_CONSENSUS_ORDER: Final = ("time_to_final", "downtime", "leader_changes", "requests", "committed_load")
+_CONSENSUS_ORDER: Final = ("time_to_final", "downtime", "leader_changes", "requests", "committed_load", "warm_up")
 _GOVERNANCE_ORDER: Final = ("motions", "rule", "blockers")
 
 
@@ -73,99 +48,77 @@ def build_measure_tiles(run: RunFacts) -> tuple[MeasureTile, ...]:
     ledgers = run.ledgers or {"": run}
     tiles: list[MeasureTile] = []
     for name, ledger in ledgers.items():
-        tiles += _build_tiles(ledger, "consensus", name, _order_consensus_measures(ledger))
+        tiles += _build_tiles(ledger, "consensus", name, word_consensus(ledger), _CONSENSUS_ORDER)
 
-    outcomes = dict(_find_outcome_measures(run))
-    if run.scenario.ledger:  # the page of one of several ledgers
-        outcomes = {key: _measures("on-all-ledgers", clause=clause) for key, clause in outcomes.items()}
-    tiles += _build_tiles(run, "interoperability", "", outcomes)
+    if effects := tuple(summarise_effects(run)):
+        tiles += build_effect_tiles(effects, run.scenario, _list_failed_ids(run))
+    else:
+        headline = word_missing_effects(run)
+        key = "refused_transactions" if headline.has_value else "effective_share"
+        tiles.append(_build_tile("interoperability", key, "", headline, failed_limit=""))
     if run.ledgers:
-        tiles += _build_tiles(run, "interoperability", "", find_link_measures(run))
+        tiles += _build_tiles(run, "interoperability", "", word_links(run))
     for name, ledger in ledgers.items():
-        tiles += _build_tiles(ledger, "interoperability", name, find_copy_measures(ledger))
+        tiles += _build_tiles(ledger, "interoperability", name, word_copies(ledger))
 
     for name, ledger in ledgers.items():
-        clauses = find_governance_measures(ledger)
-        tiles += _build_tiles(ledger, "governance", name, {key: clauses[key] for key in _GOVERNANCE_ORDER})
+        tiles += _build_tiles(ledger, "governance", name, word_governance(ledger), _GOVERNANCE_ORDER)
     return tuple(tiles)
 
 
-def _build_tiles(run: RunFacts, topic: Topic, ledger: str, clauses: Mapping[str, Sentence]) -> Iterator[MeasureTile]:
-    failed_limits = _find_failed_limits(run)
-    for key, clause in clauses.items():
-        value, label = _split_clause(clause)
-        yield MeasureTile(
-            topic=topic,
-            key=key,
-            ledger=ledger,
-            value=value.localize(),
-            label=label.localize(),
-            has_value=value.key not in _KEYS_WITHOUT_VALUE,
-            failed_limit=failed_limits.get(key, ""),
-        )
+def build_effect_tiles(
+    all_effects: Iterable[TransactionEffects], scenario: Scenario, failed_ids: Sequence[str]
+) -> Iterator[MeasureTile]:
+    """Build a tile for each verb. `failed_ids` are the checks that failed."""
+    limits = _find_failed_limits(scenario, failed_ids)
+    for effects in all_effects:
+        headline = word_effects(effects)
+        if scenario.ledger:
+            headline = headline.qualify("on-all-ledgers")
+        limit_id = next((name for name, limit in limits.items() if _shows_shortfall(effects, limit)), "")
+        yield _build_tile("interoperability", EFFECT_KEYS[effects.verb], "", headline, limit_id)
 
 
-def _split_clause(clause: Sentence) -> tuple[Sentence, Sentence]:
-    """Word a clause as a value and a label. A qualification goes into the label."""
-    facts = clause.arguments
-    if clause.key not in _QUALIFIED_FACTS:
-        return _values(clause.key, **facts), _labels(clause.key, **facts)
+def _shows_shortfall(effects: TransactionEffects, limit: Limit) -> bool:
+    """Return whether these transactions count against a limit. One on all verbs spares those without a shortfall."""
+    nowhere = (UNKNOWN_DESTINATION,) if effects.undelivered else ()
+    offices_by_metric = {
+        "effective_share": (*effects.ineffective_in, *effects.unknown_in, *nowhere),
+        "unknown_effect_share": effects.unknown_in,
+        "days_to_effect": effects.effective_in if effects.max_days else (),
+    }
+    offices = offices_by_metric.get(limit.metric, ())
+    return limit.of in (None, effects.verb) and any(limit.at_office in (None, office) for office in offices)
 
-    qualified_clause = facts[_QUALIFIED_FACTS[clause.key]]
-    assert isinstance(qualified_clause, Sentence), clause
-    value, label = _split_clause(qualified_clause)
-    return value, _labels(clause.key, label=label, **facts)
+
+def _build_tiles(
+    run: RunFacts, topic: Topic, ledger: str, headlines: Mapping[str, Headline], order: Sequence[str] = ()
+) -> Iterator[MeasureTile]:
+    limits = _find_failed_limits(run.scenario, _list_failed_ids(run))
+    for key in sorted(headlines, key=order.index) if order else headlines:
+        limit_id = next((name for name, limit in limits.items() if limit.metric == key), "")
+        yield _build_tile(topic, key, ledger, headlines[key], limit_id)
 
 
-def _find_failed_limits(run: RunFacts) -> dict[str, str]:
-    """Find the id of the first failed limit on each metric."""
-    failed_ids = {verdict.id for verdict in run.result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD}
+def _build_tile(topic: Topic, key: str, ledger: str, headline: Headline, failed_limit: str) -> MeasureTile:
+    return MeasureTile(
+        topic=topic,
+        key=key,
+        ledger=ledger,
+        value=headline.value.localize(),
+        label=headline.label.localize(),
+        has_value=headline.has_value,
+        failed_limit=failed_limit,
+    )
+
+
+def _list_failed_ids(run: RunFacts) -> list[str]:
+    return [verdict.id for verdict in run.result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
+
+
+def _find_failed_limits(scenario: Scenario, failed_ids: Sequence[str]) -> dict[str, Limit]:
     return {
-        expectation.check.metric: expectation.id
-        for expectation in reversed(run.scenario.expect)
+        expectation.id: expectation.check
+        for expectation in scenario.expect
         if isinstance(expectation.check, Limit) and expectation.id in failed_ids
     }
-
-
-def _order_consensus_measures(ledger: RunFacts) -> dict[str, Sentence]:
-    clauses = find_consensus_measures(ledger)
-    ordered_clauses: dict[str, Sentence] = {key: clauses[key] for key in _CONSENSUS_ORDER if key in clauses}
-    if warm_up_us := ledger.scenario.warm_up_us:
-        ordered_clauses["warm_up"] = _values("warm-up", length=round_duration(warm_up_us))
-    return ordered_clauses
-
-
-def _find_outcome_measures(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
-    """Yield where the cross-office transactions took effect, how soon, and where that is not known."""
-    outcomes = get_outcomes(run.result)
-    targets = outcomes.list_targets(None, None)
-    if not targets:
-        yield "effective_share", _values("no-transaction")
-        return
-
-    transaction_count = Count(sum(bool(transaction.targets) for transaction in outcomes.transactions))
-    yield "effective_share", _values("effective-targets", count=transaction_count, **_count_effective(outcomes, None))
-    longest_days, _ = measure_outcome(outcomes, "days_to_effect", "max")
-    if longest_days is not None:
-        yield "days_to_effect", _values("slowest", count=Count(int(longest_days)))
-    if weakest_jurisdiction := _describe_weakest_jurisdiction(outcomes, run.names):
-        yield "weakest_jurisdiction", weakest_jurisdiction
-    if unknown_targets := [target for target in targets if target.result == "unknown"]:
-        offices = run.names.offices(list_target_offices(unknown_targets))
-        yield "unknown_effect_share", _values("effect-unknown", count=Count(len(unknown_targets)), offices=offices)
-
-
-def _count_effective(outcomes: Outcomes, office: OfficeId | None) -> dict[str, Count]:
-    effective_count, total = measure_outcome(outcomes, "effective_share", "total", office=office)
-    return {"effective": Count(int(effective_count or 0)), "total": Count(total)}
-
-
-def _describe_weakest_jurisdiction(outcomes: Outcomes, names: RunNames) -> Sentence | None:
-    """Describe the jurisdiction with the lowest effective share, of those where some transaction has no effect."""
-    ineffective_targets = (target for target in outcomes.list_targets(None, None) if target.result == "ineffective")
-    offices = list_target_offices(ineffective_targets)
-    if not offices:
-        return None
-    shares = break_down_outcome(outcomes, "effective_share", "mean", by_office=True)
-    office = min(offices, key=shares.__getitem__)
-    return _values("effective-at", office=names.office(office), **_count_effective(outcomes, office))

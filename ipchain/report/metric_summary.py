@@ -27,11 +27,6 @@ class Measured(Struct, frozen=True, kw_only=True):
     term: Annotated[str, Meta(description="the name that people type and read; empty before version 0.5.0")] = ""
 
     @property
-    def is_from_plugin(self) -> bool:
-        """Whether a plugin defines this metric, perhaps under the name of a built-in one."""
-        return ":" in self.source
-
-    @property
     def printed_name(self) -> str:
         """The name under which people read this metric."""
         return self.term or restore_metric_term(self.name, self.source)

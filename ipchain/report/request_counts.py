@@ -33,7 +33,12 @@ def describe_request_counts(counts: RequestCounts) -> Sentence:
     if not counts.offered:
         return _say("no-requests")
     clause = _say("requests-committed", count=Count(counts.committed), offered=Count(counts.offered))
-    for fate, count in (("refused", counts.refused), ("lost", counts.lost), ("pending", counts.pending)):
-        if count:
-            clause = _say(f"requests-{fate}", before=clause, count=Count(count))
+    for fate, count in list_other_fates(counts):
+        clause = _say(f"requests-{fate}", before=clause, count=count)
     return clause
+
+
+def list_other_fates(counts: RequestCounts) -> list[tuple[str, Count]]:
+    """List the ends other than a commit that some request met, with their numbers."""
+    fates = {"refused": counts.refused, "lost": counts.lost, "pending": counts.pending}
+    return [(fate, Count(count)) for fate, count in fates.items() if count]

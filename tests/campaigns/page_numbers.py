@@ -28,6 +28,7 @@ STAMPS = {
     "nothing-to-judge": "Nothing to judge",
 }
 TILE = re.compile(r'<li data-measure="(\w+)".*?<b[^>]*>([^<]*).*?<span>([^<]*)</span>')
+RESULTS_BY_WORD = {"unknown": "unknown_in", "not": "ineffective_in", "effective": "effective_in"}
 CONSTITUTION_TILES = {"motions", "rule", "blockers"}
 
 
@@ -82,10 +83,19 @@ def agrees_on_requests(counts, value, label):
     return shown_counts == {fate: counts[fate] for fate in request_accounts.FATES}
 
 
-def agrees_on_share(metric, value):
-    if not metric["stats"]:
-        return not read_numbers(value)
-    return read_numbers(value) == [round(read_main_value(metric) * metric["samples"]), metric["samples"]]
+def agrees_on_places(effects, value, label):
+    """The random runs have too few offices for a tile to count them instead of naming them."""
+    offices = {"effective_in": set(), "ineffective_in": set(), "unknown_in": set()}
+    for words, names in re.findall(r"([A-Z]?[a-z][a-z ]+) ([A-Z]{2}(?:(?:, | and | or )[A-Z]{2})*)", value):
+        result = next((key for word, key in RESULTS_BY_WORD.items() if word in words.lower()), None)
+        offices[result].update(re.findall("[A-Z]{2}", names))
+    counts = [effects["transactions"]] if effects["transactions"] > 1 else []
+    days = [effects["max_days"]] if effects["max_days"] else []
+    return (
+        offices == {key: set(effects[key]) for key in offices}
+        and sum(read_numbers(value)) == effects["undelivered"]
+        and read_numbers(label.replace((effects["act"] or {"en": ""})["en"], "")) == counts + days
+    )
 
 
 def agrees_with_summary(summary, key, value, label):
@@ -109,14 +119,12 @@ def agrees_with_summary(summary, key, value, label):
             offered = read_main_value(metrics["offered_load"])
             return is_rounded_rate(value, read_main_value(metric)) and is_rounded_rate(label, offered)
         case "effective_share":
-            return agrees_on_share(metric, value)
-        case "unknown_effect_share":
-            return numbers == [round(read_main_value(metric) * metric["samples"])]
-        case "weakest_jurisdiction":
-            shares = [share for name, share in metrics["effective_share"]["detail"].items() if name.isupper()]
-            return numbers[0] / numbers[1] in shares
-        case "days_to_effect":
-            return numbers == [metric["stats"]["max"]]
+            return not metrics["holder_requests"]["stats"]
+        case "refused_transactions":
+            return bool(metrics["holder_requests"]["stats"]) and not metrics["effective_share"]["samples"]
+        case "effect_extend" | "effect_assign" | "effect_license":
+            effects = next(effects for effects in summary["effects"] if key.endswith(effects["verb"]))
+            return agrees_on_places(effects, value, label)
         case "divergence" | "deadlines_met":
             return abs(numbers[0] - 100 * read_main_value(metric)) <= 0.01
     # The summary has the other measures only in words.
@@ -140,7 +148,8 @@ def list_expected_counts(summary):
 def find_disagreements(page, summary):
     """List what the page states differently from the summary."""
     tiles = [tuple(unescape(text).strip() for text in tile) for tile in TILE.findall(page)]
-    assert {"time_to_final", "downtime", "requests", "effective_share", "rule"} <= {key for key, _, _ in tiles}
+    effect_keys = {f"effect_{effects['verb']}" for effects in summary["effects"]}
+    assert {"time_to_final", "downtime", "requests", "rule", *effect_keys} <= {key for key, _, _ in tiles}
     disagreements = [tile for tile in tiles if not agrees_with_summary(summary, *tile)]
 
     stamp, counts = re.search(r'class="stamp \w+">([^<]*)</p>\n<p class="counts"><a[^>]*>([^<]*)', page).groups()

@@ -78,7 +78,7 @@ def test_a_ledger_that_only_refused_says_why_it_has_no_latency():
     requests = wording(
         "measures.requests-refused", before=wording("measures.requests-committed", count=0, offered=1), count=1
     )
-    assert lines[-1].startswith(f"south: {requests}; {wording('run-summary.only-refused')}; ")
+    assert lines[-1].startswith(f"south: {requests}; {wording('measures.only-refused')}; ")
 
 
 @pytest.mark.sampled(4)

@@ -1,9 +1,17 @@
-"""A run's measures as tiles: what is marked, what is never 0, and that they follow the terminal's clauses."""
+"""A run's measures as tiles: what is marked, what is never 0, and that they say what the terminal says."""
+
+import io
+import re
+from pathlib import Path
 
 import pytest
 
 import ipchain
+from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.measure_tiles import build_measure_tiles
+from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.report.terminal.measures import format_measures
+from ipchain.report.terminal.printable import PrintableRun
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import load_section
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -32,20 +40,101 @@ def test_the_demo_has_the_measures_of_all_three_topics():
     tiles = build_tiles(load("tour"))
     assert [(tile.value.en, tile.label.en) for tile in tiles.values()] == [
         ("4.4 s", wording("tile-label.time-of-few", metric="commit latency")),
-        ("4.4 s", wording("tile-label.with-worst-office", label="downtime", office="CA", length="8 s")),
+        ("4.4 s", "downtime"),
         ("1", wording("tile-label.leader-changes", count=1)),
         ("9 of 9", wording("tile-label.requests-committed")),
-        (
-            wording("tile-value.effective-targets", effective=3, total=5),
-            wording("tile-label.effective-targets", total=5, count=3),
-        ),
-        ("0 days", wording("tile-label.slowest")),
-        ("1 of 3", wording("tile-label.effective-at", office="UKIPO")),
+        ("Effective in GB", "filing"),
+        ("Effective in EM, not GB", "assignment"),
+        ("Effective in EM, not GB", "licence"),
         ("1 of 1", wording("tile-label.motions", count=1)),
         ("3 of 4 votes", wording("tile-label.needs")),
         ("2 offices", wording("tile-label.block-together")),
     ]
     assert all(tile.label.zh and not tile.label.zh.isascii() for tile in tiles.values())
+
+
+def build_sale(offices, *steps):
+    """A mark of EM is extended to the other offices and registered. Then come `steps`."""
+    right = {"right": "nova", "at_office": "EM"}
+    opening = [
+        {"register": right | {"kind": "trade-mark", "owner": "Ann"}},
+        {"extend": right | {"to": offices}},
+        {"jump": "2 years"},
+    ]
+    dealings = [{verb: right | {"from": "Ann", "to": "Bob"} | facts} for verb, facts in steps]
+    return BASE | {"offices": ["EM", *offices], "parties": ["Ann", "Bob"], "steps": opening + dealings}
+
+
+MANY = ["AU", "CA", "CH", "CN", "GB", "JP", "KR", "US"]
+SURRENDERED_MARK = BASE | {
+    "parties": ["Ann", "Bob"],
+    "steps": [
+        {"register": {"right": "nova", "kind": "trade-mark", "at_office": "EM", "owner": "Ann"}},
+        {"surrender": {"right": "nova", "at_office": "EM"}},
+        {"extend": {"right": "nova", "at_office": "EM", "to": ["GB"], "route": "direct"}},
+    ],
+}
+EFFECTS = {
+    "tour": ("tour", ["Effective in GB", "Effective in EM, not GB", "Effective in EM, not GB"]),
+    "several dealings": (
+        "licence-conflict", ["Effective in EM", "Effective in EM, some effective in CH, some not effective in CH"],
+    ),
+    "a refused filing": ("late-refusal", ["Effective in EM and RU, not US"]),
+    "two ledgers": ("two-registers", ["Effective in RU", "Some effective in RU, some unknown in RU"]),
+    "none": ("leader-crash", []),
+    "unknown law": (
+        build_sale(["QA"], ("assign", {})), ["Effect unknown in QA", "Effective in EM, effect unknown in QA"],
+    ),
+    "many offices": (build_sale(MANY), ["Effective in 8 jurisdictions"]),
+    "all refused": (SURRENDERED_MARK, ["all refused"]),
+}  # fmt: skip
+
+
+def print_measures(summary, language):
+    stream = io.StringIO()
+    blocks = format_measures(PrintableRun(summary, Path("runs"), "new", "", 1, language), verbose=0)
+    TerminalRenderer(stream, colour=False, width=400).print_blocks(blocks)
+    return stream.getvalue()
+
+
+@pytest.mark.parametrize(
+    "case", [pytest.param(case, marks=pytest.mark.broad if case == "two ledgers" else ()) for case in EFFECTS]
+)
+def test_tiles_terminal_and_summary_say_alike_where_each_dealing_is_effective(case):
+    source, values = EFFECTS[case]
+    result = run(ipchain.load(source).value)
+    summary = summarise(result, collect_run_inputs(result, b""), None)
+    tiles = [tile for tile in summary.tiles if re.match("effect_|refused_", tile.key)]
+    assert [tile.value.en for tile in tiles] == values
+
+    line = next(line.text for line in summary.measures if line.topic == "interoperability")
+    for language in ("en", "zh"):
+        terminal = print_measures(summary, language).lower()
+        for tile in tiles:
+            value = tile.value.in_language(language).lower()
+            subject = re.split("[;；]", tile.label.in_language(language).lower())[0]
+            statement = f"{re.escape(subject)}[:： ]*{re.escape(value)}"
+            assert re.search(statement, terminal)
+            assert case == "all refused" or re.search(statement, line.in_language(language).lower())
+
+    for tile in tiles:
+        assert not tile.value.zh.isascii()
+        assert re.findall(r"[A-Z]{2}|\d+", tile.value.zh) == re.findall(r"[A-Z]{2}|\d+", tile.value.en)
+
+
+def test_generated_filings_that_reached_no_office_are_counted_beside_the_places():
+    load = {"rate": "2 / s", "at_offices": ["EM"], "mix": {"register": 1, "extend": 3}, "to": ["JP"]}
+    tiles = build_tiles_with(load=load, faults=[{"at": "6 s", "crash": ["GB", "JP"]}])
+    assert re.fullmatch(r"Effective in JP, \d+ reached no office", tiles["effect_extend"].value.en)
+
+
+@pytest.mark.parametrize(
+    ("scope", "keys"), [({}, ["effect_assign"]), ({"of": "license"}, []), ({"at_office": "GB"}, ["effect_assign"])]
+)
+def test_a_failed_limit_on_effects_marks_only_the_dealings_that_fall_short(scope, keys):
+    limit = {"id": "everywhere", "limit": {"metric": "effective_share", "at_least": "100 %"} | scope}
+    tiles = build_tiles_with(**build_sale(["GB"], ("assign", {})), expect=[limit])
+    assert [key for key, tile in tiles.items() if tile.failed_limit] == keys
 
 
 def test_what_was_not_measured_has_no_number():
@@ -82,8 +171,6 @@ def test_one_of_several_ledgers_says_that_its_outcomes_cover_all():
     assert outcomes.label.en.endswith(", on all ledgers")
 
 
-def test_each_tile_rewords_a_clause_of_the_terminal_or_is_known_as_its_own():
-    clause_keys = {*load_section("en", "measures"), *load_section("en", "run-summary")}
+def test_each_tile_has_a_label_and_a_clause():
     label_keys = set(load_section("en", "tile-label"))
-    assert label_keys - clause_keys == {"warm-up", "effective-targets", "effective-at", "effect-unknown"}
-    assert set(load_section("en", "tile-value")) <= label_keys
+    assert set(load_section("en", "tile-value")) <= label_keys <= set(load_section("en", "measures"))

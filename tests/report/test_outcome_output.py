@@ -119,11 +119,11 @@ def test_the_jurisdictions_without_effect_are_named_apart_from_the_unknown(resul
     assert describe_effective_targets(targets).text("en") == text
 
 
-def test_the_line_has_the_shares_the_days_and_the_requests():
+def test_the_line_has_the_places_the_days_and_the_requests():
     facts = RunFacts(run_sale())
     (line,) = list_interoperability_lines(facts)
-    assert line.endswith("assignments 2 of 4 (not in GB; 1 not known, in QA); the last after 60 days; 4 requests")
-    assert re.search("转让 2/4.GB 未生效.QA 有 1 项效力未知", list_interoperability_lines(facts, "zh")[0])
+    assert line.endswith("effective in EM and JP, not GB, effect unknown in QA, effect took up to 60 days; 4 requests")
+    assert re.search("转让在 EM 和 JP 生效.GB 未生效.在 QA 效力未知", list_interoperability_lines(facts, "zh")[0])
 
 
 @pytest.mark.parametrize(
@@ -268,7 +268,7 @@ def test_several_ledgers_have_one_outcome_also_when_the_folder_is_opened_later(t
     assert check["observed"].startswith("measured"), "it names no ledger"
 
     lines = [line["text"]["en"] for line in summary["measures"] if line["topic"] == "interoperability"]
-    assert lines[0].startswith("jurisdictions with effect: filings 1 of 1 and licences")
+    assert lines[0].startswith("filing effective in RU; ")
     assert list_interoperability_lines(restore_facts(read_run(folder))) == lines
     assert lines[0] in (folder / "summary.md").read_text("utf-8").replace("\\", "")
     assert "Licence|Rospatent|not effective|\N{EN DASH}" in read_outcome_table(

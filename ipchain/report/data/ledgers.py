@@ -195,7 +195,7 @@ def collect_ledgers_data(
         ),
         diagram=diagram,
         must_hold=gather_must_hold(run, summary),
-        transactions=gather_transactions(run.result),
+        transactions=gather_transactions(run),
         tiles=summary.tiles or build_measure_tiles(run),
     )
     return add_first_sheet(data, run)

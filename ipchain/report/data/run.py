@@ -149,7 +149,7 @@ def collect_run_data(
         measured=gather_measurements(result, summary, story.requests),
         reproduce=gather_reproduction_data(result, summary),
         diagram=diagram,
-        transactions=gather_transactions(result),
+        transactions=gather_transactions(run),
         network=gather_network(run, summary.timeline),
         phases=gather_phases(run, summary.answer),
         tiles=summary.tiles or build_measure_tiles(run),

@@ -8,10 +8,10 @@ from ipchain.analysis.metrics.outcome_metrics import list_target_offices, measur
 from ipchain.analysis.metrics.outcomes import Outcomes
 from ipchain.foundation.names import OfficeId
 from ipchain.report.answers.figures import get_outcomes
-from ipchain.report.outcome_line import describe_outcomes
+from ipchain.report.measures import describe_outcomes
 from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
 from ipchain.sentences.localized import LocalizedText
-from ipchain.simulator.runner import Result
+from ipchain.simulator.facts.run_facts import RunFacts
 
 
 class JurisdictionOutcome(Struct, frozen=True, kw_only=True):
@@ -26,22 +26,22 @@ class JurisdictionOutcome(Struct, frozen=True, kw_only=True):
 
 
 class TransactionsData(Struct, frozen=True, kw_only=True):
-    """The cross-office transactions of a run, over all its ledgers. `headline` is the terminal's line on them."""
+    """The cross-office transactions of a run, over all its ledgers. `headline` is the summary's line on them."""
 
     headline: LocalizedText
     jurisdictions: tuple[JurisdictionOutcome, ...]
 
 
-def gather_transactions(result: Result) -> TransactionsData:
+def gather_transactions(run: RunFacts) -> TransactionsData:
     """Collect the results by verb and jurisdiction, from the same outcomes as the run's metrics."""
-    outcomes = get_outcomes(result)
+    outcomes = get_outcomes(run.result)
     rows = []
     for verb in OUTCOME_VERBS:
         offices = list_target_offices(outcomes.list_targets(verb, None))
         if outcomes.list_targets(verb, OfficeId("")):
             offices.append(OfficeId(""))
         rows += [_summarise_jurisdiction(outcomes, verb, office) for office in offices]
-    return TransactionsData(headline=describe_outcomes(outcomes).localize(), jurisdictions=tuple(rows))
+    return TransactionsData(headline=describe_outcomes(run).localize(), jurisdictions=tuple(rows))
 
 
 def _summarise_jurisdiction(outcomes: Outcomes, verb: str, office: OfficeId) -> JurisdictionOutcome:

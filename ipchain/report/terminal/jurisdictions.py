@@ -23,6 +23,9 @@ from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import make_literal_clause
 from ipchain.sentences.localized import LocalizedText
 
+_RIVAL_HEADINGS: Final = (
+    "head-jurisdiction", "head-assignee", "head-contract", "head-time-limit", "head-received", "head-rank",
+)  # fmt: skip
 _RANK_TONES: Final = {"prevails": "good", "unknown": "doubt"}
 
 
@@ -32,13 +35,9 @@ def format_jurisdiction_table(table: JurisdictionTable, language: Language) -> I
     footnotes = Footnotes()
     owner_heading = "head-on-ledger" if table.shows_ledger else "head-of-record"
     record_heading = owner_heading if table.subject == "owner" else "head-recorded"
-    cells: dict[str, list[Content]] = {
-        "head-jurisdiction": [_format_place(row, language) for row in rows],
-        f"head-{table.subject}": [_format_value(table, row, footnotes, language) for row in rows],
-        record_heading: [_format_text(row.record, language) for row in rows],
-        "head-ground": [_format_ground(row, language) for row in rows],
-    }
-    yield _build_table(cells, language)
+    headings = ("head-jurisdiction", f"head-{table.subject}", record_heading, "head-ground")
+    cell_rows = [_format_row(table, row, footnotes, language) for row in rows]
+    yield _build_table(headings, cell_rows, language)
     if table.rivals:
         yield BLANK
         yield _build_rival_table(table, footnotes, language)
@@ -59,15 +58,26 @@ def _merge_equal_rows(rows: Sequence[JurisdictionAnswer]) -> list[JurisdictionAn
     return merged_rows
 
 
-def _build_table(cells: dict[str, list[Content]], language: Language, gap: int = 2) -> TerminalTable:
-    """Build a table from the cells under each heading. An empty column is left out."""
-    filled_cells = {heading: column for heading, column in cells.items() if any(column)}
-    columns = [TerminalColumn(case_clause(heading).text(language)) for heading in filled_cells]
-    return TerminalTable(columns, list(zip(*filled_cells.values(), strict=True)), gap=gap)
+def _build_table(
+    headings: Sequence[str], rows: Sequence[Sequence[Content]], language: Language, gap: int = 2
+) -> TerminalTable:
+    """Build a table without its empty columns."""
+    columns = []
+    cells_by_column = []
+    for index, heading in enumerate(headings):
+        cells = [row[index] for row in rows]
+        if any(cells):
+            columns.append(TerminalColumn(case_clause(heading).text(language)))
+            cells_by_column.append(cells)
+    return TerminalTable(columns, list(zip(*cells_by_column, strict=True)), gap=gap)
 
 
-def _format_place(row: JurisdictionAnswer, language: Language) -> Content:
-    return StackedLines([text.in_language(language) for text in (row.place, row.scope) if text])
+def _format_row(
+    table: JurisdictionTable, row: JurisdictionAnswer, footnotes: Footnotes, language: Language
+) -> tuple[Content, ...]:
+    place = StackedLines([text.in_language(language) for text in (row.place, row.scope) if text])
+    value = _format_value(table, row, footnotes, language)
+    return place, value, _format_text(row.record, language), _format_ground(row, language)
 
 
 def _format_value(
@@ -104,22 +114,23 @@ def _build_rival_table(table: JurisdictionTable, footnotes: Footnotes, language:
         if contest := tuple(replace(rival, office="") for rival in table.rivals if rival.office == office):
             offices_by_contest.setdefault(contest, []).append(office)
 
-    rivals: list[RivalAssignment] = []
-    places: list[Content] = []
-    for contest, offices in offices_by_contest.items():
-        rivals += contest
+    has_several_places = len(places_by_office) > 1
+    rows: list[tuple[Content, ...]] = []
+    for (first, *others), offices in offices_by_contest.items():
         names = case_clause("places", places=tuple(places_by_office[office] for office in offices)).text(language)
-        places += [names if len(places_by_office) > 1 else "", *[""] * (len(contest) - 1)]
+        rows.append((names if has_several_places else "", *_format_rival(first, footnotes, language)))
+        rows += [("", *_format_rival(rival, footnotes, language)) for rival in others]
+    return _build_table(_RIVAL_HEADINGS, rows, language, gap=2 if has_several_places else 3)
 
-    cells: dict[str, list[Content]] = {
-        "head-jurisdiction": places,
-        "head-assignee": [rival.assignee.in_language(language) for rival in rivals],
-        "head-contract": [_format_day(rival.contract_on, language) for rival in rivals],
-        "head-time-limit": [_format_text(rival.time_limit, language) for rival in rivals],
-        "head-received": [_format_receipt(rival, footnotes, language) for rival in rivals],
-        "head-rank": [_format_rank(rival, language) for rival in rivals],
-    }
-    return _build_table(cells, language, gap=2 if any(places) else 3)
+
+def _format_rival(rival: RivalAssignment, footnotes: Footnotes, language: Language) -> tuple[Content, ...]:
+    return (
+        rival.assignee.in_language(language),
+        _format_day(rival.contract_on, language),
+        _format_text(rival.time_limit, language),
+        _format_receipt(rival, footnotes, language),
+        _format_rank(rival, language),
+    )
 
 
 def _mark_assumed_receipt(rival: RivalAssignment, footnotes: Footnotes, language: Language) -> StyledText:

@@ -4,14 +4,11 @@ A few requests with a legal or political effect get a column for each topic. Oth
 ledger, and the other topics follow.
 """
 
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain
 from typing import Final, NamedTuple
 
-from ipchain.analysis.metrics.metric import has_too_few_samples
-from ipchain.analysis.metrics.ordinary_latency import LONG_WAIT_US
 from ipchain.analysis.metrics.request_counts import RequestCounts
+from ipchain.report.consensus_measures import Downtime, Duration, LoadRates, index_metrics, measure_consensus
 from ipchain.report.document.blocks import (
     Block,
     Content,
@@ -22,10 +19,10 @@ from ipchain.report.document.blocks import (
     TerminalTable,
 )
 from ipchain.report.document.terminal import BLANK, Tone
-from ipchain.report.effect_summary import TransactionEffects
-from ipchain.report.measure_tiles import MeasureTile
-from ipchain.report.measures import describe_load, find_worst_office
-from ipchain.report.metric_summary import Measured
+from ipchain.report.effect_summary import TransactionEffects, describe_places, name_transactions
+from ipchain.report.measure_tiles import EFFECT_KEYS, MeasureTile
+from ipchain.report.measures import word_load
+from ipchain.report.request_counts import list_other_fates
 from ipchain.report.summary import Summary
 from ipchain.report.terminal.footnotes import Footnotes
 from ipchain.report.terminal.printable import PrintableRun
@@ -36,15 +33,12 @@ from ipchain.sentences.sentence import Count, Section, Sentence
 _say: Final = Section("run-measures")
 
 _NOT_MEASURED: Final = "-"
-_MAX_NAMED_OFFICES: Final = 6
 _USUAL_COLUMN_COUNT: Final = 6
 _MIN_SUSTAINED_SHARE: Final = 0.95
 """A ledger that commits less of its load has not kept up. A smaller gap is the requests in flight at the end."""
-_OTHER_FATES: Final = ("refused", "lost", "pending")
+_OTHER_FATES: Final[Mapping[str, Tone]] = {"refused": "", "lost": "bad", "pending": "doubt"}
 """These are shown only if a request met them."""
 _CONSENSUS_KEYS: Final = ("committed", *_OTHER_FATES, "median", "p95", "max", "downtime", "changes")
-_EFFECT_TILES: Final = frozenset({"effective_share", "days_to_effect", "weakest_jurisdiction", "unknown_effect_share"})
-"""These tiles add up all verbs. The terminal has a line for each verb instead."""
 
 
 class _Value(NamedTuple):
@@ -61,6 +55,7 @@ class _Ledger(NamedTuple):
 
     name: str
     values: Mapping[str, _Value]
+    load: LoadRates | None
 
 
 def format_measures(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
@@ -80,12 +75,12 @@ def format_measures(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
         consensus = list(_format_consensus_lines(ledgers[0], footnotes, language))
         yield _build_topic_table({"consensus": consensus, **topics}, language)
         yield from footnotes.take()
-        yield from _format_scope(summary, language)
+        yield from _format_scope(summary, ledgers, language)
         return
 
     yield _build_consensus_table(ledgers, footnotes, language)
     yield from footnotes.take()
-    yield from _format_scope(summary, language)
+    yield from _format_scope(summary, ledgers, language)
     if topics:
         yield BLANK
         yield _build_topic_table(topics, language)
@@ -96,71 +91,40 @@ def format_measures(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
 
 def _measure_ledgers(summary: Summary, language: Language) -> Iterator[_Ledger]:
     for ledger in summary.ledgers or (summary,):
-        metrics = _index_metrics(ledger.metrics)
+        measures = measure_consensus(index_metrics(ledger.metrics), ledger.offices)
         requests = ledger.requests or RequestCounts()
-        values = {
-            **_count_requests(requests, language),
-            **_measure_latency(metrics.get("time_to_final"), requests, language),
-            **_measure_downtime(metrics.get("downtime"), ledger.offices, language),
-        }
-        if changes := metrics.get("leader_changes"):
-            change_count = int(changes.stats["total"])
-            values["changes"] = _Value(f"{change_count:,}", change_count)
-        yield _Ledger("" if isinstance(ledger, Summary) else ledger.name, values)
+        committed = _say("of", count=Count(requests.committed), total=Count(requests.offered))
+
+        values = {"committed": _Value(committed.text(language))}
+        values |= {fate: _Value(str(count), tone=_OTHER_FATES[fate]) for fate, count in list_other_fates(requests)}
+        values |= {stat: _format_duration(duration, language) for stat, duration in measures.latency.items()}
+        if requests.refused and measures.latency:
+            values["max"] = values["max"]._replace(caveat=_say("note-refused"))
+        if measures.downtime:
+            values["downtime"] = _format_downtime(measures.downtime, language)
+        if measures.leader_changes is not None:
+            values["changes"] = _Value(f"{measures.leader_changes:,}", measures.leader_changes)
+        yield _Ledger("" if isinstance(ledger, Summary) else ledger.name, values, measures.load)
 
 
-def _index_metrics(metrics: Sequence[Measured]) -> dict[str, Measured]:
-    """Index the built-in metrics that have a value. A plugin may have replaced one."""
-    return {metric.name: metric for metric in metrics if metric.stats and not metric.is_from_plugin}
+def _format_downtime(downtime: Downtime, language: Language) -> _Value:
+    if downtime.is_unknown:
+        caveat = _say("note-nothing-served" if downtime.is_unfinished else "note-no-request")
+        return _Value(_say("unknown").text(language), tone="doubt", caveat=caveat)
+
+    value = _format_duration(downtime.total, language)
+    if downtime.worst_office:
+        time = format_wait(downtime.worst_office_us, language)
+        return value._replace(caveat=_say("note-worst-office", office=downtime.worst_office, time=time))
+    if downtime.period_count > 1:
+        longest = _format_duration(downtime.longest, language).text
+        return value._replace(caveat=_say("note-periods", count=downtime.period_count, time=longest))
+    return value
 
 
-def _count_requests(requests: RequestCounts, language: Language) -> dict[str, _Value]:
-    committed = _say("of", count=Count(requests.committed), total=Count(requests.offered))
-    values = {"committed": _Value(committed.text(language))}
-    if requests.refused:
-        values["refused"] = _Value(f"{requests.refused:,}")
-    if requests.lost:
-        values["lost"] = _Value(f"{requests.lost:,}", tone="bad")
-    if requests.pending:
-        values["pending"] = _Value(f"{requests.pending:,}", tone="doubt")
-    return values
-
-
-def _measure_latency(latency: Measured | None, requests: RequestCounts, language: Language) -> dict[str, _Value]:
-    """Measure the commit latency. A p95 of so few samples that it is their maximum is left out."""
-    if latency is None:
-        return {}
-    stats = [stat for stat in ("median", "p95", "max") if not has_too_few_samples(stat, latency.samples)]
-    values = {stat: _format_time(latency, stat, language) for stat in stats}
-    if requests.refused:
-        values["max"] = values["max"]._replace(caveat=_say("note-refused"))
-    return values
-
-
-def _measure_downtime(downtime: Measured | None, offices: Sequence[str], language: Language) -> dict[str, _Value]:
-    """Measure the ledger's downtime, and name an office that was unavailable for much longer."""
-    if downtime is None:
-        return {}
-    total_us = downtime.stats["total"]
-    if not total_us and "total" in downtime.lower_bounds:
-        caveat = _say("note-nothing-served" if downtime.unfinished else "note-no-request")
-        return {"downtime": _Value(_say("unknown").text(language), tone="doubt", caveat=caveat)}
-
-    value = _format_time(downtime, "total", language)
-    worst_office, office_us = find_worst_office(downtime.detail, offices)
-    if office_us - total_us >= LONG_WAIT_US or (office_us and not total_us):
-        caveat = _say("note-worst-office", office=worst_office, time=format_wait(office_us, language))
-        value = value._replace(caveat=caveat)
-    elif downtime.samples > 1:
-        longest = _format_time(downtime, "max", language).text
-        value = value._replace(caveat=_say("note-periods", count=downtime.samples, time=longest))
-    return {"downtime": value}
-
-
-def _format_time(metric: Measured, stat: str, language: Language) -> _Value:
-    is_lower_bound = stat in metric.lower_bounds
-    text = format_wait(int(metric.stats[stat]), language, is_lower_bound=is_lower_bound)
-    return _Value(text, tone="doubt" if is_lower_bound else "")
+def _format_duration(duration: Duration, language: Language) -> _Value:
+    text = format_wait(duration.time_us, language, is_lower_bound=duration.is_lower_bound)
+    return _Value(text, tone="doubt" if duration.is_lower_bound else "")
 
 
 def _build_consensus_table(ledgers: Sequence[_Ledger], footnotes: Footnotes, language: Language) -> TerminalTable:
@@ -199,14 +163,12 @@ def _highlight_value(text: str, value: _Value) -> Content:
     return StyledText(before, "faint"), StyledText(value.text, value.tone), StyledText(after, "faint")
 
 
-def _format_scope(summary: Summary, language: Language) -> Iterator[Block]:
+def _format_scope(summary: Summary, ledgers: Sequence[_Ledger], language: Language) -> Iterator[Block]:
     """Give the warm-up, and the rates of a load that was not committed in full."""
-    for ledger in summary.ledgers or (summary,):
-        metrics = _index_metrics(ledger.metrics)
-        rates = {name: metrics[name].stats["mean"] for name in ("committed_load", "offered_load") if name in metrics}
-        if len(rates) == 2 and rates["committed_load"] < _MIN_SUSTAINED_SHARE * rates["offered_load"]:
-            prefix = "" if isinstance(ledger, Summary) else f"{ledger.name}: "
-            load = _say("load", rates=describe_load(rates["committed_load"], rates["offered_load"]))
+    for ledger in ledgers:
+        if ledger.load and ledger.load.committed < _MIN_SUSTAINED_SHARE * ledger.load.offered:
+            prefix = f"{ledger.name}: " if ledger.name else ""
+            load = _say("load", rates=word_load(ledger.load).clause)
             yield HangingLine("  ", StyledText(prefix + load.text(language), "doubt"))
     if summary.setup is not None and summary.setup.warm_up_us:
         yield HangingLine("  ", StyledText(_say("warm-up", time=summary.setup.warm_up_us).text(language), "faint"))
@@ -224,7 +186,7 @@ def _build_topic_table(topics: Mapping[str, Sequence[Content]], language: Langua
 def _format_interoperability(run: PrintableRun) -> Iterator[Content]:
     yield from (_format_effects(effects, run.language) for effects in run.summary.effects)
     for tile in run.summary.tiles:
-        if tile.topic == "interoperability" and tile.key not in _EFFECT_TILES and tile.has_value:
+        if tile.topic == "interoperability" and tile.key not in EFFECT_KEYS.values() and tile.has_value:
             yield _format_tile(tile, run.language)
 
 
@@ -244,44 +206,11 @@ def _format_tile(tile: MeasureTile, language: Language) -> Content:
 
 def _format_effects(effects: TransactionEffects, language: Language) -> Content:
     """Say where the transactions of one verb are effective: `assignment effective in EM, not GB`."""
-    if effects.act:
-        subject = effects.act.in_language(language)
-    else:
-        number = "one" if effects.transactions == 1 else "several"
-        subject = _say(f"{effects.verb}-{number}", count=Count(effects.transactions)).text(language)
-
+    _, opening = name_transactions(effects)
     comma = Section("language")("comma").text(language)
-    space = Section("language")("space").text(language)
     pieces: list[Content] = []
-    for key, offices in _group_offices(effects).items():
-        is_brief = key == "not-in" and bool(pieces)
-        names = _name_offices(offices, is_negated=key == "not-in")
-        clause = _say("not" if is_brief else key, offices=names).text(language)
-        pieces += (comma if pieces else space, StyledText(clause, "" if key == "effective-in" else "doubt"))
+    for key, clause in describe_places(effects).items():
+        pieces += (comma if pieces else "", StyledText(clause.text(language), "" if key == "effective-in" else "doubt"))
     if effects.max_days:
         pieces += (comma, _say("within-days", count=Count(effects.max_days)).text(language))
-    return subject, *pieces
-
-
-def _group_offices(effects: TransactionEffects) -> dict[str, list[str]]:
-    """Group the offices by the key of their result. Where the results are mixed, each holds only for some."""
-    offices_by_result = {
-        "effective-in": effects.effective_in,
-        "not-in": effects.ineffective_in,
-        "unknown-in": effects.unknown_in,
-    }
-    result_counts = Counter(chain.from_iterable(offices_by_result.values()))
-    groups = {}
-    for key, offices in offices_by_result.items():
-        groups[key] = [office for office in offices if result_counts[office] == 1]
-    for key, offices in offices_by_result.items():
-        groups[f"some-{key}"] = [office for office in offices if result_counts[office] > 1]
-    return {key: offices for key, offices in groups.items() if offices}
-
-
-def _name_offices(offices: Sequence[str], *, is_negated: bool) -> Sentence:
-    if len(offices) > _MAX_NAMED_OFFICES:
-        return _say("jurisdictions", count=len(offices))
-    if is_negated and len(offices) > 1:
-        return _say("any-office", offices=tuple(offices[:-1]), last=offices[-1])
-    return _say("offices", offices=tuple(offices))
+    return opening.text(language), *pieces

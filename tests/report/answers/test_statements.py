@@ -166,7 +166,7 @@ def test_a_wait_across_midnight_without_a_jump_is_given_as_a_duration():
 @pytest.mark.slow
 def test_the_commit_latency_says_that_it_ignores_a_refused_request():
     consensus, *_ = describe_measures(RunFacts(run("asia-cut-off")))
-    latency = wording("measures.without-refused", latency="(max)", count=1, waited="56 s")
+    latency = wording("measures.without-refused", clause="(max)", count=1, waited="56 s")
     assert f"{latency}; {wording('measures.downtime-of', length='1.5 s')}" in consensus.text.en
 
 

@@ -23,9 +23,9 @@ def test_the_page_of_a_random_run_agrees_with_its_summary(seed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("seed", "key"), [(0, "time_to_final"), (0, "requests"), (0, "committed_load"), (0, "rule"), (1, "effective_share")]
+    ("seed", "key"), [(0, "time_to_final"), (0, "requests"), (0, "committed_load"), (0, "rule"), (1, "effect_assign")]
 )
 def test_a_wrong_number_would_be_found(seed, key):
     page, summary = render_random_run(seed)
-    wrong_page = re.sub(rf'(data-measure="{key}".*?<b[^>]*>\D*)', r"\g<1>7", page, count=1)
+    wrong_page = re.sub(rf'(data-measure="{key}".*?<b[^>]*>[^\d<]*)', r"\g<1>7", page, count=1)
     assert [tile[0] for tile in find_disagreements(wrong_page, summary)] == [key]

@@ -224,7 +224,7 @@ def test_downtime_that_nothing_observed_is_not_zero():
     ("count", "effective", "ineffective", "unknown", "line"),
     [
         (1, ("EM",), ("GB", "JP"), (), "licence effective in EM, not GB or JP"),
-        (1, (), ("GB",), ("CN",), "licence not effective in GB, unknown in CN"),
+        (1, (), ("GB",), ("CN",), "licence not effective in GB, effect unknown in CN"),
         (3, ("EM", "GB"), ("GB",), (), "3 licences: effective in EM, some effective in GB, some not effective in GB"),
     ],
 )

@@ -101,8 +101,8 @@ def ignore_delay(judge):
     return lambda answer, since, *arguments: judge(answer and (since, answer[1]), since, *arguments)
 
 
-def give_throughput_as_committed_load(describe):
-    return lambda metrics: describe({**metrics, "committed_load": metrics["throughput"]})
+def give_throughput_as_committed_load(measure):
+    return lambda metrics, offices: measure({**metrics, "committed_load": metrics["throughput"]}, offices)
 
 
 def count_refusals_as_commits(count, *arguments):
@@ -220,7 +220,7 @@ PLANTED_BUGS = {
     "automatic answers count as committed requests": PlantedBug(
         result_rules.check_load_rates,
         {"load": True, "question": "confidential", "seed": 2},
-        around(measures, "_describe_load", give_throughput_as_committed_load),
+        around(measures, "measure_consensus", give_throughput_as_committed_load),
     ),
     "a percentile is said to cover refused requests": PlantedBug(
         result_rules.check_latency_population,

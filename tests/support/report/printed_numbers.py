@@ -524,6 +524,7 @@ def list_effect_numbers(effect, cell):
         mixed = {office for office in set().union(*groups) if sum(office in group for group in groups) > 1}
         sizes = [len(group - mixed) for group in groups] + [len(group & mixed) for group in groups]
         numbers += [size for size in sizes if size > 6]
+    numbers += [effect["undelivered"]] if effect["undelivered"] else []
     return numbers + ([effect["max_days"] * UNITS["day"]] if effect["max_days"] else [])
 
 
