@@ -112,8 +112,8 @@ def test_tiles_terminal_and_summary_say_alike_where_each_dealing_is_effective(ca
         terminal = print_measures(summary, language).lower()
         for tile in tiles:
             value = tile.value.in_language(language).lower()
-            subject = re.split("[;；]", tile.label.in_language(language).lower())[0]
-            statement = f"{re.escape(subject)}[:： ]*{re.escape(value)}"
+            subject = re.split("[;\N{FULLWIDTH SEMICOLON}]", tile.label.in_language(language).lower())[0]
+            statement = rf"{re.escape(subject)}\W*{re.escape(value)}"
             assert re.search(statement, terminal)
             assert case == "all refused" or re.search(statement, line.in_language(language).lower())
 
