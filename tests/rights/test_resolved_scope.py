@@ -378,3 +378,19 @@ def test_an_undated_request_is_for_an_entered_sale_before_a_refused_one():
         step("assign", "EM", sale),
         mode="cross-checked",
     )
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+@pytest.mark.parametrize("classes", ["", ", part_of: [25]"], ids=["whole", "divided"])
+def test_a_further_recordal_of_a_sale_back_does_not_undo_a_later_sale(classes, mode):
+    sale = f"from: ann, to: bob, signed: 2029-01-04{classes}"
+    story = Story(
+        step("assign", "GB", sale),
+        step("assign", "GB", f"from: bob, to: ann, signed: 2029-01-04{classes}"),
+        step("assign", "JP", sale),
+        step("assign", "JP", f"from: bob, to: ann{classes}"),
+        step("assign", "GB", sale),
+        mode=mode,
+    )
+    contracts = {act.reference: act.contract for act in story.registers.list_family_dealings("nova")}
+    assert contracts["s5"] == contracts["s3"] != contracts["s1"]

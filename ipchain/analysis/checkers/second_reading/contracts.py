@@ -197,7 +197,7 @@ def _was_sold_back(act: Assign, contract: Contract, case: EntryContext) -> bool:
 
     From 2027-06, it must end with one that was signed on the contract's day: after a later one, that day is past.
     """
-    if case.book.resolves_scope and not case.book.has_one_title and case.original_record.is_divided:
+    if case.book.resolves_scope and not case.book.has_one_title:
         return _was_sold_back_anywhere(act, contract, case)
     records = list_descendants(case.original_record, case.book) if _names_its_object(act) else _list_meant(act, case)
     for record in records:
