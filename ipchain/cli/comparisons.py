@@ -88,7 +88,7 @@ def run_comparison(
     conclude = _choose_conclude(planned, stored_conclusion)
     quiet = printer.output.quiet
     draw = printer.terminal.print_blocks
-    printer.announce_duration(settings, planned.scenario.duration_us * planned.run_count)
+    printer.announce_duration(settings, [planned.scenario] * planned.run_count)
     rerun_command = planned.command or format_comparison_command(planned, settings)
     language = settings.language or language_or_english(planned.scenario.language)
     with open_progress_display(printer, "comparing", language) as on_progress:

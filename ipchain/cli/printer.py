@@ -21,9 +21,11 @@ from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
 from ipchain.report.terminal.run import format_single_run
 from ipchain.report.terminal.verdict import format_conclusion
+from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.simulator.live.settling import may_settle
 from ipchain.simulator.plan import Plan, PlannedRun
 from ipchain.simulator.transports import PROCESS_TRANSPORTS
 
@@ -31,7 +33,7 @@ _UNATTENDED_PROGRESS_DELAY_US: Final = 30 * SECOND
 """The delay before the first progress line if a script reads standard error: it may take any line for an error."""
 
 
-def describe_transport(settings: RunSettings, duration_us: Micros | None = None) -> str:
+def describe_transport(settings: RunSettings, duration_us: Micros | None = None, *, may_end_early: bool = False) -> str:
     """Describe the transport. Given the total duration of live runs, add how long they take and how to shorten that."""
     if settings.transport == "simulated":
         return "simulated"
@@ -48,7 +50,8 @@ def describe_transport(settings: RunSettings, duration_us: Micros | None = None)
         faster_option = "--speed 5"
     else:
         faster_option = "a higher --speed"
-    return f"{label}, takes about {wall_time} (less with {faster_option})"
+    estimate = f"ends once settled, within {wall_time}" if may_end_early else f"takes about {wall_time}"
+    return f"{label}, {estimate} (less with {faster_option})"
 
 
 class RunPrinter:
@@ -75,15 +78,17 @@ class RunPrinter:
         self._languages_by_scenario = {
             run.scenario: settings.language or language_or_english(scenario.language) for run, scenario in plan
         }
-        self.announce_duration(settings, sum(scenario.duration_us for _, scenario in plan))
+        self.announce_duration(settings, [scenario for _, scenario in plan])
         if self._is_single_run and not self._is_live:
             run, scenario = plan[0]
             self._next_steps = list_next_steps(scenario, run.scenario)
 
-    def announce_duration(self, settings: RunSettings, duration_us: Micros) -> None:
-        """Print on standard error how long live runs of this total duration will take."""
+    def announce_duration(self, settings: RunSettings, scenarios: Sequence[Scenario]) -> None:
+        """Print on standard error how long live runs will take, one for each of these scenarios."""
         if settings.transport != "simulated" and settings.speed != "max" and not self.output.quiet:
-            print_message(f"  {describe_transport(settings, duration_us)}")
+            duration_us = sum(scenario.duration_us for scenario in scenarios)
+            may_end_early = any(map(may_settle, scenarios))
+            print_message(f"  {describe_transport(settings, duration_us, may_end_early=may_end_early)}")
 
     @contextmanager
     def open_progress_display(self, planned: PlannedRun) -> Iterator[progress.RunDisplay]:

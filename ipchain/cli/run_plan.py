@@ -25,6 +25,7 @@ from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import format_run_extent, format_run_time
 from ipchain.sentences.visible_text import escape_controls
+from ipchain.simulator.live.settling import may_settle
 from ipchain.simulator.plan import PlannedComparison, PlannedRun
 
 
@@ -70,8 +71,14 @@ def _print_run_plan(run: PlannedRun, scenario: Scenario, settings: RunSettings) 
 def _print_costs(batches: Sequence[RunBatch]) -> None:
     """Print the cost of the runs on each transport. A stored run is repeated on its own."""
     costs_by_transport: dict[str, list[RunCostEstimate]] = {}
+    settling_transports = set()
     for batch in batches:
-        costs = costs_by_transport.setdefault(describe_transport(batch.settings), [])
+        transport = describe_transport(batch.settings)
+        costs = costs_by_transport.setdefault(transport, [])
+        scenarios = [_adapt_to_speed(scenario, batch.settings) for _, scenario in batch.runs]
+        scenarios += (comparison.scenario for comparison in batch.comparisons)
+        if batch.settings.speed != "max" and any(map(may_settle, scenarios)):
+            settling_transports.add(transport)
         costs += (_estimate_run(scenario, batch.settings) for _, scenario in batch.runs)
         costs += (_estimate_comparison(comparison, batch.settings) for comparison in batch.comparisons)
 
@@ -80,7 +87,8 @@ def _print_costs(batches: Sequence[RunBatch]) -> None:
         if transport == "simulated":
             print(f"Simulated on one processor, this needs roughly {total}.")
         else:  # the estimates of memory and disk know nothing of processes and stores
-            print(f"Run one after another, {transport}, this needs at least {format_rough_time(total.time_us)}.")
+            bound = "up to about" if transport in settling_transports else "at least"
+            print(f"Run one after another, {transport}, this needs {bound} {format_rough_time(total.time_us)}.")
 
 
 def _print_comparison_plan(comparison: PlannedComparison) -> None:

@@ -242,6 +242,7 @@ class PlayedLive(Struct, frozen=True, kw_only=True):
     late_us: Annotated[int, Meta(description="what came latest came so late, microseconds of the run")]
     late_at_us: Annotated[int, Meta(description="the moment of that")]
     late_allowed_us: Annotated[int, Meta(description="so late would have been in order")]
+    settled_at_us: Annotated[int, Meta(description="when it ended early because it had settled; else 0")] = 0
 
     @property
     def was_late(self) -> bool:
@@ -514,7 +515,7 @@ def summarise(
         trace_sha256=result.digest,
         differs=differs,
         faults=tuple(_summarise_faults(run)),
-        live=None if result.live is None else _summarise_lateness(result.live),
+        live=None if result.live is None else _summarise_live_run(result.live, result),
         lost_votes=tuple(vote for ledger in ledger_runs for vote in ledger.faults.lost_votes),
         notices=tuple(map(str, (*lost_vote_messages, *skip_notices))),
         skipped_us=skipped_us,
@@ -549,13 +550,15 @@ def combine_summaries(runs: Sequence[Summary]) -> Summaries:
     return Summaries(schema=BATCH_FORMAT, note=note, verdict=worst, runs=tuple(runs))
 
 
-def _summarise_lateness(live: LiveRun) -> PlayedLive:
+def _summarise_live_run(live: LiveRun, result: Result) -> PlayedLive:
     lateness = live.lateness
+    has_settled = result.is_complete and result.ended_at_us < result.scenario.duration_us
     return PlayedLive(
         speed=str(live.speed),
         late_us=lateness.worst_us,
         late_at_us=lateness.worst_at,
         late_allowed_us=lateness.allowed_us,
+        settled_at_us=result.ended_at_us if has_settled else 0,
     )
 
 

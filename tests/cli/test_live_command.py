@@ -75,3 +75,17 @@ def test_several_live_runs_begin_with_their_total_time(tmp_path):
     assert "about 2 s" in said.err.splitlines()[0]
     assert mentions(said.out, "HOLDS", "healthy", "1")
     assert mentions(said.out, "live", "memory, speed 20")
+
+
+@pytest.mark.slow
+def test_a_run_without_duration_says_that_it_ended_because_it_had_settled(tmp_path):
+    write(tmp_path, short="ipchain: 1\noffices: [EM, GB, JP]\nconsensus: raft\nload: {rate: 1/s, until: 3 s}\n")
+    said = ipchain("run", "short.ipchain.yaml", "--transport", "memory", "--speed", "max", cwd=tmp_path)
+    (folder,) = tmp_path.glob("runs/short-*")
+    summary = json.loads((folder / "summary.json").read_text())
+
+    assert said.code == 0, said
+    assert "because it had settled" in said.out
+    assert "because it had settled" in (folder / "report.html").read_text()
+    assert summary["ended"] == "completed"
+    assert summary["live"]["settled_at_us"] == summary["ended_at_us"] < summary["duration_us"]

@@ -60,6 +60,8 @@ def _list_facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]
 
     if head.clock.is_dated:
         length = say("page.dated-length", first=say.time(0), last=say.time(head.ended_at_us))
+    elif head.live is not None and head.live.settled_at_us:
+        length = say("page.settled-length", time=say.time(head.ended_at_us))
     else:
         length = say("page.length", time=say.time(head.ended_at_us), planned=say.time(head.duration_us))
     yield say("page.fact-length"), length

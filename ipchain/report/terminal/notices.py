@@ -7,7 +7,7 @@ from ipchain.report.answers.bottlenecks import describe_bottlenecks
 from ipchain.report.answers.model import split_sentences
 from ipchain.report.document.blocks import Block, HangingLine, StyledText
 from ipchain.report.document.terminal import Tone
-from ipchain.report.markdown import describe_differences, describe_lateness
+from ipchain.report.markdown import describe_differences, describe_lateness, describe_settling
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND
@@ -34,6 +34,8 @@ def format_run_notices(run: PrintableRun) -> Iterator[Block]:
     summary = run.summary
     language = run.language
     if summary.live is not None:
+        if summary.live.settled_at_us:
+            yield _format_notice(describe_settling(summary.live, language), "faint")
         yield _format_notice(describe_lateness(summary.live, language), "doubt" if summary.live.was_late else "faint")
     if run.outcome in ("replaced", "edited"):
         yield _format_notice(_say("replaced-run", folder=run.folder).text(language), "faint")

@@ -65,7 +65,7 @@ from ipchain.scenario.driver.client_lines import ClientLinks
 from ipchain.scenario.driver.client_retries import ClientRetries
 from ipchain.scenario.driver.deposits import DepositCouriers
 from ipchain.scenario.driver.endorsing import EndorsementStage
-from ipchain.scenario.driver.host import DriverHost, merge_listeners
+from ipchain.scenario.driver.host import DriverHost, StepTimeout, merge_listeners
 from ipchain.scenario.driver.imports import HoldingsImporter
 from ipchain.scenario.driver.load import ExecutionCallbacks, schedule_load, schedule_replay_dates
 from ipchain.scenario.driver.new_store import StoreReplacement
@@ -732,7 +732,7 @@ class Clients:
                 self.record_outcome(now, vote.step, *result)
             elif status.results_by_office and now < closes_at and vote.deadline_check_us != closes_at:
                 vote.deadline_check_us = closes_at
-                self._world.at(closes_at, lambda then: self._check_votes(then, motion))
+                self._world.at(closes_at, StepTimeout(self._check_votes, motion=motion))
 
     # ---- submitting ------------------------------------------------------------------------------
 

@@ -54,12 +54,16 @@ class ScenarioDriver:
         """Restart an office that is down, unless an active fault keeps it down."""
         self._faults.restart_unless_faulted(now, office)
 
-    def close(self, now: Micros) -> None:
-        """Record the hit counts of the faults that are still active, the faults that missed, and the saturation."""
+    def close(self, now: Micros, *, has_settled: bool = False) -> None:
+        """Record the hit counts of the faults that are still active, the faults that missed, and the saturation.
+
+        A live run that `has_settled` is complete before its duration. In a run that was cut short, no fault missed.
+        """
         self._faults.close(now)
         self._clients.close(now)
         self._world.trace.flush()
-        self._missed_faults.close(now)
+        if has_settled or now >= self._world.scenario.duration_us:
+            self._missed_faults.close(now)
         self.saturation.close(now)
 
     def record_end_state(self, now: Micros, offices: Collection[OfficeAtEnd]) -> None:

@@ -5,6 +5,7 @@ Every world implements `DriverHost`. Results come through callbacks, because an 
 
 from collections.abc import Callable, Sequence
 from datetime import date
+from functools import partial
 from typing import Protocol
 
 from ipchain.consensus.core import CoreStatus
@@ -149,6 +150,10 @@ class FaultTarget(Protocol):
 
 Action = Callable[[Micros], None]
 """A scheduled callback. It gets the current time, which in a live run may be later than the due time."""
+
+
+class StepTimeout(partial[None]):
+    """An action that has no effect once its step is decided, so a live run that has settled does not wait for it."""
 
 
 class RecurringAction:

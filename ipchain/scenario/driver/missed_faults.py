@@ -79,9 +79,7 @@ class MissedFaultDetector:
             self._world.trace.add_tap(self._read)
 
     def close(self, now: Micros) -> None:
-        """Record the faults that missed, unless the run was cut short. The trace must have been flushed."""
-        if now < self._world.scenario.duration_us:
-            return
+        """Record the faults that missed in a complete run. The trace must have been flushed."""
         for fault in self._faults.values():
             if fault.id in self._without_hit and (fault.after or fault.id in self._targets):
                 self._world.record(now, FaultMissed(fault.id))

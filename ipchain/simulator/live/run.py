@@ -5,14 +5,16 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Final
 
-from ipchain.foundation.names import Micros
+from ipchain.foundation.names import SECOND, Micros
 from ipchain.node.clock import RunClock
+from ipchain.scenario.driver.host import Action, RecurringAction, StepTimeout
 from ipchain.scenario.driver.progress import ReportProgress, watch_progress
 from ipchain.scenario.driver.topology import build_topology
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.simulator.live.lateness import LatenessMeter, compute_allowed_lateness_us
 from ipchain.simulator.live.schedule import RunSchedule, schedule_end
+from ipchain.simulator.live.settling import SettlingMonitor
 
 
 class RealTimeRun:
@@ -26,6 +28,14 @@ class RealTimeRun:
         self.at: Final = self.schedule.add
         self.clock = RunClock.starting_now(speed)
         """Replaced by a new clock when all offices are ready."""
+        self.settling: Final = SettlingMonitor(scenario)
+        self.has_settled = False
+
+    def plan(self, moment: Micros, action: Action) -> None:
+        """Schedule an action of the scenario. Unlike the traffic and upkeep that use `at`, the run waits for it."""
+        if not isinstance(action, RecurringAction | StepTimeout):
+            self.settling.note_activity(moment)
+        self.at(moment, action)
 
     def end(self, why: str) -> None:
         """End the run. `why` is the reason that `RunEnded` reports."""
@@ -44,6 +54,17 @@ class RealTimeRun:
         loop.set_exception_handler(lambda _loop, context: self.fail(_extract_error(context)))
         schedule_end(self.scenario, self.schedule, self.lateness_meter, self.end)
         watch_progress(self, progress, events=lambda: self.schedule.added_count, stop=self.end)
+        if self.settling.is_enabled:
+            self.at(0, self._end_if_settled)
+
+    def _end_if_settled(self, now: Micros) -> None:
+        """End the run after its quiet time, which the worst lateness extends. Until then, look again later."""
+        quiet_until = self.settling.busy_until + self.settling.quiet_us + self.lateness_meter.worst_us
+        if now < quiet_until or not self.settling.is_at_rest():
+            self.at(max(quiet_until, now + SECOND), self._end_if_settled)
+        elif not self._end_reason.done():
+            self.has_settled = True
+            self.end("completed")
 
     async def _run_until_end(self) -> str:
         """Run the schedule until the end, an interrupt or a failure, and return why it ended."""

@@ -45,6 +45,7 @@ class InProcessEcosystem(Ecosystem[InProcessWorld]):
             )
 
         super().__init__(scenario, signatures, build_world)
+        self.listen(self._run.settling.build_listeners(""))
 
     @property
     def lateness(self) -> Lateness:
@@ -57,7 +58,7 @@ class InProcessEcosystem(Ecosystem[InProcessWorld]):
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
-        self._run.at(moment, action)
+        self._run.plan(moment, action)
 
     def record(self, now: Micros, event: Event) -> None:
         """Add an event to the ecosystem's own trace, dated no earlier than the previous event."""

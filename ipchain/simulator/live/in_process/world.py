@@ -109,6 +109,7 @@ class InProcessWorld:
         configs = build_office_configs(scenario, signers, self.verifier, None)
         self._configs = {office: replace(config, links=links) for office, config in configs.items()}
         self._run = shared or InProcessRun(scenario, speed, new_loop)
+        self.listen(self._run.settling.build_listeners(scenario.ledger))
         self._recordings = recordings
         self._recorders: dict[OfficeId, Recorder] = {}
         self._last_event_at: Micros = 0
@@ -136,7 +137,7 @@ class InProcessWorld:
         """Start the offices."""
         self.clock = clock
         network = self.network
-        flow_control = FlowControl(self.scenario, network, self.at) if network.has_bandwidth_limit else None
+        flow_control = FlowControl(self.scenario, network, self._run.at) if network.has_bandwidth_limit else None
         self.links = InProcessLinks(
             self._offices, network, self._run.schedule, clock, self.trace, self._deliver, flow_control
         )
@@ -157,7 +158,7 @@ class InProcessWorld:
 
     def end(self, now: Micros, why: str) -> None:
         """Record the final state of every office, and stop them."""
-        self.driver.close(now)
+        self.driver.close(now, has_settled=self._run.has_settled)
         self._offices_at_end = {code: host.office for code, host in self.hosts.items() if host.office is not None}
         offices = [
             OfficeAtEnd(host.office_id, host.office, host.writer.durable_records, self.ciphers[host.office_id])
@@ -201,7 +202,7 @@ class InProcessWorld:
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
-        self._run.at(moment, action)
+        self._run.plan(moment, action)
 
     def record_message(self, now: Micros, event: Sent | Lost) -> None:
         """Add a message to the trace."""

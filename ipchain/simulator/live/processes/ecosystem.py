@@ -46,7 +46,7 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
             )
 
         super().__init__(scenario, "ed25519", build_world)
-        self._merger = self._run.create_merger(self.trace, {})
+        self._merger = self._run.create_merger(self.trace, self._run.settling.build_listeners(""))
 
     def _relayer(self, link: LedgerLink, number: int) -> RemoteRelayer:
         relayer = RemoteRelayer(RelayerRequest(link.id, number), self._run, self.worlds, self._calendar, self.record)
@@ -70,7 +70,7 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
-        self._run.at(moment, action)
+        self._run.plan(moment, action)
 
     def record(self, now: Micros, event: Event) -> None:
         """Add an event to the ecosystem's own trace."""

@@ -117,6 +117,7 @@ class ProcessWorld:
         self._spawn = self._run.spawn
         self._lateness = self._run.lateness_meter
         self.merger = self._run.create_merger(self.trace, self.driver.listeners)
+        self.listen(self._run.settling.build_listeners(scenario.ledger))
         self.network = topology.make_network(scenario.seed)
         self._on_frame = on_frame
         self._paced_frames: PacedFrames | None = None
@@ -256,7 +257,7 @@ class ProcessWorld:
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
-        self._run.at(moment, action)
+        self._run.plan(moment, action)
 
     def record_message(self, now: Micros, event: Sent | Lost) -> None:
         """Add a message to the trace."""
@@ -438,7 +439,7 @@ class ProcessWorld:
         remotes = self.remote_offices.values()
         now = self._run.now()
         today = self.driver.calendar.legal_date(now)
-        self.driver.close(now)
+        self.driver.close(now, has_settled=self._run.has_settled)
 
         steps = self.scenario.whole.steps if self.scenario.ledger else ()
         rights = [step.act.right for step in steps if isinstance(step.act, Register)]
