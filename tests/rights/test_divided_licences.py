@@ -451,3 +451,16 @@ def test_a_sub_licence_for_a_state_covers_only_the_regional_part_that_its_licens
     )
     assert 9 in story.list_licensed_classes("sub", "GB")
     assert 9 not in story.list_licensed_classes("sub", "DE")
+
+
+@pytest.mark.parametrize("office", ["JP", "EM"])
+def test_a_further_recordal_for_a_state_keeps_the_regional_part_although_another_has_the_national(office):
+    terms = "from: ann, to: lea, territory: [DE], contract: one"
+    story = Story(
+        step("extend", "GB", "to: [DE], route: direct"),
+        "jump: 2 years",
+        step("assign", "DE", "from: ann, to: bob, territory: [DE]"),
+        step("license", "GB", terms),
+        step("license", office, terms),
+    )
+    assert story.list_licensed_classes("lea", "DE") == []

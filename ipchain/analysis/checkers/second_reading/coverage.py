@@ -114,7 +114,10 @@ def _find_scope(act: acts.Action, table: list[Cell], case: EntryContext) -> Scop
             return True
         return None if is_granted or has_share(act, cell, case) is not False else False
 
-    offices = find_licensed_offices(getattr(act, "territory", ()), table, case)
+    # A state means the regional part of a licensed division, even if another division has the national part.
+    territory = getattr(act, "territory", ())
+    granted_cells = [cell for cell in table if contract.key in get_history(cell.record).keys]
+    offices = find_licensed_offices(territory, table, case) | find_licensed_offices(territory, granted_cells, case)
     candidates = table if is_filed_elsewhere(act, table, case) else own_cells
     return Scope(keep_cells(select_cells(candidates, offices, act.part_of), is_covered), None)
 
