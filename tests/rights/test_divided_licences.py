@@ -370,6 +370,22 @@ def test_wipo_records_no_pledge_of_a_divided_mark_without_a_part():
     )
 
 
+def test_a_pledge_that_wipo_entered_first_is_recorded_on_a_division_that_was_sold_since():
+    story = Story(
+        step("extend", "GB", "to: [IB], route: direct"),
+        "jump: 2 years",
+        *TWO_TERRITORIES,
+        step("pledge", "IB", "from: ann, to: bank"),
+        step("assign", "EM", "from: ann, to: cy, part_of: [25]"),
+        step("pledge", "JP", "from: ann, to: bank"),
+    )
+    interests = {
+        holding.right.id: holding.right.list_active_interests(story.today) for holding in story.list_holdings("JP")
+    }
+    pledged = [name for name, pledges in interests.items() if any(pledge.office == "JP" for pledge in pledges)]
+    assert pledged == ["nova/2", "nova/2/2"]
+
+
 def list_pledge_ranks(story, office):
     interests = story.registers.build_view("nova", story.today).interests
     return [(interest.holder, rank) for interest, rank in interests if interest.office == office]

@@ -126,8 +126,8 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     contract = case.reading.contract
     if case.slice and contract is None:
         history.owners_at_grant[event.entry] = (case.record.owners, len(history.sales))
-        if isinstance(act, acts.Pledge) and case.book.has_one_title:
-            _note_pledgors_divisions(act, case)
+    if isinstance(act, acts.Pledge) and contract is None and case.resolves_scope and case.book.has_one_title:
+        _note_pledgors_divisions(act, case)
     if case.first_slice:  # which has noted the contract and its recordal
         history.keys.add(contract.key if contract else event.entry)
         history.recordals.add(event.entry)
