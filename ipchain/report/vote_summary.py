@@ -8,6 +8,7 @@ from msgspec import Meta, Struct
 
 from ipchain.report.answers.vote_model import VoteCount
 from ipchain.report.data.governance import NoticeData, gather_governance
+from ipchain.report.power_changes import PowerChange, find_power_changes
 from ipchain.sentences.localized import LocalizedText
 from ipchain.simulator.facts.run_facts import RunFacts
 
@@ -27,13 +28,15 @@ class LedgerVotes(Struct, frozen=True, kw_only=True):
     motions: tuple[ProposedMotion, ...]
     generated: Annotated[dict[str, int], Meta(description="the number of generated motions, by outcome")]
     withdrawals: tuple[NoticeData, ...]
+    power: Annotated[tuple[PowerChange, ...], Meta(description="where the run changed it; since version 0.7.0")] = ()
 
 
 def summarise_votes(run: RunFacts) -> Iterator[LedgerVotes]:
-    """Yield the votes of each ledger that had a motion or a notice of withdrawal."""
+    """Yield the votes of each ledger that had a motion, a notice of withdrawal or a change of voting power."""
     for name, ledger in (run.ledgers or {"": run}).items():
         governance = gather_governance(ledger)
-        if not (governance.motions or governance.notices):
+        power = tuple(find_power_changes(ledger))
+        if not (governance.motions or governance.notices or power):
             continue
         motions = tuple(
             ProposedMotion(step=motion.name, vote=motion.count, changes=motion.changes_said)
@@ -41,4 +44,6 @@ def summarise_votes(run: RunFacts) -> Iterator[LedgerVotes]:
             if motion.count
         )
         generated = Counter(motion.outcome or "open" for motion in governance.motions if motion.count is None)
-        yield LedgerVotes(ledger=name, motions=motions, generated=dict(generated), withdrawals=governance.notices)
+        yield LedgerVotes(
+            ledger=name, motions=motions, generated=dict(generated), withdrawals=governance.notices, power=power
+        )

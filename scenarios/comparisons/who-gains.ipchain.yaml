@@ -10,7 +10,12 @@ description: >
   Everything here is simulated and has no legal effect.
 tags: [governance, comparison]
 duration: 8 s
-offices: 5
+offices:
+  QM: {name: Large office QM, near: AU}
+  QN: {name: Medium office QN, near: BR}
+  QO: {name: Small office QO, near: CA}
+  QP: {name: Small office QP, near: CH}
+  QQ: {name: Small office QQ, near: CN}
 consensus: {protocol: hub, block_interval: 500 ms}
 governance: {model: weighted, weights: {QM: 5, QN: 3, QO: 1, QP: 1, QQ: 1}, quota: 2/3, voting_period: 5 s}
 motions: {rate: 50 / s, arrivals: evenly-spaced, until: 1 s}
@@ -37,9 +42,13 @@ compare:
     - success_share.mean at_office QM
     - success_share.mean at_office QN
     - success_share.mean at_office QO
+    - success_share.mean at_office QP
+    - success_share.mean at_office QQ
     - banzhaf at_office QM
     - banzhaf at_office QN
     - banzhaf at_office QO
+    - banzhaf at_office QP
+    - banzhaf at_office QQ
   plots:
     - {x: voters, y: success_share.mean at_office QO}
 

@@ -1,7 +1,7 @@
 """The indices of voting power as metrics, so that constitutions can be limited and compared.
 
-They describe the initial rule for upgrades, on which generated motions are decided, and are averaged over the turns of
-a rotating chair. Nothing in the run changes them. `ipchain.governance.power` defines and computes them.
+They describe the rule for upgrades, on which generated motions are decided, and are averaged over the turns of a
+rotating chair. Each exists before and after the run's amendments. `ipchain.governance.power` defines and computes them.
 """
 
 from collections.abc import Mapping
@@ -9,10 +9,11 @@ from fractions import Fraction
 from functools import cached_property, lru_cache
 from typing import Final, NamedTuple
 
-from ipchain.analysis.metrics.metric import RuleFactory, SampleFilter, ValueAndCount
+from ipchain.analysis.metrics.amendments import Amendments
+from ipchain.analysis.metrics.metric import Folds, RuleFactory, SampleFilter, ValueAndCount
 from ipchain.analysis.metrics.motions import summarise_shares
 from ipchain.foundation.names import OfficeId
-from ipchain.governance.constitution import Constitution, list_electorates_by_turn
+from ipchain.governance.constitution import Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import VotingGame, build_voting_game
 from ipchain.governance.power import compute_power
@@ -28,9 +29,9 @@ class MeanPower(NamedTuple):
     power_to_act: Fraction
 
 
-def compute_mean_power(constitution: Constitution) -> MeanPower | None:
+def compute_mean_power(constitution: Constitution, kind: DecisionKind = LOAD_MOTION_KIND) -> MeanPower | None:
     """Compute the indices of this constitution. Return None if it is too large to count its coalitions."""
-    electorates = list_electorates_by_turn(constitution, LOAD_MOTION_KIND)
+    electorates = list_electorates_by_turn(constitution, kind)
     return _average_over_games(tuple(map(build_voting_game, electorates)))
 
 
@@ -58,16 +59,21 @@ def _drop_players_without_votes(game: VotingGame) -> VotingGame:
 
 
 class PowerMetrics:
-    """Reads the indices of a scenario. They are computed on first use, because a large constitution takes a second."""
+    """Reads the indices of a scenario, after the `amendments` if they are given.
 
-    def __init__(self, scenario: Scenario | None) -> None:
+    They are computed on first use, because a large constitution takes a second.
+    """
+
+    def __init__(self, scenario: Scenario | None, amendments: Amendments | None = None) -> None:
         self._scenario = scenario
+        self._amendments = amendments or Amendments()
 
     @cached_property
     def _power(self) -> MeanPower | None:
         if not isinstance(self._scenario, Scenario):  # callers may pass less than a scenario
             return None
-        return compute_mean_power(self._scenario.governance.constitution)
+        constitution = self._amendments.apply_to(self._scenario.governance.constitution)
+        return compute_mean_power(constitution) if constitution else None
 
     def read_banzhaf(self, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         """Read the normalised Banzhaf index."""
@@ -89,8 +95,15 @@ def _read_index(indices: Mapping[OfficeId, Fraction], stat: str, office: OfficeI
     return summarise_shares(stat, list(indices.values())), len(indices)
 
 
+def _build_amended_metrics(folds: Folds) -> PowerMetrics:
+    return PowerMetrics(folds.scenario, folds.get_or_create(Amendments))
+
+
 RULES: Final[Mapping[str, RuleFactory]] = {
     "banzhaf": lambda folds: PowerMetrics(folds.scenario).read_banzhaf,
     "shapley_shubik": lambda folds: PowerMetrics(folds.scenario).read_shapley_shubik,
     "power_to_act": lambda folds: PowerMetrics(folds.scenario).read_power_to_act,
+    "banzhaf_after": lambda folds: _build_amended_metrics(folds).read_banzhaf,
+    "shapley_shubik_after": lambda folds: _build_amended_metrics(folds).read_shapley_shubik,
+    "power_to_act_after": lambda folds: _build_amended_metrics(folds).read_power_to_act,
 }

@@ -102,20 +102,33 @@ def draw_time_axis(panel: Panel, scale: LinearScale, title: str) -> Markup:
 def draw_x_axis(
     panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str, size: ChartSize = FULL_WIDTH
 ) -> Markup:
-    """Draw the x axis with its grid lines and title. A tick label that would touch the previous one is omitted."""
+    """Draw the x axis with its grid lines and title. A tick label that would touch the previous one is omitted.
+
+    A label may have several lines.
+    """
     parts: list[Markup] = []
     next_free_x = -float("inf")
     for value, label in ticks:
         x = scale.to_coordinate(value)
         parts.append(line(x, panel.top, x, panel.bottom, "grid"))
-        half_width = estimate_text_width(label, size.font_size) / 2
+        rows = label.split("\n")
+        half_width = max(estimate_text_width(row, size.font_size) for row in rows) / 2
         if x - half_width >= next_free_x and x + half_width <= size.width:
-            parts.append(text(x, panel.bottom + TICK_GAP, label, "tick", "middle", "under"))
+            for index, row in enumerate(rows):
+                parts.append(
+                    text(x, panel.bottom + TICK_GAP + index * size.line_height, row, "tick", "middle", "under")
+                )
             next_free_x = x + half_width + 6
 
     parts.append(line(panel.left, panel.bottom, panel.right, panel.bottom, "axis"))
-    parts.append(text(panel.right, panel.bottom + TICK_GAP + size.line_height, title, "quiet", "end", "under"))
+    title_top = panel.bottom + TICK_GAP + size.line_height * (1 + count_extra_lines(ticks))
+    parts.append(text(panel.right, title_top, title, "quiet", "end", "under"))
     return group(parts)
+
+
+def count_extra_lines(ticks: Sequence[tuple[float, str]]) -> int:
+    """Count the lines that the tallest tick label has beyond its first."""
+    return max((label.count("\n") for _, label in ticks), default=0)
 
 
 def draw_y_axis(

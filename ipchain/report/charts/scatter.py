@@ -3,6 +3,7 @@
 Each cell is a point with an interval on both axes. Lines join the points along the swept parameter.
 """
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import cycle, product
 from math import ceil, dist, floor, log10
@@ -20,6 +21,7 @@ from ipchain.report.charts.plot import (
     RIGHT_MARGIN,
     ChartSize,
     Panel,
+    count_extra_lines,
     draw_legend,
     draw_x_axis,
     draw_y_axis,
@@ -44,6 +46,9 @@ _TICK_STEPS: Final = 5
 _MAX_LABELS: Final = 24
 _MAX_LABEL_WIDTH: Final = 160
 _LABEL_GAP: Final = 6
+_MAX_WIDTH: Final = 900
+_MARGINS: Final = 100
+_LABEL_KEY: Final = re.compile(r"([\w.-]+) = ")
 _CATEGORY_SPREAD: Final = 0.5
 """The share of a category's width over which its series are spread."""
 _SHAPES: Final = ("square", "up", "diamond", "ring", "down", "plus", "right")
@@ -110,6 +115,9 @@ def draw_scatter(
 
     `points_note` says what the points are, unless they are means. The default `finding` names the extreme point.
     """
+    if x.is_categorical:
+        x = _move_keys_into_name(x)
+        size = _widen_for_labels(size, x)
     points = [point for line_points in lines.values() for point in line_points]
     x_ranges = [point.x for point in points]
     y_ranges = [point.y for point in points]
@@ -147,7 +155,7 @@ def draw_scatter(
     ]
     if any(point.has_failed for point in points):
         legend_entries.append((make_shape_swatch("cross", "s7"), words.say("charts.scatter_failed")))
-    legend_top = panel.bottom + size.axis_height
+    legend_top = panel.bottom + size.axis_height + size.line_height * count_extra_lines(x_ticks)
     legend_svg, legend_height = draw_legend(legend_entries, legend_top, size)
 
     rows = [
@@ -176,7 +184,36 @@ def draw_scatter(
     note = words.sentences(*notes)
     svg = build_svg(id_, title, finding, (size.width, legend_top + legend_height), *parts, legend_svg)
     table = Table((words.say("charts.cell"), x.name, y.name), rows)
-    return ChartBlock(id_, title, finding, svg, table, note, is_narrow=size != FULL_WIDTH)
+    return ChartBlock(id_, title, finding, svg, table, note, is_narrow=size.width < FULL_WIDTH.width)
+
+
+def _move_keys_into_name(axis: ScatterAxis) -> ScatterAxis:
+    """Name the axis by the keys that all its labels repeat, as in `governance.rule = majority`."""
+    keys, *other_keys = {tuple(_LABEL_KEY.findall(label)) for label in axis.setting_values.values()}
+    if other_keys or not keys:
+        return axis
+    values = {position: _LABEL_KEY.sub("", label) for position, label in axis.setting_values.items()}
+    return replace(axis, name=", ".join(keys), setting_values=values)
+
+
+def _widen_for_labels(size: ChartSize, axis: ScatterAxis) -> ChartSize:
+    """Widen the chart until the longest word of the categories fits. Beyond a limit it is shortened."""
+    labels = axis.setting_values.values()
+    word_width = max(estimate_text_width(word, size.font_size) for label in labels for word in label.split(" "))
+    width = min(_MAX_WIDTH, ceil(word_width + _LABEL_GAP) * len(labels) + _MARGINS)
+    return size if width <= size.width else ChartSize(max(width, FULL_WIDTH.width), size.panel_height, size.font_size)
+
+
+def _wrap_label(label: str, max_width: float, size: ChartSize) -> str:
+    """Break a label into lines between its words."""
+    first_word, *words = label.split(" ")
+    lines = [first_word]
+    for word in words:
+        if estimate_text_width(f"{lines[-1]} {word}", size.font_size) <= max_width:
+            lines[-1] += f" {word}"
+        else:
+            lines.append(word)
+    return "\n".join(truncate_to_fit(text_line, max_width, size.font_size) for text_line in lines)
 
 
 def format_point_value(estimate: ValueWithInterval, unit: str, words: Localizer) -> str:
@@ -231,7 +268,7 @@ def _build_setting_axis(
     low, high = min(values), max(values)
     margin = 0.5 if dimension.is_categorical or low == high else (high - low) / 10
     label_width = (stop - start) / len(values) - _LABEL_GAP if dimension.is_categorical else _MAX_LABEL_WIDTH
-    ticks = [(position, truncate_to_fit(label, label_width, size.font_size)) for position, label in values.items()]
+    ticks = [(position, _wrap_label(label, label_width, size)) for position, label in values.items()]
     return LinearScale(low - margin, high + margin, start, stop), ticks
 
 

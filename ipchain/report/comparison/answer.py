@@ -182,7 +182,17 @@ def _has_only_fixed_outcomes(summary: ComparisonSummary) -> bool:
         return False
     if any(question.slots.get("name") not in OUTCOME_METRICS for question in summary.questions if question.unit):
         return False
+    return _do_runs_agree(summary)
 
+
+def describe_few_seeds(summary: ComparisonSummary, words: Localizer) -> str:
+    """Say why fixed ballots were run with few seeds. Empty for other comparisons, or if their runs differ after all."""
+    if not summary.has_fixed_ballots or summary.left_over or not _do_runs_agree(summary):
+        return ""
+    return words.say("compared.fixed-ballots", count=len(summary.made_from.seeds))
+
+
+def _do_runs_agree(summary: ComparisonSummary) -> bool:
     estimates = [estimate for metric in summary.figures for estimate in metric.cells if estimate.runs]
     if any(estimate.least != estimate.greatest or estimate.without for estimate in estimates):
         return False
@@ -387,7 +397,9 @@ class _AnswerWriter:
             return
 
         min_runs = min(run_counts)
-        if min_runs >= MIN_RELIABLE_SEEDS:
+        if reason := describe_few_seeds(self._summary, self._words):
+            yield reason
+        elif min_runs >= MIN_RELIABLE_SEEDS:
             if any(map(_is_tentative, self._contrasts)):
                 yield self._say("compared.doubt")
         elif min_runs < max(run_counts) or len(run_counts) < len(self._cells):

@@ -12,7 +12,6 @@ from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from ipchain.analysis.checkers.verdict import CheckValues
-from ipchain.foundation.vocabulary import to_name
 from ipchain.report.comparison.facts import ComparisonFact, collect_facts
 from ipchain.report.comparison.focus import Focus, choose_focus
 from ipchain.report.comparison.overview import select_main_metric
@@ -27,7 +26,6 @@ from ipchain.scenario.describing.writer import list_distinct_expectations
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_fault_tolerance, split_by_ledger
 from ipchain.scenario.reading.binding import TRIAL_AXIS
-from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.comparison import Plot
 from ipchain.scenario.sections.metric_words import translate_definition
 from ipchain.sentences.catalogue import Language, language_or_english
@@ -36,7 +34,13 @@ from ipchain.sentences.models import describe_model_caution
 from ipchain.sentences.sentence import unpack_finding
 from ipchain.simulator.comparisons.comparison import Comparison
 from ipchain.simulator.comparisons.pooled_curves import CellCurves, pool_curves
-from ipchain.simulator.comparisons.swept import find_numeric_settings, find_plot_settings, parse_setting_numbers
+from ipchain.simulator.comparisons.swept import (
+    find_numeric_settings,
+    find_plot_settings,
+    find_written_settings,
+    name_setting,
+    parse_setting_numbers,
+)
 
 FORMAT: Final = "ipchain.comparison-page/1"
 
@@ -230,9 +234,12 @@ def _resolve_setting_plot(comparison: Comparison, plot: Plot, name: str) -> Plot
     # Variants may have labels, which read better than the text of a setting that is no number.
     shows_variants = not numbers and not other_paths and (name == axis or settings[path] == variant_names)
 
+    written_settings = find_written_settings(comparison.scenario)
     places = {}
     for cell in cells:
-        others = " · ".join(f"{translate_setting(other, to_name)} = {settings[other][cell]}" for other in other_paths)
+        others = " · ".join(
+            f"{name_setting(other, written_settings)} = {settings[other][cell]}" for other in other_paths
+        )
         text = "" if shows_variants else settings[path][cell]
         places[cell] = SettingInCell(text=text, number=numbers.get(cell), others=others)
     order = sorted(cells, key=lambda cell: numbers.get(cell, 0))

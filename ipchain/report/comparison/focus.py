@@ -10,19 +10,18 @@ from typing import Annotated, Final
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.foundation.vocabulary import to_name
 from ipchain.report.comparison.summary import AxisTold, ComparisonSummary
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.data.series import sample_indices
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.reading.binding import TRIAL_AXIS
-from ipchain.scenario.reading.translation import translate_setting
 from ipchain.sentences.catalogue import find_template
 from ipchain.simulator.comparisons.comparison import Comparison
 from ipchain.simulator.comparisons.swept import (
     Settings,
     find_numeric_settings,
     find_plot_settings,
+    name_setting,
     parse_setting_numbers,
 )
 
@@ -149,7 +148,7 @@ class FocusNamer:
             protocol = find_template(self._words.language, "advice", f"name-{text}")
             if protocol and path == "consensus.model":
                 return protocol
-            return f"{translate_setting(path, to_name)} = {text}"
+            return f"{name_setting(path, self._summary.written_settings)} = {text}"
         if names_axis:
             return self._variants.name_variants(axis, [variant])
         return self._variants.label_variant(axis, variant)

@@ -12,7 +12,6 @@ from msgspec.structs import replace
 
 from ipchain.analysis.metrics.bootstrap import STUDENT_T
 from ipchain.analysis.metrics.statistics import Why
-from ipchain.foundation.vocabulary import to_name
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.plot import FULL_WIDTH, NARROW, ChartSize
 from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
@@ -67,8 +66,8 @@ from ipchain.report.document.blocks import (
     add_notes,
 )
 from ipchain.report.page.words import Localizer
-from ipchain.scenario.reading.translation import translate_setting
 from ipchain.sentences.sentence import format_argument
+from ipchain.simulator.comparisons.swept import name_setting
 
 _NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
     Why.TOO_FEW.value: "comparison.why-too-few",
@@ -221,7 +220,8 @@ def _place_on_setting(
         categories = list(dict.fromkeys(labels.values()))
         positions = {cell: categories.index(label) for cell, label in labels.items()}
     ticks = {positions[cell]: labels[cell] for cell in plot.order}
-    axis = ScatterAxis(translate_setting(plot.x, to_name), "", setting_values=ticks, is_categorical=is_categorical)
+    name = name_setting(plot.x, summary.written_settings)
+    axis = ScatterAxis(name, "", setting_values=ticks, is_categorical=is_categorical)
     return axis, {cell: ValueWithInterval(position) for cell, position in positions.items()}
 
 
@@ -357,7 +357,7 @@ def build_single_axis_section(page_data: ComparisonPageData, words: Localizer) -
         metric = metrics[effect.figure]
         before = variants.label_variant(effect.axis, effect.before)
         after = variants.label_variant(effect.axis, effect.after)
-        change = words.say("comparison.change", axis=effect.axis, before=before, after=after)
+        change = words.say("comparison.change", axis=variants.name_axis(effect.axis), before=before, after=after)
         fixed_variants = words.join_list(variants.label_variant(axis, variant) for axis, variant in effect.same.items())
         difference = _format_difference(metric, effect.change, words)
         rows.append((change, fixed_variants, format_metric_title(metric, words), *difference.values()))

@@ -15,6 +15,7 @@ from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import find_template
 from ipchain.sentences.sentence import format_argument
 from ipchain.sentences.translation import translate_text
+from ipchain.simulator.comparisons.swept import name_setting
 
 _MAX_LISTED_NAMES: Final = 4
 _MAX_BRIEF_LENGTH: Final = 90
@@ -40,7 +41,12 @@ class VariantNamer:
         self._say = words.say
         self._choices_by_cell = {cell.name: cell.choice for cell in summary.cells}
         self._labels_by_axis = {axis.key: axis.labels for axis in summary.axes}
+        self._written_settings = summary.written_settings
         self._protocols = {cell.model for cell in summary.cells if cell.choice.get("consensus") == cell.model}
+
+    def name_axis(self, axis: str) -> str:
+        """Spell the key of an axis as the file does."""
+        return name_setting(axis, self._written_settings)
 
     def label_variant(self, axis: str, variant: str) -> str:
         """Name a variant without its axis, for a table whose heading already names the axis."""
@@ -63,7 +69,7 @@ class VariantNamer:
             for axis, variant in choice.items()
         )
         if has_bare_variant:
-            return self._say("compared.options-of", axes=" · ".join(self._labels_by_axis))
+            return self._say("compared.options-of", axes=" · ".join(map(self.name_axis, self._labels_by_axis)))
         return self._say("compared.options")
 
     def name_variants(self, axis: str, variants: Sequence[str]) -> str:
@@ -71,7 +77,7 @@ class VariantNamer:
         if self._are_protocols(axis, variants):
             return self.join_with_and([self.label_variant(axis, variant) for variant in variants])
         if not any(variant in self._labels_by_axis[axis] for variant in variants):
-            return self._say("compared.variant", axis=axis, variants=self.join_with_or(variants))
+            return self._say("compared.variant", axis=self.name_axis(axis), variants=self.join_with_or(variants))
         if len(variants) == 1:
             return self.label_variant(axis, variants[0])
         return self.join_with_or([self.name_variants(axis, [variant]) for variant in variants])

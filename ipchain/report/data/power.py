@@ -1,6 +1,6 @@
 """The data of the power section of a run's page: voting power, blocking coalitions, and concentration of leadership.
 
-Power is computed per kind of decision from the initial constitution. Motions adopted during the run may change it.
+Power is computed per kind of decision from the initial constitution, and again if the run has changed it.
 """
 
 from collections.abc import Callable, Iterator
@@ -10,6 +10,7 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
+from ipchain.analysis.metrics.amendments import Amendments
 from ipchain.analysis.metrics.concentration import (
     ShareConcentration,
     count_blocks_proposed,
@@ -145,6 +146,9 @@ class PowerShown(Struct, frozen=True, kw_only=True):
     alone: Annotated[
         tuple[str, ...] | None, Meta(description="who can block alone, also of a body too large to count")
     ] = None
+    amended: Annotated[
+        tuple[Body, ...], Meta(description="`bodies` after the run's amendments; empty if they are the same")
+    ] = ()
 
     @property
     def blockers(self) -> tuple[str, ...]:
@@ -163,6 +167,8 @@ def gather_power(run: RunFacts) -> PowerShown:
     scenario = run.scenario
     constitution = scenario.governance.constitution
     bodies = tuple(_list_bodies(constitution))
+    amended = run.events.apply_fold(Amendments()).apply_to(constitution)
+    amended_bodies = tuple(_list_bodies(amended)) if amended and amended != constitution else bodies
     members = scenario.consensus.members
     tolerance = build_initial_tolerance(scenario)
 
@@ -209,6 +215,7 @@ def gather_power(run: RunFacts) -> PowerShown:
             cut=weaknesses.min_link_cut,
         ),
         alone=tuple(sorted({office for game in games for office in game.veto_players})),
+        amended=() if amended_bodies == bodies else amended_bodies,
     )
 
 

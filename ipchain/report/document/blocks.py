@@ -179,12 +179,14 @@ class AmountBar(Struct, frozen=True):
     """An amount, drawn as a bar.
 
     `pale_extension` extends it in a lighter shade, `limit` is drawn as a line, and each of `run_values` as a ring.
+    The scale of a share ends at 100 %, so that equal shares look equal in every column.
     """
 
     value: float
     pale_extension: float = 0
     limit: float | None = None
     run_values: Sequence[float] = ()
+    is_share: bool = False
 
 
 class GridCell(Struct, frozen=True):
@@ -224,7 +226,9 @@ class ComparisonGrid(Struct, frozen=True):
         """Find the amount at which the scale of a column ends. It is 1 if the column has no bar longer than zero."""
         columns = slice(None) if self.has_one_scale else slice(column, column + 1)
         bars = filter(None, (result.bar for row in self.rows for result in row.results[columns]))
-        extents = [max(bar.value + bar.pale_extension, bar.limit or 0, *bar.run_values) for bar in bars]
+        extents = [
+            max(bar.value + bar.pale_extension, bar.limit or 0, int(bar.is_share), *bar.run_values) for bar in bars
+        ]
         return max(extents, default=0) or 1
 
 

@@ -199,8 +199,9 @@ def _draw_grid_column(grid: blocks.ComparisonGrid, column: int) -> Iterator[str]
             html = _build_element("b", VERDICT_SIGNS[cell.is_ok]) + html
         if cell.bar:
             shapes = draw_bar(cell.bar, lambda amount: f"{100 * amount / scale_maximum:.1f}%")
+            style = "share" if cell.bar.is_share else ""
             label = _build_element("span", html, data_widest=widest_text)
-            html = _build_element("span", label + _draw_small_svg(shapes, row.series), "measure")
+            html = _build_element("span", label + _draw_small_svg(shapes, row.series, style), "measure")
         value = str(cell.bar.value + cell.bar.pale_extension) if cell.bar else ""
         yield _build_element("td", html, _choose_cell_style(cell), data_label=grid.headings[column], data_value=value)
 

@@ -21,14 +21,21 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     power = run.power
     if power is None:
         return
-    yield SectionFinding(_describe_veto_players(power, say))
-    yield Heading(say("enough"))
+    finding = _describe_veto_players(power, say)
+    if power.amended:
+        amended_finding = _describe_amended_veto_players(power.amended, say)
+        finding = say.sentences(say("before", text=finding), say("after", text=amended_finding))
+    stage = "title-before" if power.amended else ""
+    yield SectionFinding(finding)
+    yield Heading(_add_stage(say("enough"), stage, say))
     yield _build_threshold_table(power.enough, say)
 
     yield Heading(say("power"))
     yield Paragraph(say("power-says"))
     for number, body in enumerate(power.bodies, 1):
-        yield from _describe_body(body, number, say)
+        yield from _describe_body(body, number, stage, say)
+    for number, body in enumerate(power.amended, len(power.bodies) + 1):
+        yield from _describe_body(body, number, "title-after", say)
 
     yield Heading(say("weak"))
     yield BulletList(tuple(_describe_weak_points(power.weak, power.enough.members, say)))
@@ -49,6 +56,21 @@ def _describe_veto_players(power: PowerShown, say: SectionLocalizer) -> str:
     return say("power.blocks-alone", count=len(power.blockers), members=members, offices=say.offices(power.blockers))
 
 
+def _describe_amended_veto_players(bodies: Sequence[Body], say: SectionLocalizer) -> str:
+    if not all(body.turns for body in bodies):
+        return say("power.too-large")
+    turns = [turn for body in bodies for turn in body.turns]
+    members = len(turns[0].members)
+    if blockers := sorted({office for turn in turns for office in turn.alone}):
+        return say("power.blocks-alone", count=len(blockers), members=members, offices=say.offices(blockers))
+    return say("power.nobody-blocks", block=min(turn.fewest_to_block for turn in turns), members=members)
+
+
+def _add_stage(title: str, stage: str, say: SectionLocalizer) -> str:
+    """Say whether a title is about the time before or after the amendments. `stage` is empty if there were none."""
+    return say(stage, text=title) if stage else title
+
+
 def _build_threshold_table(thresholds: Enough, say: SectionLocalizer) -> Table:
     """Show how many offices it takes to block, decide, halt the ledger, rewrite it, and propose."""
 
@@ -67,10 +89,10 @@ def _build_threshold_table(thresholds: Enough, say: SectionLocalizer) -> Table:
     return Table((say("what"), say("value"), say("meaning")), rows, "power-enough", say("enough"))
 
 
-def _describe_body(body: Body, number: int, say: SectionLocalizer) -> Iterator[Block]:
+def _describe_body(body: Body, number: int, stage: str, say: SectionLocalizer) -> Iterator[Block]:
     """Describe one decision-making body: what it decides, who can block it alone, and its members' voting power."""
     kinds = say.join_list(say.word("decision", kind) for kind in body.decisions)
-    title = say("all-decisions") if len(body.decisions) == len(KINDS) else kinds
+    title = _add_stage(say("all-decisions") if len(body.decisions) == len(KINDS) else kinds, stage, say)
     yield Heading(title, level=4)
     if not body.turns:
         yield Paragraph(say("too-large"))

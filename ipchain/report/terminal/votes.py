@@ -16,6 +16,8 @@ from ipchain.report.document.blocks import (
     TerminalTable,
 )
 from ipchain.report.document.terminal import BLANK
+from ipchain.report.page.words import Localizer
+from ipchain.report.power_changes import PowerChange
 from ipchain.report.terminal.common_lines import format_heading
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.vote_results import OUTCOME_TONES, format_decision, name_chamber, name_voters, say
@@ -56,7 +58,7 @@ def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
     """Format the ballots on each motion, with a blank line after each table.
 
     Of many motions, only those that a question names get a table, unless `verbose`. Generated motions are counted,
-    and withdrawals follow.
+    and withdrawals and changes of voting power follow.
     """
     motions = _list_motions(run)
     answer = run.summary.answer
@@ -82,6 +84,8 @@ def format_ballots(run: PrintableRun, *, verbose: int) -> list[Block]:
             blocks += (*_format_generated_motions(Counter(votes.generated), votes.ledger, run.language), BLANK)
         if votes.withdrawals:
             blocks += (*_format_withdrawals(run, votes.withdrawals, votes.ledger), BLANK)
+        for change in votes.power:
+            blocks += (*_format_power_change(run, change, votes.ledger), BLANK)
     return blocks
 
 
@@ -289,7 +293,16 @@ def _format_generated_motions(outcomes: Counter[str], ledger: str, language: Lan
     yield TerminalTable(columns, [[f"{outcomes[outcome]:,}" for outcome in OUTCOME_TONES]], gap=3)
 
 
-# ---- withdrawals -----------------------------------------------------------------------------------
+# ---- withdrawals and voting power ------------------------------------------------------------------
+
+
+def _format_power_change(run: PrintableRun, change: PowerChange, ledger: str) -> Iterator[Block]:
+    words = Localizer(run.language)
+    names = {node.office: words.said(node.name) for node in run.summary.nodes}
+    (offices_heading, *headings), *rows = change.format_rows(names, words)
+    columns = [TerminalColumn(heading, "right", wraps=False) for heading in headings]
+    yield format_heading(change.format_title(words), _format_ledger(ledger, run.language))
+    yield TerminalTable([TerminalColumn(offices_heading), *columns], rows, gap=3)
 
 
 def _format_withdrawals(run: PrintableRun, notices: Sequence[NoticeData], ledger: str) -> Iterator[Block]:

@@ -158,15 +158,22 @@ def compute_differences(
     for (figure, cell, baseline), sample, mean in zip(contrasts, samples, means, strict=True):
         stream = RandomStream(bootstrap.seed, f"signs:{cell}:{baseline}:{figure.name}")
         paired = build_comparison(sample, _clip_difference(mean, figure), stream, bootstrap.confidence)
-        if ALL_METRICS[figure.metric].is_exact:
-            paired = replace(paired, difference=_mark_if_exact(paired.difference, figure), test=None)
+        if _is_exact(figure, values[figure, cell]) and _is_exact(figure, values[figure, baseline]):
+            paired = replace(
+                paired, difference=_mark_if_exact(paired.difference, figure, values[figure, cell]), test=None
+            )
         results.append(PairedDifference(cell, baseline, figure, get_metric_unit(figure), paired, adjusted_p=None))
     return tuple(results)
 
 
-def _mark_if_exact(estimate: Estimate, figure: Compared) -> Estimate:
+def _is_exact(figure: Compared, values_by_seed: Mapping[int, Number]) -> bool:
+    """Return whether the metric is exact in a cell. Chance may decide which amendments are adopted."""
+    return ALL_METRICS[figure.metric].is_exact and len(set(values_by_seed.values())) <= 1
+
+
+def _mark_if_exact(estimate: Estimate, figure: Compared, values_by_seed: Mapping[int, Number]) -> Estimate:
     """Say why an exact metric has no interval: more runs would not give it one."""
-    if estimate.value is None or not ALL_METRICS[figure.metric].is_exact:
+    if estimate.value is None or not _is_exact(figure, values_by_seed):
         return estimate
     return replace(estimate, interval=NoAnswer(Why.EXACT, estimate.samples))
 
@@ -203,9 +210,13 @@ def _estimate_cells(
             values=values_by_seed,
             seeds_without_sample=tuple(run.seed for run in runs[cell] if run.seed not in values_by_seed),
             summary=summarise_runs(tuple(values_by_seed.values())),
-            estimate=_mark_if_exact(clip_interval(mean, *ALL_METRICS[figure.metric].value_range), figure),
+            estimate=_mark_if_exact(
+                clip_interval(mean, *ALL_METRICS[figure.metric].value_range), figure, values_by_seed
+            ),
             precision=compute_precision(mean),  # clipping makes an estimate no more precise
-            median=_mark_if_exact(estimate_median(tuple(values_by_seed.values()), bootstrap.confidence), figure),
+            median=_mark_if_exact(
+                estimate_median(tuple(values_by_seed.values()), bootstrap.confidence), figure, values_by_seed
+            ),
             outlying_seeds=find_outlying_seeds(values_by_seed),
             lower_bound_seeds=tuple(run.seed for run in runs[cell] if is_lower_bound(run, figure)),
             few_samples=min(filter(None, (run.few_samples.get(figure.name) for run in runs[cell])), default=0),

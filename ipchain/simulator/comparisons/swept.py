@@ -7,11 +7,14 @@ of a single setting below an axis.
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from fractions import Fraction
+from functools import reduce
+from itertools import chain
 from math import prod
 from typing import Final
 
 from msgspec import Struct
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.reading.corrections import apply_corrections
@@ -20,8 +23,8 @@ from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.reading.scalars import SCALARS, ScalarName
 from ipchain.scenario.reading.sweeps import expand_sweeps
-from ipchain.scenario.reading.translation import translate_setting
-from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.reading.translation import translate_path, translate_setting
+from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, get_text
 from ipchain.scenario.yaml.writing import YamlData
 
 Settings = dict[str, dict[str, str]]
@@ -221,6 +224,58 @@ def read_stated_settings(
     return data, report
 
 
+def find_written_settings(scenario: Scenario) -> dict[str, str]:
+    """Map the ids of a path to its spelling in the file, such as `governance.rule`, unless that is its usual name.
+
+    The spelling of a sweep, an axis or a variant takes precedence over that of the section which it varies.
+    """
+    section_paths = []
+    varied_paths = []
+    for keys in chain.from_iterable(map(_list_key_paths, _read_files(scenario))):
+        match keys:
+            case ["sweep", *path] | ["compare", "axes", *path] | ["compare", *path]:
+                varied_paths.append(path)
+            case ["variants", axis, _, *path]:
+                varied_paths.append([axis, *path])
+            case _:
+                section_paths.append(keys)
+
+    spellings = {}
+    for path in (*section_paths, *varied_paths):
+        ids, _ = translate_path(path)
+        spellings |= {".".join(ids[:length]): ".".join(path[:length]) for length in range(1, len(path) + 1)}
+    return {path: spelling for path, spelling in spellings.items() if spelling != translate_setting(path, to_name)}
+
+
+def name_setting(path: str, written_settings: Mapping[str, str]) -> str:
+    """Spell a path as the file does, or else by its usual name."""
+    return written_settings.get(path) or translate_setting(path, to_name)
+
+
+def _list_key_paths(node: Node) -> Iterator[list[str]]:
+    """Yield the keys that lead to each value. A list item is named by its `id`, or else by its index."""
+    if isinstance(node, MapNode):
+        for entry in node.entries:
+            yield from ([*entry.key.text.split("."), *keys] for keys in _list_key_paths(entry.value))
+        return
+    yield []
+    for index, item in enumerate(node.items if isinstance(node, ListNode) else ()):
+        if isinstance(item, MapNode):
+            yield from ([get_text(item, "id") or str(index), *keys] for keys in _list_key_paths(item))
+
+
+def resolve_cell_filter(scenario: Scenario, text: str) -> str:
+    """Turn a label such as `governance.rule = 60 %` into `axis=variant`, if exactly one variant has that value."""
+    path, _, value = map(str.strip, translate_setting(text).partition("="))
+    axis, _, key = path.partition(".")
+    all_variants = read_stated_settings(scenario)[0].get("variants") if key else None
+    variants = all_variants.get(axis) if isinstance(all_variants, dict) else None
+    if not isinstance(variants, dict):
+        return text
+    names = [name for name, data in variants.items() if (path, value) in _flatten(axis, data, joins_lists=True)]
+    return f"{axis}={names[0]}" if len(names) == 1 else text
+
+
 def is_swept(scenario: Scenario, axis: str) -> bool:
     """Return whether a sweep, in the file or in Python, has generated the variants of this axis and their names."""
     if any(override.startswith(f"variants.{axis}=") for override in scenario.overrides):
@@ -232,6 +287,13 @@ def is_swept(scenario: Scenario, axis: str) -> bool:
 
 def _read_stated_tree(scenario: Scenario, extra_overrides: tuple[str, ...], report: ProblemReport) -> Node:
     """Read the scenario's tree with its base and all overrides, before its sweeps are expanded."""
+    tree = reduce(merge_over_base, _read_files(scenario))
+    overridden_tree = apply_overrides(tree, (*scenario.overrides, *extra_overrides), report)
+    return apply_corrections(overridden_tree, report)
+
+
+def _read_files(scenario: Scenario) -> Iterator[MapNode]:
+    """Yield the tree of the scenario's base, if it has one, and then its own, both as written."""
     tree = parse_with_repairs(scenario.source, scenario.path, allow_large=True)[0]
     assert isinstance(tree, MapNode)
 
@@ -239,10 +301,8 @@ def _read_stated_tree(scenario: Scenario, extra_overrides: tuple[str, ...], repo
     if isinstance(base_name, ScalarNode):
         base = parse_with_repairs(dict(scenario.beside)[base_name.text], base_name.text, allow_large=True)[0]
         assert isinstance(base, MapNode)
-        tree = merge_over_base(base, tree)
-
-    overridden_tree = apply_overrides(tree, (*scenario.overrides, *extra_overrides), report)
-    return apply_corrections(overridden_tree, report)
+        yield base
+    yield tree
 
 
 def _to_plain_data(node: Node) -> YamlData:

@@ -484,6 +484,7 @@ ADOPTED = ("AU: no", "JP: yes", "EM: yes")
 REJECTED = ("US: yes", "EM: no")
 LAPSED = ("JP: yes",)
 FOUR_MOTIONS = (WEIGHTED, format_motions(ADOPTED, ADOPTED, REJECTED, LAPSED))
+AU_LEAVES = (WEIGHTED, "steps=[{at: 2 s, withdraw: {office: AU}}]")
 FIVE_MOTIONS = (WEIGHTED, format_motions(ADOPTED, REJECTED, LAPSED, LAPSED, LAPSED))
 
 # EM alone has a majority in the west. The east follows what its own rule would adopt: two of the three offices.
@@ -587,6 +588,16 @@ GOVERNANCE = (
         Case(FOUR_MOTIONS, Fraction(5, 16)),
         Case(("governance=unanimity",), Fraction(1, 16)),
         irrelevant_change=(PBFT,),
+    ),
+    # Without AU, the coalitions 43, 42 and 432 have the 6 of 9 votes. EM is decisive in all three, JP and US in one.
+    # EM completes the majority in the 4 of 6 orders that it does not begin.
+    *(
+        Calibration(metric, stat, Case(AU_LEAVES, after), Case(FOUR_MOTIONS, before), irrelevant_change=(LONG_DELAY,))
+        for metric, stat, before, after in (
+            ("banzhaf_after", "max", Fraction(5, 10), Fraction(3, 5)),
+            ("shapley_shubik_after", "max", Fraction(14, 24), Fraction(4, 6)),
+            ("power_to_act_after", "mean", Fraction(5, 16), Fraction(3, 8)),
+        )
     ),
     Calibration(
         "followed",

@@ -1,8 +1,11 @@
 """Formats what a comparison found: a table for each question, or else for what differs, and then the other metrics."""
 
 from collections.abc import Iterator
+from itertools import chain
 from typing import Final
 
+from ipchain.report.comparison.answer import describe_few_seeds
+from ipchain.report.comparison.by_office import format_group_title, group_by_metric
 from ipchain.report.comparison.contrasts import find_differing_outcomes
 from ipchain.report.comparison.metric_questions import has_numeric_answer
 from ipchain.report.comparison.overview import (
@@ -24,6 +27,7 @@ from ipchain.report.document.terminal import BLANK
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.terminal.checks import VERDICT_TONES
 from ipchain.report.terminal.common_lines import format_heading
+from ipchain.scenario.sections.metric_words import METRICS_OVER_OFFICES
 from ipchain.sentences.translation import translate_text
 
 _MAX_UNASKED_GRIDS: Final = 3
@@ -45,9 +49,13 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
         if has_numeric_answer(question)
     }
     main_metrics, other_metrics = _select_metrics(view, verbose=verbose)
-    main_series = [read_metric(metric, words) for metric in main_metrics]
+    office_groups = [] if verbose else _select_office_groups(view)
+    office_series = {
+        format_group_title(group, words): [read_metric(metric, words) for metric in group] for group in office_groups
+    }
+    main_series = [read_metric(metric, words) for metric in main_metrics if metric not in chain(*office_groups)]
     other_series = [read_metric(metric, words) for metric in other_metrics]
-    all_series = [*asked_series.values(), *main_series, *other_series]
+    all_series = [*asked_series.values(), *main_series, *other_series, *chain(*office_series.values())]
     evidence = Evidence(view, all_series)
     caveats = Caveats(view, all_series)
     main_table = MainMetricTable(view, evidence, caveats)
@@ -60,14 +68,27 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
                 view.notes.add(words.say("compared.one-seed"))
             yield from _format_worded_answers(view, words.said(question.question), shorten_answers(question, words))
     if not summary.questions:
-        if not main_series:
+        if not main_metrics:
             yield from _format_verdicts(view)
         yield from _format_differing_outcomes(view)
     for series in main_series:
         yield from main_table.format(series)
+    other_table = OtherMetricsTable(view, evidence, caveats)
+    for title, group in office_series.items():
+        yield from other_table.format_by_office(title, group)
     if view.grid.is_list:
-        yield from OtherMetricsTable(view, evidence, caveats).format(other_series)
+        yield from other_table.format(other_series)
+    if reason := describe_few_seeds(summary, words):
+        view.notes.add(reason)
     yield from caveats.format_remaining()
+
+
+def _select_office_groups(view: ComparisonView) -> list[list[FigureTold]]:
+    """Select the metrics of a grid that get a column for each office: all of governance, and any at several."""
+    if view.grid.is_list or any(register != "whole" for register in view.registers.values()):
+        return []
+    groups = group_by_metric(select_measured_metrics(view.summary.figures))
+    return [group for group in groups if len(group) > 1 or group[0].metric in METRICS_OVER_OFFICES]
 
 
 def _select_metrics(view: ComparisonView, *, verbose: int) -> tuple[list[FigureTold], list[FigureTold]]:

@@ -10,8 +10,10 @@ from ipchain.report.comparison.terminal.caveats import Caveats
 from ipchain.report.comparison.terminal.evidence import Evidence
 from ipchain.report.comparison.terminal.series import Series
 from ipchain.report.comparison.terminal.view import ComparisonView, measure_width
+from ipchain.report.comparison.wording import name_office
 from ipchain.report.document.blocks import Block, Content, StackedLines, StyledText, TerminalColumn, TerminalTable
 from ipchain.report.document.terminal import BLANK, count_columns, pad_left
+from ipchain.report.terminal.common_lines import format_heading
 
 _USUAL_AMOUNT_WIDTH: Final = 10
 _MAX_OPTIONS_AS_COLUMNS: Final = 4
@@ -46,14 +48,34 @@ class OtherMetricsTable:
         if len(cells) <= _MAX_OPTIONS_AS_COLUMNS:
             yield self._build_table_by_metric(properties, cells)
         else:
-            yield self._build_table_by_cell(properties, cells)
+            yield self._build_table_by_cell(properties, {cell: self._view.grid.label_option(cell) for cell in cells})
             if any(series.do_runs_vary for series in all_series):
                 estimators = [(series.title, series.leading) for series in all_series]
                 self._view.notes.add(describe_estimators(estimators, self._words))
         yield BLANK
         yield from self._view.take_notes()
 
-    def _read_property(self, series: Series) -> _Property:
+    def format_by_office(self, title: str, group: Sequence[Series]) -> Iterator[Block]:
+        """Yield one metric with a column for each office, in a table for each column of the grid unless all agree."""
+        view = self._view
+        grid = view.grid
+        properties = [
+            self._read_property(series, name_office(series.figure or series.compared, self._words)) for series in group
+        ]
+        columns = dict(zip(grid.headings, zip(*grid.rows, strict=True), strict=True))
+        if all(len({series.values.get(cell or "") for cell in row}) == 1 for row in grid.rows for series in group):
+            columns = {"": columns[grid.headings[0]]}
+
+        for heading, cells in columns.items():
+            labels = {cell: label for cell, label in zip(cells, grid.row_labels, strict=True) if cell}
+            yield format_heading(self._say("comparison.title-by-office", figure=title), heading and f" · {heading}")
+            yield self._build_table_by_cell(properties, labels)
+            yield BLANK
+        if any(series.do_runs_vary for series in group):
+            view.notes.add(describe_estimators([(title, group[0].leading)], self._words))
+        yield from view.take_notes()
+
+    def _read_property(self, series: Series, title: str = "") -> _Property:
         differences = self._evidence.find_differences(series)
         entries = {}
         for cell in series.values:
@@ -67,7 +89,7 @@ class OtherMetricsTable:
         timeout_mark = self._caveats.mark_timeouts() if self._caveats.is_set_by_timeouts(series.compared) else ""
         marks = (timeout_mark, self._caveats.mark(series))
         estimator = self._evidence.name_estimator(series).lower() if series.do_runs_vary else ""
-        return _Property((series.title, marks), entries, estimator)
+        return _Property((title or series.title, marks), entries, estimator)
 
     def _list_cell_properties(self, own_series: Sequence[Series]) -> Iterator[_Property]:
         """Yield the requests if some went unserved, and the timeouts and the fault tolerance if they differ."""
@@ -140,11 +162,12 @@ class OtherMetricsTable:
         )
         return _join_columns(titles, [*columns, *last_columns])
 
-    def _build_table_by_cell(self, properties: Sequence[_Property], cells: Sequence[str]) -> TerminalTable:
-        labels = list(map(self._view.grid.label_option, cells))
+    def _build_table_by_cell(self, properties: Sequence[_Property], label_by_cell: Mapping[str, str]) -> TerminalTable:
+        labels = list(label_by_cell.values())
         has_room = self._has_room(labels, [line.title for line in properties])
         columns = [
-            self._build_column(line.title, [(line, cell) for cell in cells], has_room=has_room) for line in properties
+            self._build_column(line.title, [(line, cell) for cell in label_by_cell], has_room=has_room)
+            for line in properties
         ]
         return _join_columns(labels, columns)
 
