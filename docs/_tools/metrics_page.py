@@ -53,7 +53,32 @@ In Python, the same value is `result.metrics["commit_latency"].median`.
   Under a fault of several days that loses messages, `time_without_leader` can therefore be wrong by days: it depends
   on whether there is a leader when a window ends.
 - Tables, answers and Python leave out the warm-up (`measure.warm_up`).
-  A `limit` uses exactly its window, and compares without rounding.
+  A `limit` includes the warm-up, and compares without rounding.
+
+## The idle tail
+
+Without `duration`, a run goes on for two minutes after its last written time, so that its checks can be decided.
+Nobody chose that time, so it decides no rate or cost: these metrics end with the last second that has activity.
+
+EXCLUDING_METRICS
+
+Activity is a request, the execution of its entry at any office, a packet other than a heartbeat, a running load,
+and the start or end of a fault. All ledgers of a run share one window, and each metric stores its end as `until_us`.
+Under `load: {rate: 1/s, until: 20 s}`, Raft's last commit comes just after 20 s.
+The run lasts 140 s, but `messages_per_entry` counts the heartbeats of 21 s.
+
+The whole run counts if:
+
+- the file has a `duration`, or `measure: {idle_tail: yes}`;
+- a request still waits at the end, at an office that is running;
+- the run has no request, or the warm-up covers all its activity.
+
+A resolved file writes out the default duration, and therefore also `idle_tail: no`.
+The window of a `limit` ends at the idle tail too, unless that would leave it without a value.
+
+**These metrics always measure the whole run**, because an outage matters even if no request meets it:
+INCLUDING_METRICS. So does a plugin's metric.
+An [unfinished wait](#unfinished-waits) also grows until the run ends, and a load without `until` runs until then.
 
 ## The account of requests
 
@@ -164,7 +189,7 @@ _NOTES: Final = {
     "time_to_final": "A refused request gives no sample.",
     "time_to_reply": "A refusal is a response too.",
     "throughput": "The minimum, the maximum and percentiles are over whole seconds. A limit whose window has no load "
-    "uses all of its window. The detail `whole run` includes the time without load.",
+    "uses all of its window. The detail `whole run` includes the time without load, up to the idle tail.",
     "availability": "`measure.deadline` sets this time.",
     "downtime": "See [downtime and the quorum](#downtime-and-the-quorum).",
     "messages_per_final": "Lost messages count too. With few requests, it describes an idle protocol.",
@@ -191,7 +216,9 @@ def format_metrics_page() -> str:
             metrics_by_group[_GROUP_BY_SOURCE[source]].append(metric)
 
     blocks = [
-        _INTRODUCTION,
+        _INTRODUCTION.replace("EXCLUDING_METRICS", _list_by_idle_tail("excluded") + ".").replace(
+            "INCLUDING_METRICS", _list_by_idle_tail("included")
+        ),
         format_table(("`stat`", "Meaning"), [(f"`{name}`", meaning) for name, meaning in STATS.items()]),
         format_table(("Filter", "Keeps"), _FILTERS),
     ]
@@ -201,6 +228,11 @@ def format_metrics_page() -> str:
             blocks += _format_metric(metric)
 
     return format_page("Metrics", blocks)
+
+
+def _list_by_idle_tail(treatment: str) -> str:
+    metrics = (metric for metric in ALL_METRICS.values() if metric.idle_tail == treatment and not metric.is_plugin)
+    return format_code_list([to_name("metric", metric.name) for metric in metrics])
 
 
 def _format_metric(metric: Metric) -> Iterator[str]:
@@ -217,6 +249,8 @@ def _format_metric(metric: Metric) -> Iterator[str]:
         facts.append(f"Needs: {metric.prerequisite}.")
     if metric.is_outcome:
         facts.append("It covers the whole run and all its ledgers, and takes no window or `ledger`.")
+    elif metric.is_whole_run and metric.idle_tail == "excluded":
+        facts.append("It covers the run until its [idle tail](#the-idle-tail), and takes no window.")
     elif metric.is_whole_run:
         facts.append("It covers the whole run, and takes no window.")
     if metric.source != _THIS_PAGE:

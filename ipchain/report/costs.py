@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Final
 
-from ipchain.foundation.names import OfficeId
+from ipchain.analysis.metrics.idle_tail import get_measured_end
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.sentences.sentence import Section, Sentence
@@ -25,22 +26,25 @@ def describe_costs(result: Result) -> Iterator[Sentence]:
     if scenario.costs is not None:
         yield say("costs-live") if result.live else say("costs", costs=format_costs_inline(scenario.costs))
 
+    ledgers = result.parts or {"": result}
     utilisations = [
         (f"{ledger_name} {office}".lstrip(), share)
-        for ledger_name, ledger_result in (result.parts or {"": result}).items()
+        for ledger_name, ledger_result in ledgers.items()
         for office, share in list_busy_shares(ledger_result)
     ]
     if utilisations:
-        yield _describe_utilisation(utilisations)
+        yield _describe_utilisation(utilisations, get_measured_end(next(iter(ledgers.values())).measurements))
 
 
-def _describe_utilisation(utilisations: list[tuple[str, Fraction]]) -> Sentence:
+def _describe_utilisation(utilisations: list[tuple[str, Fraction]], idle_since_us: Micros | None) -> Sentence:
     """Name the busiest offices with their utilisation, and give an upper bound for the others."""
     busiest_first = sorted(utilisations, key=lambda utilisation: -utilisation[1])
     offices = ", ".join(f"{office} {_format_per_cent(share)}" for office, share in busiest_first[:_MAX_NAMED_OFFICES])
     if len(busiest_first) > _MAX_NAMED_OFFICES:
         _, next_share = busiest_first[_MAX_NAMED_OFFICES]
         offices = say("busy-others", offices=offices, share=_format_per_cent(next_share))
+    if idle_since_us is not None:
+        return say("busy-until", offices=offices, until=idle_since_us)
     return say("busy", offices=offices)
 
 

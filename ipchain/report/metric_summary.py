@@ -25,6 +25,7 @@ class Measured(Struct, frozen=True, kw_only=True):
     lower_bounds: Annotated[tuple[str, ...], Meta(description="the stats that unfinished waits could still raise")] = ()
     deadline_us: Annotated[int | None, Meta(description="of availability; else null")] = None
     term: Annotated[str, Meta(description="the name that people type and read; empty before version 0.5.0")] = ""
+    until_us: Annotated[int | None, Meta(description="the start of the idle tail that it excludes; else null")] = None
 
     @property
     def printed_name(self) -> str:

@@ -645,6 +645,7 @@ def summarise_metric(measurement: Measurement, plugins: Sequence[Plugin] = ()) -
         unfinished=measurement.unfinished,
         lower_bounds=measurement.lower_bounds,
         deadline_us=measurement.deadline_us,
+        until_us=measurement.until_us,
         term=find_metric_term(measurement.name, plugins),
     )
 

@@ -27,7 +27,7 @@ from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace.journal import build_dispatching_reader
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.metric_grammar import is_message_kind
-from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, OFFICE_COST_METRICS, REGISTRY_METRICS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, REGISTRY_METRICS
 from ipchain.simulator.runner import Result
 
 _NO_SAMPLE: Final = MetricReading(None, 0)
@@ -49,8 +49,7 @@ def read_named_metric(result: Result, name: Compared, ledger: str = "") -> Metri
     ledgers = [part for part_name, part in result.parts.items() if ledger in {"", part_name}]
     if metric.is_outcome:  # every ledger has the transactions of the whole run
         return read_named_metric(ledgers[0], name)
-    if name.metric in OFFICE_COST_METRICS:
-        _share_costs(result)
+    _share_costs(result)
 
     readings = [read_named_metric(part, name) for part in ledgers]
     measured_readings = [reading for reading in readings if reading.value is not None]
@@ -62,7 +61,7 @@ def _has_office(result: Result, code: str) -> bool:
 
 
 def _share_costs(result: Result) -> None:
-    """Let an office's usage include its other ledgers, as in the measurements."""
+    """Connect the ledgers' metrics, as in the measurements."""
     for ledger in result.parts.values():
         others = [(other.folds, other.trace) for other in result.parts.values() if other is not ledger]
         include_other_ledgers(ledger.folds, others)

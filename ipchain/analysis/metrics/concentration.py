@@ -80,9 +80,9 @@ def count_blocks_proposed(
 
 
 def sum_time_led_us(offices: Sequence[OfficeId], leadership: Leadership, end: Micros) -> tuple[tuple[str, int], ...]:
-    """Sum the microseconds for which each office was leader, in a run that ended at `end`."""
+    """Sum the microseconds for which each office was leader before `end`."""
     totals_us = dict.fromkeys(offices, 0)
     for reign in leadership.tenures:
-        until = end if reign.until is None else reign.until
-        totals_us[reign.office] = totals_us.get(reign.office, 0) + until - reign.since
+        until = end if reign.until is None else min(reign.until, end)
+        totals_us[reign.office] = totals_us.get(reign.office, 0) + max(0, until - reign.since)
     return tuple(totals_us.items())

@@ -1,4 +1,4 @@
-"""Exposes the measures of interoperability as metrics. Each is taken over the whole run, warm-up included.
+"""Exposes the measures of interoperability as metrics. Each is taken from the start of the run, warm-up included.
 
 The measures themselves are computed in `interoperability`.
 """
@@ -19,6 +19,7 @@ from ipchain.analysis.metrics.metric import (
     SampleFilter,
     StatisticRule,
     ValueAndCount,
+    bind_to_fold,
 )
 from ipchain.analysis.metrics.outcome_metrics import SAMPLE_LISTERS, measure_outcome
 from ipchain.analysis.metrics.waits import read_durations
@@ -124,9 +125,13 @@ def _measure_divergence(measures: Interoperability, _stat: str, _office: OfficeI
     return measures.divergence.share, measures.divergence.right_count
 
 
-def _measure_staleness(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
+def _measure_staleness(source: InteropSource, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure staleness with each reader as a sample. The age is truncated to microseconds, like every time."""
-    staleness = measures.staleness
+    if source.measures is None:
+        return _NOT_MEASURED
+    until = max((last for _, last in sample_filter.windows), default=sample_filter.end)
+    staleness = source.measures.measure_staleness_until(until if until < sample_filter.end else None)
+    office = sample_filter.office
     age_us = staleness.p95_us if office is None else staleness.by_reader.get(office)
     if age_us is None:
         return _NOT_MEASURED
@@ -199,7 +204,6 @@ _RULES: Final[Mapping[str, Rule]] = {
     "strict_score": _measure_strict_score,
     "weakest_link": _measure_weakest_link,
     "divergence": _measure_divergence,
-    "staleness": _measure_staleness,
     "deadlines_met": _measure_deadlines_met,
     "mapping_coverage": partial(_measure_over_pairs, attrgetter("model_agreement.coverage.share")),
     "sourced_mapping_coverage": partial(_measure_over_pairs, attrgetter("sourced_agreement.coverage.share")),
@@ -211,5 +215,6 @@ _RULES: Final[Mapping[str, Rule]] = {
 
 RULES: Final[Mapping[str, RuleFactory]] = {
     **{name: partial(_bind, rule) for name, rule in _RULES.items()},
+    "staleness": bind_to_fold(InteropSource, _measure_staleness),
     **{name: partial(_bind_outcome, name) for name in SAMPLE_LISTERS},
 }

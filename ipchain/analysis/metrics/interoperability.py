@@ -226,8 +226,21 @@ class Interoperability:
 
     @cached_property
     def staleness(self) -> Staleness:
-        """The age of what each office has from the others."""
+        """The age of what each office has from the others, over the whole run."""
         return measure_staleness(self._events_in_ledger_time, self.offices)
+
+    def measure_staleness_until(self, until: Micros | None) -> Staleness:
+        """Measure the staleness until this time of the run, or over all of it."""
+        if until is None:
+            return self.staleness
+        if until not in self._staleness_by_end:
+            ledger_time = self._scenario.clock.to_ledger_time(until)
+            self._staleness_by_end[until] = measure_staleness(self._events_in_ledger_time, self.offices, ledger_time)
+        return self._staleness_by_end[until]
+
+    @cached_property
+    def _staleness_by_end(self) -> dict[Micros, Staleness]:
+        return {}
 
     @property
     def claims(self) -> tuple[DeadlineClaim, ...]:

@@ -143,6 +143,7 @@ class Measurement:
         lower_bounds: The statistics that are only lower bounds, because unfinished waits count with their length so
             far.
         deadline_us: For `availability`, how soon a request had to be decided; otherwise `None`.
+        until_us: When the idle tail of the run began, if the metric excludes it; otherwise `None`.
     """
 
     name: str
@@ -155,6 +156,7 @@ class Measurement:
     unfinished: int = 0
     lower_bounds: tuple[str, ...] = ()
     deadline_us: Micros | None = None
+    until_us: Micros | None = None
 
     @property
     def value(self) -> Fraction | None:

@@ -108,11 +108,16 @@ def _find_lagging_offices(
     return tuple(office for office in offices if office in lagging or office in behind_since or not blocks)
 
 
-def measure_staleness(records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId]) -> Staleness:
-    """Measure the age of each office's newest entry from each other office."""
+def measure_staleness(
+    records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId], until: Micros | None = None
+) -> Staleness:
+    """Measure the age of each office's newest entry from each other office, until this time or the last record."""
     tracker = _StalenessTracker()
     end: Micros = 0
-    for end, event in with_originals(records):
+    for now, event in with_originals(records):
+        end = now if until is None else min(now, until)
+        if end == until:
+            break
         tracker.observe(end, event)
     tracker.close(end)
 

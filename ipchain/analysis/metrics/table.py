@@ -32,6 +32,7 @@ from ipchain.analysis.metrics import (
 )
 from ipchain.analysis.metrics.decisions import FirstCommits, split_traffic_per_decision
 from ipchain.analysis.metrics.entries import FinalEntries, Traffic, find_longest_lag_us, measure_overall_rate
+from ipchain.analysis.metrics.idle_tail import clip_windows, create_idle_tail_folds, exclude_idle_tail, find_idle_start
 from ipchain.analysis.metrics.interoperability import Interoperability
 from ipchain.analysis.metrics.metric import (
     Folds,
@@ -39,6 +40,7 @@ from ipchain.analysis.metrics.metric import (
     MetricFold,
     RuleFactory,
     SampleFilter,
+    StatisticRule,
     Window,
     build_fold_reader,
     build_measurement,
@@ -84,15 +86,25 @@ _SIMULATED_WINDOWS_ONLY: Final = "Measured over the simulated windows only, with
 def build_metric(name: str, folds: Folds | None = None, scenario: Scenario | None = None) -> MetricFold:
     """Build a metric over these folds. Without folds it creates its own, and must then observe the run."""
     if folds is not None:
-        return MetricFold(RULES[name](folds), clock=get_clock(scenario or folds.scenario))
+        return MetricFold(_build_rule(name, folds), clock=get_clock(scenario or folds.scenario))
     new_folds = Folds(scenario)
-    return MetricFold(RULES[name](new_folds), *new_folds, clock=get_clock(scenario))
+    return MetricFold(_build_rule(name, new_folds), *new_folds, clock=get_clock(scenario))
+
+
+def _build_rule(name: str, folds: Folds) -> StatisticRule:
+    rule = RULES[name](folds)
+    if METRICS[name].idle_tail != "excluded":
+        return rule
+    if name == "throughput" and entries.list_load_periods(folds.scenario):  # these are its window
+        return rule
+    return exclude_idle_tail(rule, folds)
 
 
 def create_all_folds(scenario: Scenario | None = None) -> Folds:
     """Create all folds that the metrics need, so that the pass that checks a run can also fill them."""
     folds = Folds(scenario)
     folds.get_or_create(_Timeline)
+    create_idle_tail_folds(folds)
     for make_rule in RULES.values():
         make_rule(folds)
     return folds
@@ -121,27 +133,31 @@ def measure_run(
         source.measures = Interoperability(scenario, records)
 
     timeline = folds.get_or_create(_Timeline)
+    create_idle_tail_folds(folds)
     metrics = {name: build_metric(name, folds, scenario) for name in METRICS if name not in skipped}
     plugin_logs = {plugin: PluginEventLog(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
     metrics |= {plugin.name: build_plugin_metric(plugin, fold) for plugin, fold in plugin_logs.items()}
     folds.show(records, *map(build_fold_reader, plugin_logs.values()))
 
     after_warm_up = SampleFilter(((scenario.warm_up_us, timeline.end_us + 1),), timeline.end_us)
+    idle_start = find_idle_start(folds, timeline.end_us)
+    while_active = SampleFilter(clip_windows(after_warm_up.windows, idle_start), timeline.end_us)
     extra_details = {
         name: split_traffic_per_decision(
-            folds.get_or_create(Traffic), folds.get_or_create(FirstCommits), after_warm_up, weight
+            folds.get_or_create(Traffic), folds.get_or_create(FirstCommits), while_active, weight
         )
         for name, weight in decisions.WEIGHTS.items()
     }
     if in_detail:
-        overall_rate = measure_overall_rate(folds.get_or_create(FinalEntries), after_warm_up)
+        overall_rate = measure_overall_rate(folds.get_or_create(FinalEntries), while_active)
         if scenario.load and overall_rate is not None:
             extra_details["throughput"] = {WHOLE_RUN: overall_rate}
         if source.measures is not None:
             extra_details |= interop_metrics.count_exchanges(source.measures, metrics)
+        measured_end = idle_start or timeline.end_us
         extra_details["office_lag"] = {
             f"{office} longest us": Fraction(
-                find_longest_lag_us(folds.get_or_create(FinalEntries), office, timeline.end_us, get_clock(scenario))
+                find_longest_lag_us(folds.get_or_create(FinalEntries), office, measured_end, get_clock(scenario))
             )
             for office in timeline.offices
         }
@@ -153,7 +169,10 @@ def measure_run(
         detail = _compute_breakdown(name, metric, timeline, scenario.warm_up_us) if in_detail else {}
         detail |= extra_details.get(name, {})
         compute = partial(metric.read, sample_filter=after_warm_up)
-        measurements.append(_qualify_definition(build_measurement(METRICS[name], compute, detail), scenario))
+        measurement = build_measurement(METRICS[name], compute, detail)
+        if METRICS[name].idle_tail == "excluded":
+            measurement = replace(measurement, until_us=idle_start)
+        measurements.append(_qualify_definition(measurement, scenario))
         _free_samples(folds.get_or_create(RequestTracker))
     return tuple(measurements)
 

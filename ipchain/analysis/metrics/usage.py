@@ -57,8 +57,13 @@ def attach_meters(folds: Folds, trace: Trace) -> Folds:
 
 
 def include_other_ledgers(folds: Folds, neighbours: Sequence[tuple[Folds, Trace]]) -> None:
-    """Make each office's usage include what it uses on the run's other ledgers."""
+    """Make each office's usage include the run's other ledgers, with which this one also shares its idle tail."""
     folds.get_or_create(_Meters).other_ledgers = neighbours
+
+
+def get_other_ledgers(folds: Folds) -> Sequence[tuple[Folds, Trace]]:
+    """Return the folds and the trace of each other ledger of the run."""
+    return folds.get_or_create(_Meters).other_ledgers
 
 
 def _build_storage_usage(folds: Folds) -> UsageFunction:

@@ -16,7 +16,8 @@ def draw_leadership_shares(leaders: LeadershipData, words: Localizer) -> ChartBl
         BarSegment(office, led_us, words.length(led_us))
         for office, led_us in zip(leaders.offices, leaders.led_us, strict=True)
     ]
-    portions.append(BarSegment(words.say("charts.nobody"), leaders.vacant_us, words.length(leaders.vacant_us)))
+    vacant_us = leaders.vacant_us if leaders.idle_since_us is None else leaders.idle_since_us - sum(leaders.led_us)
+    portions.append(BarSegment(words.say("charts.nobody"), vacant_us, words.length(vacant_us)))
     return draw_share_bar("leaders-shares", words.say("charts.leaders_shares_title"), portions, words)
 
 
@@ -40,11 +41,15 @@ def _summarise(leaders: LeadershipData, words: Localizer) -> str:
     # On a tie, take the first office of the scenario.
     longest_us, code = max(times_in_lead, key=lambda pair: pair[0])
     office = words.get_office_name(code)
-    share = words.format_percentage(longest_us / max(1, leaders.ended_us))
-    if len(times_in_lead) == 1:
+    share = words.format_percentage(longest_us / max(1, leaders.idle_since_us or leaders.ended_us))
+    listed_leaders = {reign.office for reign in leaders.reigns if reign.until_us > reign.since_us}
+    count = len(listed_leaders.union(leader for _, leader in times_in_lead))
+    if count == 1:
         summary = words.say("charts.leaders_one", office=office, share=share)
     else:
-        summary = words.say("charts.leaders_several", count=len(times_in_lead), office=office, share=share)
+        summary = words.say("charts.leaders_several", count=count, office=office, share=share)
+    if leaders.idle_since_us is not None:
+        summary = words.sentences(summary, words.say("charts.without_idle_tail", at=words.time(leaders.idle_since_us)))
 
     if leaders.longest_vacant is None:
         return words.sentences(summary, words.say("charts.leaders_always"))

@@ -73,8 +73,12 @@ def _describe_throughput(throughput: ThroughputData, words: Localizer) -> str:
     due_requests = phrases.format_request_count(words, throughput.due)
     counts: dict[str, str | int] = {"final": throughput.final, "requests": due_requests}
     if throughput.per_second is None or throughput.offered_per_second is None:
-        rate = words.number(Fraction(throughput.final * SECOND, max(1, throughput.ended_us)))
+        measured_us = throughput.idle_since_us or throughput.ended_us
+        rate = words.number(Fraction(throughput.final * SECOND, max(1, measured_us)))
         finding = words.say("charts.throughput_finding", rate=rate, **counts)
+        if throughput.idle_since_us is not None:
+            window = words.say("charts.without_idle_tail", at=words.time(throughput.idle_since_us))
+            finding = words.sentences(finding, window)
     else:
         rate = words.number(throughput.per_second)
         offered = words.number(throughput.offered_per_second)

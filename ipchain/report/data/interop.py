@@ -10,7 +10,9 @@ from typing import Annotated, Final
 from msgspec import Meta, Struct
 
 from ipchain.analysis.metrics.deadlines import ClaimKind, count_survival
+from ipchain.analysis.metrics.idle_tail import get_measured_end
 from ipchain.analysis.metrics.interoperability import Interoperability
+from ipchain.foundation.names import Micros
 from ipchain.interop.layers import NOT_DELIVERED, SCHEMA_FAULTS, Layer
 from ipchain.interop.office_pairs import OfficePair
 from ipchain.interop.round_trip import RoundTrip, sum_round_trips
@@ -196,15 +198,17 @@ class InteropData(Struct, frozen=True, kw_only=True):
 
 def gather_interop(result: Result) -> InteropData:
     """Collect the page's data from the same measurements that gave the run its interoperability metrics."""
-    return build_interop_data(measure_interoperability(result), load_standards())
+    return build_interop_data(measure_interoperability(result), load_standards(), get_measured_end(result.measurements))
 
 
-def build_interop_data(measurements: Interoperability, standards: Standards) -> InteropData:
-    """Convert the measurements to page data."""
+def build_interop_data(
+    measurements: Interoperability, standards: Standards, idle_start: Micros | None = None
+) -> InteropData:
+    """Convert the measurements to page data. Staleness ends at `idle_start`, like its metric."""
     offices = measurements.offices
     layers = measurements.layers
     score = layers.score
-    staleness = measurements.staleness
+    staleness = measurements.measure_staleness_until(idle_start)
 
     losses = measurements.losses
     listed_offices = offices[:MAX_TABLE_OFFICES]

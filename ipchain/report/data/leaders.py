@@ -5,6 +5,8 @@ from typing import Final
 
 from msgspec import Struct
 
+from ipchain.analysis.metrics.concentration import sum_time_led_us
+from ipchain.analysis.metrics.idle_tail import get_measured_end
 from ipchain.analysis.metrics.leadership import LeaderTenure
 from ipchain.analysis.metrics.metric import Window
 from ipchain.consensus.catalogue import MODELS
@@ -34,7 +36,7 @@ class LeadershipData(Struct, frozen=True, kw_only=True):
     """The leadership of a run. `reigns` are the periods with a leader, and `vacancies` those without.
 
     Both are truncated; `reigns_of` and `vacancies_of` are their full counts. `led_us` is how long each office led;
-    it is in the order of `offices`, and with `vacant_us` adds up to the run. `rounds` is the highest round that any
+    it is in the order of `offices`, and ends at `idle_since_us` if that is set. `rounds` is the highest round that any
     office had entered, over time; PBFT counts from 0 again in each epoch. `with_leader` counts the rounds that had a
     leader.
     """
@@ -52,6 +54,7 @@ class LeadershipData(Struct, frozen=True, kw_only=True):
     rounds: TimeSeries
     with_leader: int
     bands: tuple[FaultBand, ...]
+    idle_since_us: Micros | None = None
 
 
 def list_leader_periods(run: RunFacts, tenures: Iterable[LeaderTenure]) -> list[LeaderPeriod]:
@@ -81,6 +84,8 @@ def gather_leaders(run: RunFacts) -> LeadershipData:
     end_us = run.end_us
     reigns = list_leader_periods(run, run.faults.leadership.tenures)
     vacancies = run.faults.leadership.list_vacancies(end_us)
+    idle_since_us = get_measured_end(run.result.measurements)
+    times_led = sum_time_led_us(tuple(run.profiles), run.faults.leadership, idle_since_us or end_us)
     return LeadershipData(
         ended_us=end_us,
         round_word=model.round_word,
@@ -89,10 +94,11 @@ def gather_leaders(run: RunFacts) -> LeadershipData:
         reigns_of=len(reigns),
         vacancies=vacancies[:MAX_PERIODS],
         vacancies_of=len(vacancies),
-        led_us=tuple(run.faults.time_as_leader_us.values()),
+        led_us=tuple(led_us for _, led_us in times_led),
         vacant_us=sum(stop - start for start, stop in vacancies),
         longest_vacant=max(vacancies, key=lambda vacancy: vacancy[1] - vacancy[0], default=None),
         rounds=downsample(rounds, ROUND_SLOTS, end_us),
         with_leader=len({event.round for _, event in run.trace.only(LeaderChosen) if type(event) is LeaderChosen}),
         bands=list_fault_bands(run),
+        idle_since_us=idle_since_us,
     )

@@ -8,6 +8,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
+from ipchain.analysis.metrics.idle_tail import get_measured_end
 from ipchain.analysis.metrics.request_counts import RequestCounts
 from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.names import Micros
@@ -91,6 +92,7 @@ class MeasurementData(Struct, frozen=True, kw_only=True):
     deferred_entries: Annotated[
         tuple[tuple[str, int, int], ...], Meta(description="office, held entries and parked entries at the end")
     ] = ()
+    idle_since_us: Annotated[Micros | None, Meta(description="where rates and costs end; null: with the run")] = None
 
 
 def gather_measurements(result: Result, summary: Summary, requests: int) -> MeasurementData:
@@ -121,6 +123,7 @@ def gather_measurements(result: Result, summary: Summary, requests: int) -> Meas
         request_counts=summary.requests,
         skipped_entries=sum(map(_count_skipped_entries, result.parts.values() or (result,))),
         deferred_entries=tuple(_list_deferred_entries(result)),
+        idle_since_us=None if is_dated else get_measured_end(next(iter(result.parts.values()), result).measurements),
     )
 
 

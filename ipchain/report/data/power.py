@@ -17,6 +17,7 @@ from ipchain.analysis.metrics.concentration import (
     measure_share_concentration,
     sum_time_led_us,
 )
+from ipchain.analysis.metrics.idle_tail import get_measured_end
 from ipchain.analysis.metrics.weak_points import find_weak_points, list_two_way_links
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import BlockCommitted
@@ -180,7 +181,7 @@ def gather_power(run: RunFacts) -> PowerShown:
     }
     if not run.clock.is_dated:  # most of the time between dates is omitted
         concentrations["leading"] = measure_share_concentration(
-            sum_time_led_us(members, run.faults.leadership, run.end_us)
+            sum_time_led_us(members, run.faults.leadership, get_measured_end(run.result.measurements) or run.end_us)
         )
     weaknesses = find_weak_points(tolerance, list_two_way_links(members, scenario.network))
 

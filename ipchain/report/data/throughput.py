@@ -14,6 +14,7 @@ from fractions import Fraction
 from msgspec import Struct
 
 from ipchain.analysis.metrics.entries import count_per_window
+from ipchain.analysis.metrics.idle_tail import clip_windows, get_measured_end
 from ipchain.analysis.metrics.metric import Window, sum_window_lengths
 from ipchain.analysis.metrics.requests import SUCCESSFUL_OUTCOMES
 from ipchain.analysis.metrics.slots import choose_slot_length
@@ -45,6 +46,7 @@ class ThroughputData(Struct, frozen=True, kw_only=True):
     `most_waiting` is the exact peak of the backlog, independent of the slots. `inside` and `outside` count the requests
     that became final after the warm-up, during and outside faults; each is paired with the length of that time.
     `per_second` and `offered_per_second` are the metrics `committed_load` and `offered_load`, if they were measured.
+    Rates end at `idle_since_us`, if the metrics exclude an idle tail.
     """
 
     ended_us: Micros
@@ -62,6 +64,7 @@ class ThroughputData(Struct, frozen=True, kw_only=True):
     bands: tuple[FaultBand, ...]
     per_second: float | None = None
     offered_per_second: float | None = None
+    idle_since_us: Micros | None = None
 
 
 def gather_throughput(run: RunFacts) -> ThroughputData:
@@ -84,6 +87,9 @@ def gather_throughput(run: RunFacts) -> ThroughputData:
     rates = {measurement.name: measurement.value for measurement in run.result.measurements}
     bands = list_fault_bands(run)
     warm_up_us = run.scenario.warm_up_us
+    idle_since_us = get_measured_end(run.result.measurements)
+    during_faults = clip_windows(list_windows_during_faults(bands, warm_up_us, end_us), idle_since_us)
+    outside_faults = clip_windows(list_windows_outside_faults(bands, warm_up_us, end_us), idle_since_us)
     peak_at_us, peak_backlog = _find_peak_backlog(due_times, decided_times)
     return ThroughputData(
         ended_us=end_us,
@@ -102,11 +108,12 @@ def gather_throughput(run: RunFacts) -> ThroughputData:
         most_waiting=peak_backlog,
         most_waiting_at_us=peak_at_us,
         waiting_at_end=counts.pending,
-        inside=_count_in_windows(final_times, list_windows_during_faults(bands, warm_up_us, end_us)),
-        outside=_count_in_windows(final_times, list_windows_outside_faults(bands, warm_up_us, end_us)),
+        inside=_count_in_windows(final_times, during_faults),
+        outside=_count_in_windows(final_times, outside_faults),
         bands=bands,
         per_second=_to_float(rates.get("committed_load")),
         offered_per_second=_to_float(rates.get("offered_load")),
+        idle_since_us=idle_since_us,
     )
 
 

@@ -41,3 +41,5 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         head_processor=lambda costs: build_cell(costs.processor_time, format_duration),
     )
     yield Paragraph(say("note"), "note")
+    if run.measured.idle_since_us is not None:
+        yield Paragraph(say("idle-tail", at=say.time(run.measured.idle_since_us)), "note")

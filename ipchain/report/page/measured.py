@@ -62,6 +62,8 @@ def _list_assumptions(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str
     yield say("fact-seed"), say("one-seed", seed=str(head.seed))
     warm_up = say.length(measured.warm_up_us) if measured.warm_up_us else say("no-warm-up")
     yield say("fact-warm-up"), warm_up
+    if measured.idle_since_us is not None:
+        yield say("fact-idle-tail"), say("idle-tail", at=say.time(measured.idle_since_us))
     if measured.request_counts is not None:
         yield say("fact-requests"), describe_request_counts(measured.request_counts).text(say.language) + say("stop")
     if measured.skipped_entries:

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.foundation.names import DAY, HOUR, MINUTE, Micros
+from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND, Micros
 from ipchain.governance.electorate import Rule
 from ipchain.governance.periods import count_months
 from ipchain.scenario.checking.step_dates import (
@@ -49,6 +49,14 @@ def determine_duration(top: ParsedMapping) -> Micros:
             times_us.append(event.get("until", int) or 0)
             times_us += [leaf.value for leaf in _list_chaos_bounds(event) if isinstance(leaf.value, int)]
     return max(times_us) + _TIME_AFTER_LAST_EVENT_US
+
+
+def list_tail_seconds(scenario: Scenario) -> range:
+    """List the whole seconds at which an idle tail that does not count can begin."""
+    if scenario.counts_idle_tail:
+        return range(0)
+    first_second = max(1, (scenario.duration_us - _TIME_AFTER_LAST_EVENT_US) // SECOND)
+    return range(first_second * SECOND, scenario.duration_us, SECOND)
 
 
 def _get_start_time(event: ParsedMapping) -> Micros:

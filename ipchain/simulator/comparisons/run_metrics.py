@@ -6,6 +6,7 @@ from operator import itemgetter
 from typing import Final
 
 from ipchain.analysis.metrics.entries import FinalEntries, measure_overall_rate
+from ipchain.analysis.metrics.idle_tail import clip_windows, get_measured_end
 from ipchain.analysis.metrics.metric import (
     MetricReading,
     SampleFilter,
@@ -89,9 +90,10 @@ def _measure_offices(result: Result) -> dict[str, MetricReading]:
     """Measure the metrics of each office that a yearly forecast needs, with names like `storage_per_year.MT`."""
     end_us = result.ended_at_us
     entries = result.folds.get_or_create(FinalEntries)
+    windows = clip_windows(((result.scenario.warm_up_us, end_us + 1),), get_measured_end(result.measurements))
     values = {}
     for office in result.scenario.offices:
-        sample_filter = SampleFilter(((result.scenario.warm_up_us, end_us + 1),), end_us, office=office.code)
+        sample_filter = SampleFilter(windows, end_us, office=office.code)
         values[f"throughput.{office.code}"] = measure_overall_rate(entries, sample_filter)
         for name in YEARLY_METRIC_NAMES.values():
             values[f"{name}.{office.code}"] = build_metric(name, result.folds).read("mean", sample_filter).value

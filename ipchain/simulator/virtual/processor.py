@@ -33,7 +33,7 @@ from ipchain.simulator.virtual.office_host import OfficeHost
 from ipchain.simulator.virtual.scheduler import Scheduler
 
 WORK_REPORTS_PER_RUN: Final = 100
-"""A run is divided into this many intervals, and each office reports its work in each."""
+"""Each office reports its work in this many intervals of a run, and in each second of a default tail."""
 
 
 class Processor:

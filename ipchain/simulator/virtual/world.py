@@ -41,6 +41,7 @@ from ipchain.office.new_day import NewDay
 from ipchain.office.office import Office
 from ipchain.office.queries import ProofQuery, Question, answer
 from ipchain.office.state import Request
+from ipchain.scenario.checking.times import list_tail_seconds
 from ipchain.scenario.completing.guarantees import has_refounding, has_short_trace
 from ipchain.scenario.driver.driver import ScenarioDriver
 from ipchain.scenario.driver.end_state import OfficeAtEnd
@@ -204,8 +205,13 @@ class SimulatedWorld:
         self.driver.begin()
         if scenario.skip_quiet and scenario.part_of is None:
             QuietSkipper(self.scheduler, (self.build_quiet_monitor(),))
-        for part in range(1, WORK_REPORTS_PER_RUN) if self._processors else ():
-            self.at(scenario.duration_us * part // WORK_REPORTS_PER_RUN, self._report_work)
+        if self._processors:
+            # A report that the idle tail cut in two would spread the last work over idle time.
+            tail_us = list_tail_seconds(scenario)
+            span_us = tail_us[0] if tail_us else scenario.duration_us
+            parts_us = (span_us * part // WORK_REPORTS_PER_RUN for part in range(1, WORK_REPORTS_PER_RUN))
+            for at_us in (*parts_us, *tail_us):
+                self.at(at_us, self._report_work)
         for office in self.hosts:
             self.restart(0, office)
 

@@ -6,6 +6,7 @@ from functools import cache
 import pytest
 
 import ipchain
+from ipchain.analysis.metrics.idle_tail import get_measured_end
 from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.sentences.amounts import Amount, truncate_metric_value
@@ -120,8 +121,10 @@ def test_the_answer_and_the_summary_give_days(tmp_path):
 def test_rates_and_traffic_cover_the_simulated_windows_and_say_so():
     result = run(ISOLATED)
     throughput = result.metrics["throughput"]
+    idle_start_us = get_measured_end(result._played.measurements)
 
-    assert throughput.mean == pytest.approx(3 * SECOND / result.ended_at_us)
+    assert idle_start_us == pytest.approx(result.ended_at_us - 2 * MINUTE, abs=2 * SECOND)
+    assert throughput.mean == pytest.approx(3 * SECOND / idle_start_us)
     assert result.metrics["office_traffic"].max > 0
     assert "simulated windows" in throughput.definition
     assert "office_traffic" not in result.report().html

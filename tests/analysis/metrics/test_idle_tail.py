@@ -1,0 +1,244 @@
+"""Idle time that nobody asked for decides no metric, except those that declare that they include it."""
+
+import json
+import random
+import re
+from fractions import Fraction
+from pathlib import Path
+
+import pytest
+
+import ipchain
+from ipchain.analysis.metrics import idle_tail, table
+from ipchain.foundation.names import MINUTE, SECOND, YEAR
+from ipchain.foundation.trace import EntryExecuted, Sent
+from ipchain.scenario.checking import times
+from ipchain.scenario.sections.metric_words import ALL_METRICS
+from tests.support.cli import commands
+
+pytestmark = pytest.mark.slow
+
+ROOT = Path(__file__).parents[3]
+OFFICES = ["EM", "GB", "JP", "US"]
+PROTOCOLS = ["raft", "pbft", "hotstuff", "tendermint", "authority"]
+FILING = {"register": {"right": "nova", "kind": "trade-mark", "at_office": "EM", "owner": "Ann"}}
+EXTENSION = {"extend": {"right": "nova", "at_office": "EM", "to": ["JP"]}}
+MOVE = {"move": {"right": "nova", "at_office": "EM", "to_office": "JP"}}
+SUSPENSION = {"at_office": "GB", "decision": "suspend-office", "office": "US", "voting_period": "9 s"}
+VOTE = [
+    {"id": "motion", "propose": SUSPENSION},
+    {"vote": {"proposal": "motion", "ballots": {"EM": "yes", "GB": "yes", "JP": "yes"}}},
+]
+BYZANTINE_LEADER = {
+    "offices": {"QM": {"name": "Meridia", "near": "EM"}, "GB": {}, "JP": {}, "US": {}},
+    "consensus": {"protocol": "pbft", "first_leader": "QM"},
+    "faults": [{"at": "0 s", "for": "10 s", "byzantine": {"office": "QM", "behaviour": "equivocate"}}],
+}
+RAFT = {"offices": OFFICES, "parties": ["Ann"], "consensus": "raft"}
+LOADED = RAFT | {"load": {"rate": "1/s", "until": "20 s"}}
+LINKED = {
+    "offices": OFFICES,
+    "parties": ["Ann"],
+    "ledgers": {
+        "west": {"offices": ["EM", "GB"], "consensus": "raft"},
+        "east": {"offices": ["JP", "US"], "consensus": "authority"},
+    },
+    "links": [{"id": "bridge", "between": ["west", "east"], "heard_within": "1 min"}],
+    "steps": [FILING, EXTENSION],
+}
+MARKS = "number,kind,status,owner,filed,classes\n1,trade-mark,registered,Ann,2020-01-02,9\n"
+SHIPPED = [
+    "several-ledgers/one-identity",
+    "several-ledgers/two-constitutions",
+    "several-ledgers/two-exclusive-licences",
+    "several-ledgers/two-registers",
+    "use-cases/asia-cut-off",
+    "use-cases/cross-office-transfer",
+    "use-cases/lying-office",
+    "use-cases/royalty-after-the-end",
+]
+
+
+def run(file):
+    return ipchain.run(ipchain.load(file))
+
+
+def find_ends(result):
+    ledgers = result._played.parts.values() or [result._played]
+    return {idle_tail.get_measured_end(ledger.measurements) for ledger in ledgers}
+
+
+def read_values(result):
+    """Map each statistic and detail of each ledger to its value. An unfinished wait grows, and is marked as a bound."""
+    values = {}
+    for name, ledger in {"": result._played, **result._played.parts}.items():
+        for metric in ledger.measurements:
+            values |= {
+                (metric.name, name, stat): metric.stats[stat] for stat in metric.stats.keys() - metric.lower_bounds
+            }
+            if not metric.lower_bounds:
+                values |= {(metric.name, name, f"detail {key}"): value for key, value in metric.detail.items()}
+    return values
+
+
+def double_the_tail(file, monkeypatch):
+    """Return the metrics that have a value, and those of them that a tail of twice the length changes by over 5 %."""
+    usual = run(file)
+    with monkeypatch.context() as patch:
+        patch.setattr(times, "_TIME_AFTER_LAST_EVENT_US", 4 * MINUTE)
+        doubled = run(file)
+    assert doubled._played.ended_at_us == usual._played.ended_at_us + 2 * MINUTE
+
+    before, after = read_values(usual), read_values(doubled)
+    changed = before.keys() ^ after.keys()
+    changed |= {key for key in before.keys() & after.keys() if abs(after[key] - before[key]) > abs(before[key]) / 20}
+    return {name for name, *_ in before}, {name for name, *_ in changed if ALL_METRICS[name].idle_tail != "included"}
+
+
+def draw_scenario(seed):
+    rng = random.Random(seed)
+    file = RAFT | {"consensus": PROTOCOLS[seed % len(PROTOCOLS)], "seed": seed}
+    file["steps"] = [FILING, *rng.choice([[], [EXTENSION]]), *rng.choice([[], VOTE])]
+    if rng.random() < 0.6:
+        file["load"] = {"rate": rng.choice(["20/min", "1/s", "3/s"]), "until": f"{rng.randint(4, 12)} s"}
+    if rng.random() < 0.5:
+        file["costs"] = {"sign": "1 ms", "verify": "2 ms"}
+    at = f"{rng.choice([3, 7, 40])} s"
+    file["faults"] = rng.choice(
+        [
+            [],
+            [{"at": at, "for": "5 s", "crash": rng.choice(["leader", "JP"])}],
+            [{"at": at, "for": "4 s", "partition": {"isolate": "JP"}}],
+            [{"at": at, "for": "6 s", "loss": "10 %"}],
+            [{"at": at, "crash": "US"}],
+        ]
+    )
+    return file
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_doubling_the_tail_changes_no_metric(seed, monkeypatch):
+    assert double_the_tail(draw_scenario(seed), monkeypatch)[1] == set()
+
+
+@pytest.mark.broad
+def test_doubling_the_tail_changes_no_metric_of_the_whole_catalogue(monkeypatch, tmp_path):
+    files = [LINKED, *map(draw_scenario, range(5, 25))]
+    files.append(LOADED | {"clients": {"delay": "5 ms"}, "witness": {"every": "5 s"}})
+    files.append(LOADED | BYZANTINE_LEADER)
+    files.append(LINKED | {"links": [{"id": "bridge", "between": ["west", "east"]}], "steps": [FILING, MOVE]})
+    for name in SHIPPED:
+        lines = (ROOT / "scenarios" / f"{name}.ipchain.yaml").read_text(encoding="utf-8").splitlines(keepends=True)
+        files.append(tmp_path / f"{Path(name).name}.ipchain.yaml")
+        files[-1].write_text("".join(line for line in lines if not line.startswith("duration:")), encoding="utf-8")
+    (tmp_path / "marks.csv").write_text(MARKS, encoding="utf-8")
+    files.append(tmp_path / "import.ipchain.yaml")
+    files[-1].write_text("ipchain: 1\noffices: [EM, GB, JP]\nholdings: {EM: marks.csv}\n", encoding="utf-8")
+
+    measured = set()
+    for file in files:
+        names, changed = double_the_tail(file, monkeypatch)
+        assert not changed, file
+        measured |= names
+    assert measured == set(ALL_METRICS)
+
+
+def test_the_property_finds_metrics_that_keep_the_tail(monkeypatch):
+    monkeypatch.setattr(table, "exclude_idle_tail", lambda rule, _folds: rule)
+    _, changed = double_the_tail(RAFT | {"steps": [FILING]}, monkeypatch)
+    assert changed >= {"messages_per_final", "throughput", "storage_per_year", "office_traffic", "staleness"}
+
+
+def test_only_outages_are_measured_over_the_whole_run():
+    names = {name for name, metric in ALL_METRICS.items() if metric.idle_tail == "included" and not metric.is_plugin}
+    assert names == {"leader_changes", "time_without_leader", "downtime"}
+
+
+def test_messages_per_entry_count_the_traffic_until_the_last_commit():
+    result = run(LOADED | {"expect": [{"limit": {"metric": "messages_per_entry", "below": 20}}]})
+    trace = result._played.trace
+    commits = list(trace.only(EntryExecuted))
+    until = (commits[-1][0] // SECOND + 1) * SECOND
+    messages = sum(len(event.receivers) for now, event in trace.only(Sent) if now < until)
+    metrics = {metric.name: metric for metric in result._played.measurements}
+
+    assert result.verdict == "holds"
+    assert metrics["messages_per_final"].until_us == until
+    assert metrics["messages_per_final"].value == Fraction(messages, len({event.entry for _, event in commits}))
+    assert sum(metrics["messages_per_decision"].detail.values()) == metrics["messages_per_decision"].value
+    assert metrics["storage_per_year"].value == round(metrics["office_storage"].value * YEAR / until)
+    assert metrics["staleness"].value < 20 * SECOND
+
+
+def test_a_written_duration_counts_in_full_but_not_that_of_a_resolved_file(tmp_path):
+    file = RAFT | {"steps": [FILING]}
+    resolved = tmp_path / "resolved.ipchain.yaml"
+    resolved.write_text(ipchain.load(file).resolved(), encoding="utf-8")
+    default = run(file)
+    written = run(file | {"duration": "2 min"})
+
+    assert read_values(run(resolved)) == read_values(default)
+    assert read_values(run(file | {"measure": {"idle_tail": "yes"}})) == read_values(written)
+    assert written.metrics["messages_per_entry"].value > 10 * default.metrics["messages_per_entry"].value
+
+
+@pytest.mark.parametrize("words", [("messages_per_entry",), ("traffic_per_year", "--at-office", "GB")])
+def test_a_stored_run_answers_as_the_original_run_did(words, tmp_path):
+    question = " at_office ".join(words[::2])
+    original = run(LOADED | {"ask": {"metric": question}}).save(tmp_path / "original")
+    stored = run(LOADED).save(tmp_path / "stored")
+    said = commands.ipchain("ask", str(stored), "metric", *words, "--json", cwd=tmp_path)
+
+    (expected,) = json.loads((original / "summary.json").read_text(encoding="utf-8"))["answer"]["questions"]
+    assert expected["value"]
+    assert json.loads(said.out)["value"] == expected["value"]
+
+
+def test_a_live_run_that_ends_early_excludes_its_idle_tail_too():
+    result = ipchain.run(ipchain.load(RAFT | {"steps": [FILING]}), transport="memory", speed="max")
+    last_commit_us, _ = list(result._played.trace.only(EntryExecuted))[-1]
+    (end,) = find_ends(result)
+    assert last_commit_us < end <= last_commit_us + 2 * SECOND < result._played.ended_at_us < 2 * MINUTE
+
+
+@pytest.mark.parametrize(
+    ("keys", "end_s"),
+    [
+        ({}, None),
+        ({"steps": [FILING], "faults": [{"at": "50 s", "for": "5 s", "crash": "US"}]}, 55),
+        ({"steps": [FILING | {"at": "5 s"}], "faults": [{"at": "3 s", "crash": ["JP", "US"]}]}, None),
+        ({"load": {"rate": "1/s", "until": "9 s", "at_offices": ["US"]}, "faults": [{"at": "5 s", "crash": "US"}]}, 9),
+        ({"steps": [FILING], "measure": {"warm_up": "30 s"}}, None),
+    ],
+    ids=["no request", "late fault", "waiting request", "request at a stopped office", "long warm-up"],
+)
+def test_where_the_idle_tail_begins(keys, end_s):
+    assert find_ends(run(RAFT | keys)) == {end_s and end_s * SECOND}
+
+
+def test_linked_ledgers_share_one_window_which_heartbeats_do_not_extend():
+    (end,) = find_ends(run(LINKED))
+    assert end < 15 * SECOND  # the second heartbeat
+
+
+def test_a_limit_on_the_idle_time_itself_keeps_its_value():
+    fault = {"id": "outage", "at": "9 s", "for": "1 s", "crash": "US"}
+    limit = {"limit": {"metric": "office_traffic", "above": "10 kB"}, "after": "outage ends"}
+    assert run(RAFT | {"steps": [FILING], "faults": [fault], "expect": [limit]}).verdict == "holds"
+
+
+def test_a_quorum_that_is_lost_after_the_last_request_still_counts_as_downtime():
+    result = run(RAFT | {"steps": [FILING], "faults": [{"at": "9 s", "crash": ["JP", "US"]}]})
+    assert result.metrics["downtime"].value == 2 * MINUTE
+
+
+def test_raft_sends_fewer_messages_per_entry_than_pbft_in_the_resolved_sweep_of_the_readme(tmp_path):
+    sale = tmp_path / "sale.ipchain.yaml"
+    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    sale.write_text(re.findall(r"```yaml\n(.*?)```", readme, re.DOTALL)[0], encoding="utf-8")
+    sweep = ipchain.load(sale).sweep({"consensus": ["raft", "pbft"]}, seeds=[1], metrics=["messages_per_entry"])
+    resolved = tmp_path / "resolved.ipchain.yaml"
+    resolved.write_text(sweep.resolved(), encoding="utf-8")
+    comparison = ipchain.compare(ipchain.load(resolved), jobs=1)
+    raft, pbft = (Fraction(cell.figures["messages_per_final.mean"]) for cell in comparison._made.runs)
+    assert raft < pbft < 20
