@@ -8,7 +8,7 @@ import sys
 import pytest
 
 from tests.support.cli.commands import HEALTHY, environment, ipchain, write
-from tests.support.wording.sentences import mentions, wording
+from tests.support.wording.sentences import mentions, pattern, wording
 
 LIVE = ("run", "healthy.ipchain.yaml", "--transport", "memory")
 
@@ -85,7 +85,7 @@ def test_a_run_without_duration_says_that_it_ended_because_it_had_settled(tmp_pa
     summary = json.loads((folder / "summary.json").read_text())
 
     assert said.code == 0, said
-    assert "because it had settled" in said.out
-    assert "because it had settled" in (folder / "report.html").read_text()
+    assert pattern("run-view.settled").search(" ".join(said.out.split()))
+    assert pattern("page.settled-length").search((folder / "report.html").read_text())
     assert summary["ended"] == "completed"
     assert summary["live"]["settled_at_us"] == summary["ended_at_us"] < summary["duration_us"]
