@@ -75,6 +75,10 @@ class BatchPrinter(RunPrinter):
         else:
             details = self._format_details(finished_run)
             self._add_row(row, [*details, format_reproduce_line(run.reproduce)] if details else [])
+            # Among several scenarios, a pass takes one line.
+            is_over_seeds = self._run_counts[row.name] > 1 and len(self._run_counts) == 1
+            if is_over_seeds and not self.output.quiet:
+                self.terminal.print_blocks(self._table.format_held_limits(run))
         self.print_annotations(list_annotations(run.summary, finished_run.planned_run.scenario))
 
     def print_comparison(self, run_comparison: Callable[[], FinishedComparison]) -> FinishedComparison:

@@ -33,6 +33,7 @@ from ipchain.report.case_facts import CaseFacts, gather_case_facts
 from ipchain.report.check_values import collect_check_values, join_values
 from ipchain.report.costs import describe_costs
 from ipchain.report.effect_summary import TransactionEffects, summarise_effects
+from ipchain.report.final_rights import FinalRights, gather_final_rights
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
 from ipchain.report.measure_tiles import MeasureTile, build_measure_tiles
 from ipchain.report.measures import MeasureLine, describe_measures
@@ -353,6 +354,9 @@ class Summary(Struct, frozen=True, kw_only=True):
     tiles: Annotated[tuple[MeasureTile, ...], Meta(description="'measures' as values; since version 0.6.0")] = ()
     votes: Annotated[tuple[LedgerVotes, ...], Meta(description="motions and withdrawals; since version 0.6.0")] = ()
     invariants: Annotated[InvariantCounts | None, Meta(description="null before version 0.7.0")] = None
+    final_rights: Annotated[
+        FinalRights | None, Meta(description="without 'ask', of up to five named rights; null in older runs")
+    ] = None
 
     @property
     def clock(self) -> RunClock:
@@ -531,6 +535,7 @@ def summarise(
         tiles=build_measure_tiles(run),
         votes=tuple(summarise_votes(run)),
         invariants=count_invariants(checks),
+        final_rights=gather_final_rights(run),
     )
 
 

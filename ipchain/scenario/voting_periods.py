@@ -129,7 +129,7 @@ def add_jump_to_last_deadline(scenario: Scenario) -> Scenario:
     jump = Jump(term, add_term(last_day, term))
     step = Step(step_id, "jump", jump, None, last_step.id, "final", "", "", last_step.line)
     step = structs.replace(step, ledger=last_step.ledger, uses_voting_time=True)
-    return replace(scenario, steps=(*scenario.steps, step))
+    return replace(scenario, steps=(*scenario.steps, step), implied_jumps=scenario.implied_jumps | {step_id})
 
 
 def _forecast_schedules(scenario: Scenario) -> dict[str, StepSchedule]:

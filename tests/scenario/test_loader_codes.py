@@ -277,6 +277,7 @@ CASES = [
         "steps:\n  - propose: {at_office: EM, decision: change-weight, office: EM, weight: ⟦2⟧}"),
         "its voting power in consensus stays 1",
     ),
+    ("W685", "language: ⟦fr⟧", "the report will be in English"),
     (
         "W680",
         "governance: {endorse: {assign: 3}}\nsteps:\n  - ⟦withdraw⟧: {office: AU}",

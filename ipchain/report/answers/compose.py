@@ -89,8 +89,10 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
 
     grounds = (ground for reply in draft.replies for ground in reply.grounds)
     first_ground = next(grounds, answer_clause("no-ground"))
+    numbers = run.scenario.number_steps()
     step_lines = tuple(
-        _build_step_line(run, step_id, line, tone) for step_id, (line, tone) in draft.step_outcomes.items()
+        _build_step_line(run, step_id, numbers[step_id], line, tone)
+        for step_id, (line, tone) in draft.step_outcomes.items()
     )
     subject = _find_subject(run, draft, questions[0])
     model_limits = describe_law_simplifications(
@@ -239,7 +241,7 @@ def _list_opening_sentences(draft: AnswerDraft, answered_questions: tuple[Asked,
     return tuple(sentences)
 
 
-def _build_step_line(run: RunFacts, step_id: str, line: Sentence, tone: Tone) -> StepLine:
+def _build_step_line(run: RunFacts, step_id: str, number: int, line: Sentence, tone: Tone) -> StepLine:
     return StepLine(
         step=step_id,
         when=format_decision_time(run, step_id),
@@ -247,6 +249,7 @@ def _build_step_line(run: RunFacts, step_id: str, line: Sentence, tone: Tone) ->
         tone=tone,
         rules=tuple(map(as_sentence, list_refusal_rules(run, run.steps[step_id]))),
         repeats=run.steps[step_id].repeats,
+        number=number,
     )
 
 

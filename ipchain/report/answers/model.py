@@ -11,6 +11,7 @@ from msgspec import Meta, Struct
 
 from ipchain.foundation.vocabulary import to_name
 from ipchain.report.answers.vote_model import VoteCount
+from ipchain.scenario.sections.steps.ids import is_misnumbered
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
@@ -316,6 +317,15 @@ class StepLine(Struct, frozen=True, kw_only=True):
     """The rule, articles and day behind a refusal."""
     repeats: Annotated[str, Meta(description="for a step that 'recordal' added: the written step")] = ""
     """The id of the written step, if the key `recordal` added this one."""
+    number: Annotated[int, Meta(description="its place in the file, from 1; 0 in older runs")] = 0
+    """Its place in the file. A step that was added has the number of the step that it serves."""
+
+    @property
+    def label(self) -> str:
+        """The id, after the step's number if the id would suggest another: `3 (id step-6)`."""
+        if self.number and is_misnumbered(self.repeats or self.step, self.number):
+            return f"{self.number} (id {self.step})"
+        return self.step
 
 
 class Answer(Struct, frozen=True, kw_only=True):

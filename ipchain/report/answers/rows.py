@@ -277,9 +277,10 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Itera
     varied_keys = {key for axis in axes for key in (axis.key, *axis.sets)}
 
     if "steps" not in varied_keys:
-        for number, step in enumerate(full_scenario.written_steps, 1):
+        numbers = full_scenario.number_steps()
+        for step in full_scenario.written_steps:
             generated_caption = names.build_localized_text(partial(format_caption_of_step, step))
-            yield build_row(step.id, "step", _choose_caption(step.say, generated_caption), number)
+            yield build_row(step.id, "step", _choose_caption(step.say, generated_caption), numbers[step.id])
 
     if "faults" not in varied_keys:
         for fault in list_written_faults(full_scenario):

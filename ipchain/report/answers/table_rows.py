@@ -229,13 +229,13 @@ def list_owner_rows(run: RunFacts, reply: QuestionReply) -> Iterator[Jurisdictio
                 ground,
                 tone="doubt" if isinstance(owners, str) else "done",
                 details=details,
-                record=_describe_owners_of_record(run, right, office, owners),
+                record=describe_recorded_owners(run, right, office, owners),
                 extent=_describe_classes(run, right, office) if is_shared_office else None,
             )
             yield replace(row, do_records_differ=bool(describe_disagreement(run, right, {office: owners})))
 
 
-def _describe_owners_of_record(run: RunFacts, right: Right, office: OfficeId, owners: Owners | str) -> Sentence:
+def describe_recorded_owners(run: RunFacts, right: Right, office: OfficeId, owners: Owners | str) -> Sentence:
     """Name the owners of record. If copies or ledgers disagree on them, none is named."""
     if disagreement := describe_disagreement(run, right, {office: owners}):
         return disagreement

@@ -274,7 +274,7 @@ def _collect_expected_violations(comparison: Comparison) -> dict[str, dict[str, 
     examples: dict[str, dict[str, ExampleObservation]] = {}
     for run in comparison.runs:
         for finding in run.findings:
-            if finding.word == "holds" and finding.values:  # no other check that holds has values
+            if finding.word == "holds" and finding.values and finding.margin is None:  # only a limit has values too
                 example = ExampleObservation(run.seed, finding.values.observed, finding.values)
                 examples.setdefault(finding.id, {}).setdefault(run.cell, example)
     return examples

@@ -17,6 +17,7 @@ from ipchain.report.comparison.data import ComparisonPageData, FailedRun
 from ipchain.report.comparison.overview import GridColumn, build_register_columns
 from ipchain.report.comparison.page_figures import build_cell_display_names
 from ipchain.report.comparison.summary import CheckInCell, CheckTold
+from ipchain.report.comparison.wording import describe_worst_run
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import (
     Block,
@@ -220,6 +221,8 @@ def _describe_counts(check: CheckTold, result: CheckInCell, words: Localizer) ->
         sentences.append(words.say("comparison.untested-more", count=result.untested))
     if result.left_over:
         sentences.append(words.say("comparison.never-played", count=result.left_over))
+    if result.worst is not None and result.verdict == "holds":  # otherwise an example follows
+        sentences.append(words.say("comparison-view.observed-is", what=describe_worst_run(result, words.language)))
     return words.sentences(*sentences)
 
 

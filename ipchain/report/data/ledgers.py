@@ -162,10 +162,11 @@ def collect_ledgers_data(
 ) -> LedgersData:
     """Collect the data of a run with several ledgers."""
     scenario = run.scenario
-    step_numbers = {step.id: number for number, step in enumerate(scenario.steps[:MAX_STEPS_DRAWN], 1)}
+    numbers = scenario.number_steps()
+    step_numbers = {step.id: numbers[step.id] for step in scenario.steps[:MAX_STEPS_DRAWN]}
     arrows = tuple(_list_arrows(run, step_numbers))
     marks = (
-        *_list_step_marks(run, step_numbers, {arrow.number for arrow in arrows}),
+        *_list_step_marks(run, step_numbers),
         *_list_forged_proof_marks(run),
         *islice(_list_incident_marks(run), _MAX_FAULTS_DRAWN),
     )
@@ -342,13 +343,12 @@ def _is_revocation(journey: PacketJourney) -> bool:
 # ---- marks ---------------------------------------------------------------------------------------
 
 
-def _list_step_marks(
-    run: RunFacts, step_numbers: dict[str, int], numbers_with_arrow: set[int]
-) -> Iterator[LedgerEventMark]:
+def _list_step_marks(run: RunFacts, step_numbers: dict[str, int]) -> Iterator[LedgerEventMark]:
     """Yield a mark for each step that was decided and sent no packet."""
+    ids_with_arrow = {journey.step_id for journey in run.requests.packet_journeys if journey.sent.kind != "holder"}
     for step_id, number in step_numbers.items():
         step, result = run.steps[step_id], run.requests.step_results[step_id]
-        if number in numbers_with_arrow or result.decided_us is None:
+        if step_id in ids_with_arrow or result.decided_us is None:
             continue
 
         is_refused = result.outcome in {"refused", "invalid"}

@@ -44,6 +44,7 @@ class StepData(Struct, frozen=True, kw_only=True):
     later_outcome: Annotated[LaterOutcome, Meta(description="what became of a pending step; empty: it waits")] = ""
     repeats: Annotated[str, Meta(description="for a step that 'recordal' added: the written step")] = ""
     requested_on: Annotated[date | None, Meta(description="the day of a request for recordal, if earlier")] = None
+    number: Annotated[int, Meta(description="its place in the file, from 1; 0 in older runs")] = 0
 
     @property
     def final_outcome(self) -> str:
@@ -120,6 +121,7 @@ def localize_reason(code: str, verb: str = "") -> LocalizedText | None:
 def _list_steps(run: RunFacts) -> Iterator[StepData]:
     right_by_step = map_steps_to_rights(run.scenario)
     later_outcomes = find_later_outcomes(run)
+    numbers = run.scenario.number_steps()
     for step in run.steps.values():
         result = run.requests.step_results[step.id]
         ballot_outcomes = find_ballot_outcomes(run, step)
@@ -139,6 +141,7 @@ def _list_steps(run: RunFacts) -> Iterator[StepData]:
             later_outcome=later_outcomes.get(step.id, ""),
             repeats=step.repeats,
             requested_on=find_earlier_request_day(run, step),
+            number=numbers[step.id],
         )
 
 

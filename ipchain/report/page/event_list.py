@@ -90,7 +90,7 @@ def _list_step_rows(source: NetworkSource, sheet_rows: _SheetRows, say: SectionL
     """Yield the written steps. One that `recordal` added has a row only for its diagram, under its origin's number."""
     choices = {diagram.step: choice for choice, diagram in enumerate(source.diagrams) if diagram.subject == "step"}
     written_steps = (step for step in source.story.steps if not step.repeats)
-    numbers = {step.id: number for number, step in enumerate(written_steps, 1)}
+    numbers = {step.id: step.number or position for position, step in enumerate(written_steps, 1)}
     numbers |= {row.id: row.number for row in sheet_rows.values() if row.kind == "step"}
 
     for step in source.story.steps:

@@ -148,7 +148,7 @@ def _build_step_blocks(data: LedgersData, lines: Sequence[StepLine], say: Sectio
         "steps",
         say("steps"),
         range(len(lines)),
-        head_number=lambda index: str(index + 1),
+        head_number=lambda index: str(lines[index].number or index + 1),
         head_when=lambda index: StyledText(say.said(lines[index].when), "time"),
         head_what=lambda index: data.steps[index].say,
         head_where=lambda index: _format_direction(say, *data.steps[index].ledgers),

@@ -59,7 +59,8 @@ def _name_steps(run: RunData, say: SectionLocalizer) -> dict[str, str]:
 
     names = {}
     written_steps = (step for step in run.story.steps if not step.repeats)
-    for number, step in enumerate(written_steps, 1):
+    for position, step in enumerate(written_steps, 1):
+        number = step.number or position
         if step.id in phrases:
             names[step.id] = say("first-sheet.named-step", name=phrases[step.id], number=number)
         else:

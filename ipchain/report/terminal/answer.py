@@ -59,12 +59,15 @@ def format_answers(answer: Answer, language: Language, *, verbose: int = 0) -> I
     """Format each answer with its question, grounds and reruns, and then the notes."""
     minor_notes = () if verbose else answer.minor_notes
     questions = list_reported_answers(answer)
+    step_labels = {line.step: line.label for line in answer.steps}
     causes = []
     for index, question in enumerate(questions):
         if index:
             yield BLANK
         causes = [cause for cause in question.but_for if cause.said not in minor_notes]
-        yield from format_explained_question(replace(question, but_for=tuple(causes)), language, verbose=verbose)
+        steps = tuple(step_labels.get(step_id, step_id) for step_id in question.steps)
+        labelled_question = replace(question, but_for=tuple(causes), steps=steps)
+        yield from format_explained_question(labelled_question, language, verbose=verbose)
 
     # Compare the endings, because a note may begin with a date that the same ground lacks.
     grounds = tuple(
@@ -170,12 +173,12 @@ def _format_notes(remarks: Iterable[LocalizedText], language: Language) -> Itera
 def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
     """List the steps by id, with their outcomes and reason codes."""
     time_width = max((count_columns(step.when.in_language(language)) for step in steps), default=0)
-    id_width = _compute_id_width(step.step for step in steps)
+    id_width = _compute_id_width(step.label for step in steps)
     for step in steps:
         time = StyledText(f"  {pad_left(step.when.in_language(language), time_width)}  ", "faint")
         outcome = StyledText(step.became.in_language(language), STEP_TONES[step.tone])
         origin = Section("recordal")("added-for", step=step.repeats).text(language) if step.repeats else ""
-        step_id = pad_right(escape_controls(step.step), id_width)
+        step_id = pad_right(escape_controls(step.label), id_width)
         yield HangingLine((time, f"{step_id}  "), (outcome, StyledText(origin, "faint")))
 
 

@@ -14,7 +14,7 @@ from ipchain.report.document.blocks import Block, HangingLine, Paragraph, Styled
 from ipchain.report.document.terminal import BLANK, Tone, count_columns, pad_left, pad_right
 from ipchain.report.markdown import VERDICT_LABELS, describe_failure_counts, format_verdict
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
-from ipchain.report.terminal.checks import VERDICT_TONES, format_diagram, format_run_checks
+from ipchain.report.terminal.checks import VERDICT_TONES, format_diagram, format_run_checks, list_held_limits
 from ipchain.report.terminal.common_lines import VERDICT_WIDTH, flatten_title, format_heading
 from ipchain.report.terminal.notices import format_ledger_failure, list_caveats
 from ipchain.report.terminal.printable import PrintableRun
@@ -119,6 +119,12 @@ class BatchTable:
                 StyledText(str(row.folder), "faint"),
             )
         )
+
+    def format_held_limits(self, run: PrintableRun) -> Iterator[HangingLine]:
+        """Format a line for each limit that holds, to stand below the run's row."""
+        indent = " " * self._verdict_width + _GAP
+        for check in list_held_limits(run.summary):
+            yield HangingLine(indent, check.describe_values(run.language))
 
     def _align(self, name: str, seeds: str, met: str) -> str:
         return _GAP.join(

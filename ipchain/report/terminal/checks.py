@@ -26,17 +26,36 @@ _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doub
 
 _VALUE_INDENT: Final = " " * len("  NOT TESTED ")
 _LABEL_WIDTH: Final = len("expected  ")
+_DEMO_FILE: Final = "basics/tour"
 
 
 def format_checks_section(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
     """Format the checks of a single run that need attention (all if `verbose`), and the diagram of a violation.
 
-    No blank line follows.
+    The limits that hold come first, since their values are findings. No blank line follows.
     """
+    # The demo must fit one screen, and its timeline has the value of its only limit.
+    is_unchanged_demo = run.scenario_file == _DEMO_FILE and not run.summary.made_from.overrides
+    for check in () if verbose or is_unchanged_demo else list_held_limits(run.summary):
+        file = find_source(check.line, run.scenario_file, run.summary.made_from.overrides)
+        location = _format_location(check, file, run.language, strict=run.summary.strict)
+        yield format_held_limit_line(check.describe_subject(run.language), location, run.language)
+        yield from format_values(label_values(check.printed_values, run.language))
     yield from format_run_checks(run, verbose=verbose)
     if run.diagram and (verbose or not run.diagram.is_expected):
         yield BLANK
         yield from format_diagram(run.diagram, run.language)
+
+
+def list_held_limits(summary: Summary) -> list[Judged]:
+    """List the limits that hold."""
+    return [check for check in summary.checks if check.kind == "limit" and check.verdict == "holds"]
+
+
+def format_held_limit_line(subject: str, location: Content, language: Language) -> SpreadLine:
+    """Introduce a limit that holds. Its label is not HOLDS, which scripts take for the verdict of the whole run."""
+    label = format_label(LABELS("limit-met").text(language), "good")
+    return SpreadLine(HangingLine(label, StyledText(subject, "strong")), location)
 
 
 def select_checks(summary: Summary, *, verbose: int) -> list[Judged]:

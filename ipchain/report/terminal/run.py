@@ -8,6 +8,7 @@ from ipchain.report.summary import Summary
 from ipchain.report.terminal.answer import format_answer_section, format_steps
 from ipchain.report.terminal.checks import format_checks_section
 from ipchain.report.terminal.facts import format_facts
+from ipchain.report.terminal.final_rights import format_final_rights
 from ipchain.report.terminal.header import format_header
 from ipchain.report.terminal.measures import format_measures
 from ipchain.report.terminal.nodes import format_nodes
@@ -50,6 +51,7 @@ def _list_sections(run: PrintableRun, *, verbose: int) -> Iterator[Iterable[Bloc
 
     yield format_ledger_failure(run)
     yield format_answer_section(run, verbose=verbose)
+    yield format_final_rights(run)
     yield format_checks_section(run, verbose=verbose)
     yield format_run_notices(run)
 

@@ -25,6 +25,7 @@ from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.steps import Load
+from ipchain.sentences.catalogue import LANGUAGES
 
 _MIN_SEEDS = 20
 
@@ -41,6 +42,7 @@ def advise_on_scenario(
     In a comparison, `models` holds the consensus variant of the scenario's cell. Without variants it is empty.
     For one of several ledgers, `shared_loads` are the loads that it shares with others.
     """
+    _warn_of_missing_translation(top, report)
     if "ledgers" in top.key_positions:
         advise_on_links(top, scenario, report)
         return  # the loader calls this function again for each ledger
@@ -64,6 +66,13 @@ def advise_on_scenario(
         vote_advice.advise_on_votes(top, scenario, report)
         vote_advice.warn_of_rival_majorities(top, scenario, report)
         consensus_advice.warn_of_fixed_voting_power(top, scenario, report)
+
+
+def _warn_of_missing_translation(top: ParsedMapping, report: ProblemReport) -> None:
+    language = top.get_scalar("language")
+    if language is not None and language.value not in LANGUAGES:
+        message = f"ipchain has no texts in '{language.value}', so the report will be in English"
+        report.add("W685", language.position, message, "", f"Languages of reports: {', '.join(LANGUAGES)}.")
 
 
 def _warn_of_overlapping_thefts(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:

@@ -52,6 +52,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W675": True,
     "W676": True,
     "W680": True,
+    "W685": True,
 }
 """By code. Reports carry the warnings that bear on the result. `error_pages.toml` explains each."""
 

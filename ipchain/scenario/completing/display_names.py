@@ -9,6 +9,7 @@ from ipchain.foundation.names import Micros
 from ipchain.foundation.structs import replaceable
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.scenario.sections.steps import StepAction
+from ipchain.scenario.sections.steps.ids import is_misnumbered
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -30,6 +31,15 @@ class DisplayNames(Struct, frozen=True):
     """The deadline that is part of the name of the metric `availability`."""
     recordal: str = "one-office"
     """The scenario's key `recordal`, which says who sends the steps that it adds."""
+    step_numbers: Mapping[str, int] = {}
+    """The place of each step in the file, by its id."""
+
+    def step(self, step_id: str) -> str:
+        """Name a step by its id, or by its number if the id would suggest another."""
+        number = self.step_numbers.get(step_id)
+        if number and is_misnumbered(step_id, number):
+            return Section("first-sheet")("step", number=number)
+        return step_id
 
     def office(self, code: str) -> str:
         """Return the name of an office, or its code if the name is unknown."""

@@ -158,8 +158,8 @@ def _name_step(step_id: str, scenario: Scenario) -> str:
     step = next((step for step in scenario.whole.steps if step.id == step_id), None)
     if step is None:
         return step_id
-    if number := find_generated_number(step_id, "step"):
-        return _subject("step-numbered", number=number, verb=step.verb)
+    if find_generated_number(step_id, "step"):
+        return _subject("step-numbered", number=scenario.number_steps()[step_id], verb=step.verb)
     return _subject("step-named", step=step_id, verb=step.verb)
 
 

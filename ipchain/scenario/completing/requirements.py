@@ -68,7 +68,7 @@ def _describe_check(expectation: Expectation, names: DisplayNames) -> Sentence:
         case Always():
             return _add_time_window(expectation, _describe_invariant(expectation, check.guarantee))
         case Outcome():
-            return _add_time_window(expectation, _describe_outcome(expectation, check))
+            return _add_time_window(expectation, _describe_outcome(expectation, check, names))
         case Eventually():
             return _add_deadline(expectation, describe_goal(check, names))
         case AtEnd():
@@ -86,7 +86,7 @@ def _describe_check(expectation: Expectation, names: DisplayNames) -> Sentence:
         case Fits():
             return _describe_fit(check)
         case LegalEffect():
-            return _say("effect-of", step=check.step, facts=list_effect_conditions(check, names))
+            return _say("effect-of", step=names.step(check.step), facts=list_effect_conditions(check, names))
         case DealEnds():
             return _say(f"deal-{check.ending}", deal=check.deal)
         case Settles():
@@ -137,9 +137,9 @@ def _describe_invariant(expectation: Expectation, guarantee: str) -> Sentence:
     return _say("at-every-moment", what=GUARANTEE_DESCRIPTIONS[guarantee])
 
 
-def _describe_outcome(expectation: Expectation, check: Outcome) -> Sentence:
+def _describe_outcome(expectation: Expectation, check: Outcome, names: DisplayNames) -> Sentence:
     key = f"ends-{check.outcome}"
-    clause = _say(key if key in _say else "ends-as", step=check.step, word=check.outcome)
+    clause = _say(key if key in _say else "ends-as", step=names.step(check.step), word=check.outcome)
     if check.because:
         clause = _say("because", what=clause, code=check.because)
     if expectation.within_us is None:

@@ -65,7 +65,7 @@ class ParsedMapping(Struct, frozen=True):
 
     `key_positions` has the position of every written key, and `fields` the valid values. `type_key` is the key that
     gives a step, fault or expectation its type, and empty otherwise. Errors about the whole mapping point at
-    `position`.
+    `position`. `is_implied` marks a mapping that was made from a single value of the file: the jump to a step's date.
     """
 
     position: Position
@@ -73,6 +73,7 @@ class ParsedMapping(Struct, frozen=True):
     fields: Mapping[str, "ParsedValue"] = {}
     type_key: str = ""
     has_unknown_key: bool = False
+    is_implied: bool = False
 
     def get(self, key: str, kind: type[ValueT]) -> ValueT | None:
         """Return the scalar value of a key, or None if it is absent or not of this Python type."""

@@ -7,7 +7,7 @@ from collections.abc import Collection, Sequence
 from typing import Final
 
 from ipchain.foundation.suggestions import find_nearest_word, list_meanings, list_related_keywords
-from ipchain.foundation.vocabulary import to_name
+from ipchain.foundation.vocabulary import to_id, to_name
 from ipchain.problems import InvalidValue, truncate
 from ipchain.scenario.reading.binding import Key, KeyGroup, Scalar, TaggedGroup, has_subkey
 from ipchain.scenario.reading.key_examples import describe_key
@@ -39,22 +39,30 @@ def advise_on_unknown_key(entry: Entry, group: Group, written_keys: Collection[s
     if key_id := find_nearest_word(word, keys_by_id, group.name):
         if remedy := find_list_remedy(group.name, key_id, entry.value):
             return [remedy]
-        return [] if key_id in written_keys else describe_key(keys_by_id[key_id], group.name)
+        guess = [] if key_id in written_keys else describe_key(keys_by_id[key_id], group.name)
+        return [*guess, *_describe_holders(word, list_keys(group), group)]
 
-    written_holders = [key for key in keys_by_id.values() if key.name in written_keys and has_subkey(key, word)]
-    if advice := _describe_holders(word, written_holders, group):
+    if advice := _describe_holders(word, [key for key in keys_by_id.values() if key.name in written_keys], group):
         return advice
     if _lacks_required_key(group, written_keys) or len(word) < _MIN_LENGTH_FOR_OTHER_GROUPS:
         parent = None
-    if parent is not None and (advice := _describe_outer_key(word, parent)):
-        return advice
+    if parent is not None and parent.find_key(to_id(parent.name, word)):
+        return _describe_outer_key(word, parent)
 
+    # A key that exists as it is written comes before a guess at a key of the parent.
     free_keys = [key for key in keys_by_id.values() if key.name not in written_keys]
-    holders = [key for key in free_keys if has_subkey(key, word)]
-    advice = _describe_holders(word, holders, group) or _describe_related_keys(entry, free_keys, group)
-    if advice or not isinstance(parent, TaggedGroup):
+    if advice := _describe_holders(word, free_keys, group):
         return advice
-    return _describe_holders(word, [key for key in parent.keywords if has_subkey(key, word)], parent)
+    if parent is None:
+        return _describe_related_keys(entry, free_keys, group)
+
+    in_siblings = _describe_holders(word, list_keys(parent), parent)
+    outer_guess = _describe_outer_key(word, parent)
+    if not outer_guess:
+        return _describe_related_keys(entry, free_keys, group) or in_siblings
+    if isinstance(parent, TaggedGroup):  # a sibling would be another kind of step, fault or check
+        return [*outer_guess, *in_siblings]
+    return in_siblings or outer_guess
 
 
 def _lacks_required_key(group: Group, written_keys: Collection[str]) -> bool:
@@ -83,8 +91,9 @@ def _describe_outer_key(word: str, parent: Group) -> list[str]:
     return [f"'{name}' belongs one level up.", *describe_key(key, parent.name)]
 
 
-def _describe_holders(word: str, holders: Sequence[Key], group: Group) -> list[str]:
-    """Describe the keys of the group that have the word as a subkey. Empty if there are too many."""
+def _describe_holders(word: str, keys: Sequence[Key], group: Group) -> list[str]:
+    """Describe those of the group's keys that have the word as a subkey. Empty if there are too many."""
+    holders = [key for key in keys if has_subkey(key, word)]
     if len(holders) > _MAX_DESCRIBED_KEYS:
         return []
     sentences = []

@@ -34,8 +34,9 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.comparison import Cell, Compared
 from ipchain.scenario.sections.questions import Question
+from ipchain.sentences.amounts import Amount
 from ipchain.sentences.clauses import question_clause
-from ipchain.sentences.sentence import pack_finding
+from ipchain.sentences.sentence import iter_clauses, pack_finding
 from ipchain.simulator.comparisons.finished_runs import (
     DETERMINISTIC_ENDS,
     Finding,
@@ -272,6 +273,17 @@ def _to_finding(verdict: Verdict, scenario: Scenario) -> Finding:
         severity="must" if verdict.severity == "must" else "should",
         told=pack_finding(verdict.observed),
     )
-    if finding.is_idle or (finding.word == "holds" and verdict.kind != "violates"):
+    if finding.is_idle or (finding.word == "holds" and verdict.kind not in {"violates", "limit"}):
         return finding
-    return structs.replace(finding, values=build_check_values(verdict, scenario))
+    margin = _measure_margin(verdict) if verdict.kind == "limit" and finding.word != "not-tested" else None
+    return structs.replace(finding, values=build_check_values(verdict, scenario), margin=margin)
+
+
+def _measure_margin(limit: Verdict) -> float:
+    """Measure how far the observed values lie inside the nearest bound. Under `of_before`, each run has its own."""
+    facts = (fact for clause in iter_clauses(limit.observed) for fact in clause.arguments.items())
+    amounts = {name: fact.value for name, fact in facts if isinstance(fact, Amount)}
+    values = [amounts[name] for name in ("value", "lowest", "highest") if name in amounts]
+    margins = [value - amounts["low"] for value in values if "low" in amounts]
+    margins += [amounts["high"] - value for value in values if "high" in amounts]
+    return float(min(margins, default=0))

@@ -40,7 +40,8 @@ class Finding(Struct, frozen=True, kw_only=True):
     """The result of one check in one run, as in `checkers.verdict`.
 
     `word` is the verdict. `observed` is the observation as text, and `told` is the same as plain values.
-    `values` are those of a check that failed, was not tested or saw a violation. Records before 0.6.0 have none.
+    `values` are those of a limit, and of a check that failed, was not tested or saw a violation. Records before 0.6.0
+    have none. `margin` is how far the value of a tested limit lies inside its nearest bound; negative if outside.
     """
 
     id: str
@@ -53,6 +54,7 @@ class Finding(Struct, frozen=True, kw_only=True):
     severity: Literal["must", "should"] = "must"
     told: dict[str, Any] | None = None
     values: CheckValues | None = None
+    margin: float | None = None
 
     @property
     def is_idle(self) -> bool:

@@ -26,7 +26,8 @@ class InCell:
 
     The `skipped_seeds` were not run. In the `idle_seeds`, a built-in guarantee had nothing to check, which does not
     count against it. `example` is the seed and finding of the first run that failed, or else of the first untested one,
-    or else, if no run passed, of the first idle one; otherwise None.
+    or else, if no run passed, of the first idle one; otherwise None. For a limit, `worst` is the tested run with the
+    smallest margin to its bound.
     """
 
     cell: str
@@ -37,6 +38,7 @@ class InCell:
     idle_seeds: tuple[int, ...]
     skipped_seeds: tuple[int, ...]
     example: tuple[int, Finding] | None
+    worst: tuple[int, Finding] | None = None
 
     @property
     def tested_count(self) -> int:
@@ -189,12 +191,15 @@ def find_worst_verdict(verdicts: Iterable[VerdictWord]) -> VerdictWord:
 def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], seeds: Sequence[int]) -> InCell:
     seeds_by_group: dict[str, list[int]] = {"held": [], "broke": [], "untested": [], "idle": [], "left_over": []}
     examples: dict[str, tuple[int, Finding]] = {}
+    measured_runs: list[tuple[int, Finding]] = []
     for seed in seeds:
         finding = runs[seed].find_check_result(check_id) if seed in runs else None
         group = _classify(finding) if seed in runs else "left_over"
         seeds_by_group[group].append(seed)
         if finding is not None:
             examples.setdefault(group, (seed, finding))
+            if finding.margin is not None:
+                measured_runs.append((seed, finding))
 
     verdict: Word = "holds"
     if seeds_by_group["broke"]:
@@ -214,6 +219,7 @@ def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], se
         idle_seeds=tuple(seeds_by_group["idle"]),
         skipped_seeds=tuple(seeds_by_group["left_over"]),
         example=example,
+        worst=min(measured_runs, key=lambda run: run[1].margin or 0, default=None),
     )
 
 

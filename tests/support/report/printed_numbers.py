@@ -35,7 +35,7 @@ STACKED_MAJORITY = re.compile(r"(?<=needed)\n +(?=(?:more than )?\d+/\d+ of |all
 NAMES_WITH_DIGITS = ("ED25519", "P95")
 LATENCY_COLUMNS = {"MEDIAN LATENCY": "median", "P95": "p95", "SLOWEST": "max"}
 CHECK_LABELS = {"expected": "expected", "observed": "observed", "needs": "needs", "try": "hint"}
-CHECK_HEADING = re.compile(r"  (?:FAILED|NOT TESTED|VIOLATED) ")
+CHECK_HEADING = re.compile(r"  (?:FAILED|NOT TESTED|VIOLATED|limit met) ")
 VERDICT = re.compile(r"  (HOLDS|FAILED|NOT TESTED|NOTHING TO JUDGE|SPLIT|BROKEN|STALLED) +(.*) · (\S+report\.html)")
 
 
@@ -144,6 +144,7 @@ class Reader:
             r"\d+ motions": self.read_motion_overview,
             r"[\d,]+ generated motion": self.read_generated_motions,
             r"Withdrawals": self.read_withdrawals,
+            r"Rights on ": self.read_rights,
             CHECK_HEADING: self.read_checks,
         }
         # The names of the ledgers stand above the headings of a timeline.
@@ -366,13 +367,23 @@ class Reader:
             else:
                 self.expect(line, texts=texts)
 
+    def read_rights(self, lines):
+        final_rights = self.summary["final_rights"]
+        texts = [*list_texts(final_rights["rights"]), *(right["id"] for right in final_rights["rights"])]
+        year, _, day = map(int, final_rights["day"].split("-"))
+        self.expect(lines[0], day, year)
+        for line in lines[1:]:
+            self.expect(line, texts=texts)
+
     def read_checks(self, lines):
         check = {}
         for line in lines:
             if CHECK_HEADING.match(line):
                 subject = split_cells(line[len("  NOT TESTED ") :])[0]
                 checks = (
-                    check for check in self.summary["checks"] if check["verdict"] != "holds" or "VIOLATED" in line
+                    check
+                    for check in self.summary["checks"]
+                    if check["verdict"] != "holds" or "VIOLATED" in line or "limit met" in line
                 )
                 check = self.find_check(checks, subject, lines[lines.index(line) + 1 :])
                 line_number = [check["line"]] if check.get("line") else []

@@ -1,4 +1,4 @@
-"""Formats the checks of a comparison that failed, were not tested or saw a violation, each once for all its cells."""
+"""Formats the checks of a comparison: its limits, and those that failed, were not tested or saw a violation."""
 
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -8,15 +8,54 @@ from ipchain.report.check_values import LABELS, LabelledValue, label_values
 from ipchain.report.comparison.data import ExampleObservation
 from ipchain.report.comparison.summary import CheckInCell, CheckTold
 from ipchain.report.comparison.terminal.view import ComparisonView
+from ipchain.report.comparison.wording import describe_worst_run
 from ipchain.report.document.blocks import Block, Content, HangingLine, SpreadLine, StyledText
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
-from ipchain.report.terminal.checks import VERDICT_TONES, find_source, format_location, format_values
+from ipchain.report.terminal.checks import (
+    VERDICT_TONES,
+    find_source,
+    format_held_limit_line,
+    format_location,
+    format_values,
+)
 from ipchain.report.terminal.common_lines import format_label
 from ipchain.scenario.sections.steps.ids import find_generated_number
+from ipchain.sentences.clauses import answer_clause
 
 _VIOLATION_TONE: Final[Tone] = "bad"
 _MAX_LISTED_OPTIONS: Final = 6
+
+
+def format_held_limits(view: ComparisonView, path: str, *, verbose: int) -> Iterator[Block]:
+    """Yield a block for each limit, with its worst run in the cells in which it holds, or the worst of many cells."""
+    words = view.words
+    for check in view.summary.checks:
+        worst_runs = [(result, result.worst) for result in check.cells if result.worst and result.verdict == "holds"]
+        if not worst_runs:
+            continue
+        subject = _describe_subject(check, worst_runs[0][1].values, view)
+        yield format_held_limit_line(subject, _locate_check(check, path, view), words.language)
+
+        values = [_label("required", _describe_required_runs(check, view), view)] if check.runs != "all" else []
+        bound = None
+        shown_runs = worst_runs
+        if len(worst_runs) > _MAX_LISTED_OPTIONS and not verbose:
+            shown_runs = [min(worst_runs, key=lambda pair: pair[1].margin)]
+        for result, worst in shown_runs:
+            observed = describe_worst_run(result, words.language)
+            if len(view.cells) > 1:
+                option = view.grid.label_option(result.cell)
+                observed = answer_clause("labelled", label=option, text=observed).text(words.language)
+            if worst.values.expected == bound:
+                values.append(LabelledValue("observed", "", observed))
+            else:  # a bound that is relative to the time before a fault differs by run
+                bound = worst.values.expected
+                values += (_label("expected", words.said(bound), view), _label("observed", observed, view))
+        if len(shown_runs) < len(worst_runs):
+            remark = words.say("comparison-view.worst-option", count=len(worst_runs))
+            values.append(LabelledValue("observed", "", remark))
+        yield from (*format_values(values), BLANK)
 
 
 def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = False) -> Iterator[Block]:

@@ -8,7 +8,7 @@ from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.comparison.terminal.answers import format_findings
-from ipchain.report.comparison.terminal.checks import format_unmet_checks
+from ipchain.report.comparison.terminal.checks import format_held_limits, format_unmet_checks
 from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.comparison.wording import format_verdict_label
 from ipchain.report.document.blocks import Block, HangingLine, StyledText, TerminalColumn, TerminalTable
@@ -45,6 +45,7 @@ def format_comparison(view: ComparisonView, path: str, *, verbose: int) -> Itera
     yield from _format_header(view, verbose=verbose)
     yield from _format_facts(view, verbose=verbose)
     yield from format_findings(view, verbose=verbose)
+    yield from format_held_limits(view, path, verbose=verbose)
     yield from format_unmet_checks(view, path)
 
 

@@ -27,3 +27,8 @@ def find_generated_number(entry_id: str, prefix: str) -> int | None:
     """Return the number in an id such as `step-3`, or None for an id that the author chose."""
     match = re.fullmatch(rf"{prefix}-([0-9]+)(?:-x)*", entry_id)
     return int(match[1]) if match else None
+
+
+def is_misnumbered(step_id: str, number: int) -> bool:
+    """Return whether a generated id holds another number than the step's place in the file. It counts dates too."""
+    return find_generated_number(step_id, "step") not in {None, number}
