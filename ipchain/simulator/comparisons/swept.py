@@ -240,7 +240,7 @@ def find_written_settings(scenario: Scenario) -> dict[str, str]:
             case _:
                 section_paths.append(keys)
 
-    spellings = {}
+    spellings: dict[str, str] = {}
     for path in (*section_paths, *varied_paths):
         ids, _ = translate_path(path)
         spellings |= {".".join(ids[:length]): ".".join(path[:length]) for length in range(1, len(path) + 1)}
