@@ -55,7 +55,8 @@ def format_held_limits(view: ComparisonView, path: str, *, verbose: int) -> Iter
         if len(shown_runs) < len(worst_runs):
             remark = words.say("comparison-view.worst-option", count=len(worst_runs))
             values.append(LabelledValue("observed", "", remark))
-        yield from (*format_values(values), BLANK)
+        yield from format_values(values)
+        yield BLANK
 
 
 def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = False) -> Iterator[Block]:
