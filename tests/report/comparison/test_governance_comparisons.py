@@ -149,6 +149,14 @@ def test_few_seeds_are_the_default_only_if_none_can_differ(text, seed_count):
     assert len(load(HEAD + SWEEP + text).compare.seeds) == seed_count
 
 
+@pytest.mark.parametrize(("time", "seed_count"), [("61 s", 2), ("59.9 s", 30), ("119.9 s", 30)])
+def test_a_motion_near_a_change_of_chair_needs_all_seeds(time, seed_count):
+    chair = "governance: {model: rotating-chair, turn: 1 min, voting_period: 1 day}\nduration: 9 min\n"
+    steps = UPGRADE.replace("id: motion", f"id: motion, at: {time}")
+    compared = "sweep: {consensus: [raft, pbft]}\ncompare: {metrics: [motions_adopted]}\n"
+    assert len(load(HEAD + chair + steps + compared).compare.seeds) == seed_count
+
+
 @pytest.mark.parametrize(
     ("text", "path", "spelling"),
     [
