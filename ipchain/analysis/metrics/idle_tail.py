@@ -34,21 +34,22 @@ _PACKET_VERBS: Final = frozenset({"send", "take", "settle"})
 
 
 class Activity(BulkFold):
-    """Collects whether a ledger had requests, and until when they, their entries or a change of faults occupied it."""
+    """Collects a ledger's last request, and until when requests, their entries or a change of faults occupied it."""
 
-    __slots__ = ("has_requests", "until")
+    __slots__ = ("last_request_at", "until")
     watches: Final[tuple[type[Event], ...]] = (
         Copies, EntryExecuted, FaultBegan, FaultEnded, PacketHeld, PacketSent, PacketSettled, PacketTaken, Replied,
         Requested, StepDecided,
     )  # fmt: skip
 
     def __init__(self) -> None:
-        self.has_requests = False
+        self.last_request_at: Micros | None = None
         self.until: Micros = 0
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
         """Note the last activity."""
-        self.has_requests = self.has_requests or any(type(event) is Requested for _, event in records)
+        request_times = (now for now, event in reversed(records) if type(event) is Requested)
+        self.last_request_at = next(request_times, self.last_request_at)
         for now, event in reversed(records):
             if _is_activity(event):
                 self.until = max(self.until, now if type(event) is FaultEnded else now + 1)  # windows are half-open
@@ -75,21 +76,16 @@ def find_idle_start(folds: Folds, end: Micros) -> Micros | None:
     scenario = folds.scenario
     if not isinstance(scenario, Scenario) or scenario.counts_idle_tail:
         return None
-    ledgers = [folds]
-    for other_folds, trace in get_other_ledgers(folds):
-        create_idle_tail_folds(other_folds)
-        other_folds.show(trace.compact)
-        ledgers.append(other_folds)
-
+    ledgers = _fill_all_ledgers(folds)
     activities = [ledger.get_or_create(Activity) for ledger in ledgers]
-    if not any(activity.has_requests for activity in activities):
+    if all(activity.last_request_at is None for activity in activities):
         return None
     if any(_has_waiting_request(ledger, end) for ledger in ledgers):
         return None
 
     until = max(0, *(activity.until for activity in activities), *_iter_written_ends(scenario.whole))
     start = -(-until // SECOND) * SECOND  # the minimum and maximum of a rate are over whole seconds
-    return start if scenario.warm_up_us < start < end else None
+    return start if scenario.warm_up_us < until and start < end else None
 
 
 def create_idle_tail_folds(folds: Folds) -> None:
@@ -104,13 +100,16 @@ def clip_windows(windows: Sequence[Window], idle_start: Micros | None) -> Sequen
 
 
 def exclude_idle_tail(rule: StatisticRule, folds: Folds) -> StatisticRule:
-    """End the rule's windows at the idle tail, unless no value is left: then they ask about that very time."""
+    """End the rule's windows at the idle tail, unless they ask about that very time.
+
+    They do if no value would be left, or if they are a limit's and begin after the last request.
+    """
     create_idle_tail_folds(folds)
     get_idle_start = cache(partial(find_idle_start, folds))
 
     def compute(stat: str, sample_filter: SampleFilter) -> Reading:
         windows = clip_windows(sample_filter.windows, get_idle_start(sample_filter.end))
-        if windows and windows != sample_filter.windows:
+        if windows and windows != sample_filter.windows and not _is_limit_on_idle_time(sample_filter, folds):
             reading = Reading(*rule(stat, replace(sample_filter, windows=windows)))
             if reading.value is not None:
                 return reading
@@ -122,6 +121,24 @@ def exclude_idle_tail(rule: StatisticRule, folds: Folds) -> StatisticRule:
 def get_measured_end(measurements: Iterable[Measurement]) -> Micros | None:
     """Return where the idle tail that a run's measurements exclude begins; None if they exclude none."""
     return next((measurement.until_us for measurement in measurements if measurement.until_us), None)
+
+
+def _fill_all_ledgers(folds: Folds) -> list[Folds]:
+    """Let the folds of the run's other ledgers read their traces, and list them after these."""
+    ledgers = [folds]
+    for other_folds, trace in get_other_ledgers(folds):
+        create_idle_tail_folds(other_folds)
+        other_folds.show(trace.compact)
+        ledgers.append(other_folds)
+    return ledgers
+
+
+def _is_limit_on_idle_time(sample_filter: SampleFilter, folds: Folds) -> bool:
+    if not sample_filter.is_for_limit:
+        return False
+    start, _ = sample_filter.windows[0]
+    request_times = (ledger.get_or_create(Activity).last_request_at for ledger in _fill_all_ledgers(folds))
+    return all(requested_at is None or requested_at < start for requested_at in request_times)
 
 
 def _has_waiting_request(folds: Folds, end: Micros) -> bool:

@@ -88,7 +88,7 @@ class SampleFilter(Struct, frozen=True):
     `windows` are sorted and disjoint. `verb` and `office` narrow the selection to requests with this verb and to one
     office. If `requires_containment` is set, a sample must lie entirely inside a window, not only begin there.
     `except_hit_by` is the id of a fault: the requests at the offices that it hit are left out.
-    `clock` measures the time between two moments of the run.
+    `clock` measures the time between two moments of the run. `is_for_limit` says that the scenario chose the windows.
     """
 
     windows: Sequence[Window]
@@ -98,6 +98,7 @@ class SampleFilter(Struct, frozen=True):
     requires_containment: bool = False
     except_hit_by: str = ""
     clock: RunClock = CONTINUOUS
+    is_for_limit: bool = False
 
     def covers(self, moment: Micros) -> bool:
         """Return whether the moment lies inside a window."""

@@ -209,8 +209,9 @@ def test_a_live_run_that_ends_early_excludes_its_idle_tail_too():
         ({"steps": [FILING | {"at": "5 s"}], "faults": [{"at": "3 s", "crash": ["JP", "US"]}]}, None),
         ({"load": {"rate": "1/s", "until": "9 s", "at_offices": ["US"]}, "faults": [{"at": "5 s", "crash": "US"}]}, 9),
         ({"steps": [FILING], "measure": {"warm_up": "30 s"}}, None),
+        ({"steps": [FILING], "measure": {"warm_up": "2900 ms"}, "faults": [{"at": "2 s", "crash": "US"}]}, None),
     ],
-    ids=["no request", "late fault", "waiting request", "request at a stopped office", "long warm-up"],
+    ids=["no request", "late fault", "waiting request", "request at a stopped office", "long warm-up", "just warm"],
 )
 def test_where_the_idle_tail_begins(keys, end_s):
     assert find_ends(run(RAFT | keys)) == {end_s and end_s * SECOND}
@@ -221,10 +222,22 @@ def test_linked_ledgers_share_one_window_which_heartbeats_do_not_extend():
     assert end < 15 * SECOND  # the second heartbeat
 
 
-def test_a_limit_on_the_idle_time_itself_keeps_its_value():
-    fault = {"id": "outage", "at": "9 s", "for": "1 s", "crash": "US"}
-    limit = {"limit": {"metric": "office_traffic", "above": "10 kB"}, "after": "outage ends"}
-    assert run(RAFT | {"steps": [FILING], "faults": [fault], "expect": [limit]}).verdict == "holds"
+@pytest.mark.parametrize(
+    ("fault", "window", "verdict"),
+    [
+        ({"for": "1 s"}, {"after": "outage ends"}, "does-not-hold"),
+        ({"for": "1500 ms"}, {"after": "outage ends"}, "does-not-hold"),
+        ({}, {"during": "outage"}, "does-not-hold"),
+        ({}, {"after": "last ends"}, "does-not-hold"),
+        ({}, {"after": "first ends"}, "holds"),
+        ({}, {}, "holds"),
+    ],
+)
+def test_a_limit_that_begins_after_the_last_request_covers_the_idle_tail(fault, window, verdict):
+    steps = [FILING | {"id": "first"}, {"id": "last", "at": "4 s", "register": FILING["register"] | {"right": "luna"}}]
+    faults = [{"id": "outage", "at": "9 s", "crash": "US"} | fault]
+    limit = {"limit": {"metric": "office_traffic", "below": "100 KB"}} | window
+    assert run(RAFT | {"steps": steps, "faults": faults, "expect": [limit]}).verdict == verdict
 
 
 def test_a_quorum_that_is_lost_after_the_last_request_still_counts_as_downtime():

@@ -242,7 +242,7 @@ class LimitChecker:
         windows = self._timeline.list_check_periods(self._window, end)
         failing_offices = []
         for payer in self._payers:
-            amount, _ = self._gauge.compute_statistic("max", windows, end=end, office=payer)
+            amount = self._gauge.read("max", SampleFilter(windows, end, office=payer, is_for_limit=True)).value
             if amount is not None and self._judge(amount, amount, factor) is Finding.DOES_NOT_HOLD:
                 failing_offices.append(payer)
         return tuple(failing_offices)
@@ -250,7 +250,9 @@ class LimitChecker:
     def _measure(self, stat: str, windows: Sequence[Window], end: Micros) -> Reading:
         check = self._check
         is_contained = self._window.outside_faults
-        sample_filter = SampleFilter(windows, end, check.of, check.at_office, is_contained, check.except_hit_by)
+        sample_filter = SampleFilter(
+            windows, end, check.of, check.at_office, is_contained, check.except_hit_by, is_for_limit=True
+        )
         return self._gauge.read(stat, sample_filter)
 
     def _measure_baseline(self, stat: str, end: Micros) -> Reading:
