@@ -11,6 +11,7 @@ from typing import Protocol
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId, RightId
+from ipchain.rights import clauses
 from ipchain.rights.family import has_designations_kept_by
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, RecordalRoute, choose_decisive_flaw
 from ipchain.rights.legal_profile import LegalProfile
@@ -62,9 +63,14 @@ def add_law_of_each_register(
     acts = ledger.list_family_dealings(right.id)
     local_views = []
     for status in view.statuses:
-        reading = read_own_register(acts, right.id, ledger.right, profiles[status[0]])
+        profile = profiles[status[0]]
+        reading = read_own_register(acts, right.id, ledger.right, profile)
         name = reading.find_local_name(right.id)
-        registers = ledger.copy_with(reading.rights, reading.acts) if name else ledger.copy_with({right.id: right}, ())
+        if name:
+            registers = ledger.copy_with(reading.rights, reading.acts)
+        else:
+            own_right = right.seen_from(profile.office) if profile.has(clauses.RESOLVED_SCOPE) else right
+            registers = ledger.copy_with({right.id: own_right}, ())
         local_views.append(
             registers.add_law_to_view(dataclasses.replace(view, right=name or right.id, statuses=(status,)), day)
         )

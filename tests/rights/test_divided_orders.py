@@ -4,7 +4,7 @@ import pytest
 
 from ipchain.rights.family import walk_family
 from ipchain.rights.holdings import list_holdings
-from tests.support.rights.divided_stories import MODES, TWO_CLASSES, Story, sell, step
+from tests.support.rights.divided_stories import HEAD, MODES, OWN_REGISTERS, TWO_CLASSES, Story, sell, step
 
 pytestmark = pytest.mark.slow
 
@@ -136,3 +136,19 @@ def test_an_insolvency_bars_nothing_abroad_once_its_register_shows_a_buyer():
         step("assign", "IB", "from: ann, to: cy"),
         mode="cross-checked",
     )
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_an_insolvency_at_wipo_is_shown_while_its_register_has_the_debtor(mode):
+    sale = step("assign", "GB", "from: ann, to: bob, part_of: [25]")
+    insolvency = step("insolvency", "IB", "of: ann, administrator: bank", right="nova/2")
+    story = Story(sale, insolvency, mode=mode, head=HEAD.replace("[JP, EM], route: direct", "[JP, IB]"))
+    assert len(story.registers.build_view("nova/2", story.today).interests) == 1
+
+
+def test_an_insolvency_abroad_outlasts_a_sale_that_only_the_office_of_origin_has_entered():
+    insolvency = step("insolvency", "EM", "of: ann, administrator: bank")
+    story = Story(insolvency, step("assign", "GB", "from: ann, to: bob"), mode="separate")
+    (extract,) = story.registers.build_extracts(("EM",), story.today)
+    shown = [interest.sort for interest in extract.interests]
+    assert (shown, story.map_owners_in_law("EM")) == (["insolvency"], {9: "ann", 25: "ann"})
