@@ -480,3 +480,11 @@ def test_a_further_recordal_for_a_state_keeps_the_regional_part_although_another
         step("license", office, terms),
     )
     assert story.list_licensed_classes("lea", "DE") == []
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_a_royalty_is_owed_once_after_another_register_joins_a_division(mode):
+    licence = step("license", "GB", f"from: ann, to: lea, territory: [JP], {ROYALTY}")
+    first, second = sell("from: ann, to: bob, part_of: [25], contract: out", ["JP", "GB"])
+    rest = step("assign", "JP", "from: ann, to: cy, territory: [JP]")
+    assert Story(licence, first, rest, second, "jump: 1 year", mode=mode).sum_debts() == 1000
