@@ -488,3 +488,28 @@ def test_a_royalty_is_owed_once_after_another_register_joins_a_division(mode):
     first, second = sell("from: ann, to: bob, part_of: [25], contract: out", ["JP", "GB"])
     rest = step("assign", "JP", "from: ann, to: cy, territory: [JP]")
     assert Story(licence, first, rest, second, "jump: 1 year", mode=mode).sum_debts() == 1000
+
+
+GRANTS = [("pledge", "from: ann, to: bank"), ("license", f"from: ann, to: lea, territory: [GB], {ROYALTY}")]
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+@pytest.mark.parametrize(("verb", "terms"), GRANTS)
+def test_an_undated_grant_takes_the_name_of_the_one_that_its_office_refused(mode, verb, terms):
+    named = step(verb, "GB", f"{terms}, contract: deal")
+    refusal = (step("freeze", "GB", "by: cy"), f"{named} => frozen", step("unfreeze", "GB", "by: cy"))
+    Story(*refusal, step(verb, "GB", terms), f"{named} => already-recorded", mode=mode)
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_an_undated_pledge_is_not_one_that_was_refused_before_the_pledgor_bought(mode):
+    named = step("pledge", "GB", "from: bob, to: bank, contract: deal")
+    purchase = step("assign", "GB", "from: ann, to: bob")
+    Story(f"{named} => not-owner", purchase, step("pledge", "GB", "from: bob, to: bank"), named, mode=mode)
+
+
+@pytest.mark.parametrize(("verb", "terms"), GRANTS)
+def test_an_undated_grant_takes_no_name_from_a_request_that_was_not_examined(verb, terms):
+    named = step(verb, "GB", f"{terms}, contract: deal")
+    refusal = f"received_on: 2028-01-01, {named} => receipt-too-old"
+    Story(refusal, step(verb, "GB", terms), named, mode="separate", tail="dated_by: receipt\n")

@@ -8,7 +8,7 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
     Contract,
     ContractHistory,
     Dealing,
-    RefusedPledge,
+    RefusedGrant,
     RequestId,
     Sale,
     TrackedRecordal,
@@ -74,7 +74,7 @@ def note_entry(case: EntryContext, *, is_named: bool) -> None:
 
     if case.is_accepted:
         # The rights of a load stay compact, unless a later request can match.
-        is_identifiable = case.identity != acts.NO_IDENTITY or case.stated_signing_day or _get_contract_name(case)
+        is_identifiable = case.identity != acts.NO_IDENTITY or case.stated_signing_day or get_contract_name(case)
         is_followed = is_named or is_identifiable or record.contracts or record.is_tracked_in_detail
         if request and is_followed and (is_identifiable or isinstance(request, acts.License | acts.Pledge)):
             _note_recordal(request, case)
@@ -87,36 +87,48 @@ def note_entry(case: EntryContext, *, is_named: bool) -> None:
             _note_end(act, case)
         elif record.contracts:
             _note_change_of_register(record.contracts, case)
-    elif isinstance(request, acts.License) and case.identity.first_reference:
-        case.book.refused_licences.add((case.office, case.event.reference))
-    elif isinstance(request, acts.Pledge) and not case.book.has_one_title:
-        _note_refused_pledge(request, case)
+    elif isinstance(request, acts.License | acts.Pledge):
+        _note_refused_grant(request, case)
 
     if isinstance(request, acts.Assign) and record.contracts:
         record.contracts.sale_counts.setdefault((case.office, case.event.reference), len(record.contracts.sales))
 
 
-def _note_refused_pledge(act: acts.Pledge, case: EntryContext) -> None:
-    if case.event.reason == "contract-differs":
+def _note_refused_grant(act: acts.License | acts.Pledge, case: EntryContext) -> None:
+    if isinstance(act, acts.License) and case.identity.first_reference:
+        case.book.refused_licences.add((case.office, case.event.reference))
+    if case.book.has_one_title or case.event.reason == "contract-differs":
         return
-    day = act.signed_on if act.signed_on > 0 else case.request_day or case.day
-    pledge = RefusedPledge(
-        case.office, case.event.reference, case.identity.contract, case.first_request, day, act.knew_of
+
+    family_name = case.record.name.partition("/")[0]
+    refiled_grant = case.reading.refiled_grant
+    grant = RefusedGrant(
+        office=case.office,
+        reference=case.event.reference,
+        name=get_contract_name(case),
+        first_request=refiled_grant.first_request if refiled_grant else case.first_request,
+        contract_day=act.signed_on if act.signed_on > 0 else case.request_day or case.day,
+        known_rival_reference=act.knew_of,
+        terms=list_terms(act),
+        stated_day=case.stated_signing_day,
+        reason=case.event.reason,
+        change_count=len(case.book.owner_changes.get(family_name, ())),
     )
-    case.book.refused_pledges.setdefault(case.record.name.partition("/")[0], []).append(pledge)
+    case.book.refused_grant_requests.setdefault(family_name, []).append(grant)
 
 
-def list_refused_pledges(
+def list_refused_requests(
     name: str, requests: Collection[RequestId], record: RightState, book: RecordBook
-) -> list[RefusedPledge]:
-    """List the refused requests for the pledge that has this name, or these original requests, oldest first."""
-    pledges = book.refused_pledges.get(record.name.partition("/")[0], ())
-    return [pledge for pledge in pledges if (name and pledge.name == name) or pledge.first_request in requests]
+) -> list[RefusedGrant]:
+    """List the refused requests for the contract that has this name, or these original requests, oldest first."""
+    grants = book.refused_grant_requests.get(record.name.partition("/")[0], ())
+    return [grant for grant in grants if (name and grant.name == name) or grant.first_request in requests]
 
 
-def _get_contract_name(case: EntryContext) -> str:
-    """Return the name that the request states, or that an earlier request for the same assignment has stated."""
-    return case.reading.change.name if case.reading.change else case.identity.contract
+def get_contract_name(case: EntryContext) -> str:
+    """Return the name that the request states, or that an earlier request for the same contract has stated."""
+    earlier = case.reading.change or case.reading.refiled_grant
+    return earlier.name if earlier else case.identity.contract
 
 
 def _note_recordal(act: Dealing, case: EntryContext) -> None:
@@ -135,7 +147,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
 
     if contract is None:
         digest = identity.extract_of or digest_terms(act)
-        contract = Contract(event.entry, _get_contract_name(case), (), digest, getattr(act, "signed_on", 0) or case.day)
+        contract = Contract(event.entry, get_contract_name(case), (), digest, getattr(act, "signed_on", 0) or case.day)
         contract.right = act.right if case.slice or not isinstance(act, acts.Assign) else case.record.name
         contract.owners = case.record.owners
         contract.sale_count = len(history.sales)
@@ -148,6 +160,8 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
         contract.terms = list_terms(act)
     contract.stated_day = contract.stated_day or case.stated_signing_day
     contract.requests.add(case.first_request)
+    if refiled_grant := case.reading.refiled_grant:
+        contract.requests.add(refiled_grant.first_request)
     first_office, _ = case.first_request
     contract.recordals.append(
         TrackedRecordal(case.office, event.reference, event.entry, case.day, first_office, is_extract)

@@ -62,8 +62,8 @@ class Contract(Struct):
         return [recordal for recordal in self.recordals if not recordal.is_extract]
 
 
-class RefusedPledge(NamedTuple):
-    """A refused request for a pledge. With own registers, it still shows the contract's day and notice of a rival."""
+class RefusedGrant(NamedTuple):
+    """A refused licence or pledge. With own registers, it still shows its contract's name, day and notice."""
 
     office: OfficeId
     reference: str
@@ -71,6 +71,11 @@ class RefusedPledge(NamedTuple):
     first_request: RequestId
     contract_day: int
     known_rival_reference: str
+    terms: tuple[object, ...]
+    stated_day: int
+    reason: str
+    change_count: int
+    """How many changes of owner had been requested before it."""
 
 
 class Sale(Struct):
@@ -163,6 +168,8 @@ class ContractReading(Struct, frozen=True):
     """The assignment that it requests, if each register has its own title."""
     barring_owners: Owners = ()
     """The owners after other offices' assignments, if the cross-check finds that these bar the grantor."""
+    refiled_grant: RefusedGrant | None = None
+    """The refused licence or pledge that it files again, without a name or a date."""
 
     def can_end(self, contract_key: str) -> bool:
         """Return whether this end of licence or discharge reaches a contract."""

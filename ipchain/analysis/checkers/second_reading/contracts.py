@@ -5,6 +5,7 @@ or pledge with the contract's day and no royalty. `contract_history` notes the o
 """
 
 from collections.abc import Sequence
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -14,12 +15,14 @@ from ipchain.analysis.checkers.second_reading.contract_history import (
     list_contracts,
     list_descendants,
     list_named_family,
+    list_refused_requests,
 )
 from ipchain.analysis.checkers.second_reading.contract_records import (
     Contract,
     ContractReading,
     Dealing,
     OwnerChange,
+    RefusedGrant,
     Sale,
     TrackedRecordal,
     list_terms,
@@ -41,6 +44,9 @@ from ipchain.rights.actions import Assign, Discharge, EndLicence, License, Pay, 
 from ipchain.rights.clauses import ROYALTY_BY_CONTRACT
 from ipchain.rights.contract_terms import digest_terms
 from ipchain.rights.legal_profile import Term
+
+_FORMAL_REASONS: Final = frozenset(("receipt-too-old", "date-impossible", "not-a-court", "unknown-right"))
+"""The refusals that an office gives before it examines the contract."""
 
 
 def prepare_entry(case: EntryContext) -> None:
@@ -83,7 +89,7 @@ def _read_dealing(
 ) -> tuple[Dealing | Record, ContractReading]:
     contract = case.first_slice.reading.contract if case.first_slice else _find_contract(act, case)
     if contract is None:
-        return act, ContractReading(act)
+        return act, ContractReading(act, refiled_grant=_find_refiled_grant(act, case))
     if _differs(act, contract, case):
         return act, ContractReading(act, reasons=(("contract-differs", True),))
     if isinstance(act, Pay):
@@ -140,6 +146,39 @@ def _find_contract(act: Dealing, case: EntryContext) -> Contract | None:
         if not is_over and not _is_new_grant(act, contract, case):
             return contract
     return None
+
+
+def _find_refiled_grant(act: Dealing, case: EntryContext) -> RefusedGrant | None:
+    """Find the oldest licence or pledge with these terms that this office has refused, and that none has entered."""
+    if case.first_slice:
+        return case.first_slice.reading.refiled_grant
+    if case.identity.contract or case.identity.first_reference or case.stated_signing_day:
+        return None
+
+    for grant in case.book.refused_grant_requests.get(case.record.name.partition("/")[0], ()):
+        if (grant.office, grant.terms) != (case.office, list_terms(act)) or grant.reason in _FORMAL_REASONS:
+            continue
+        is_entered = any(_is_request_for(grant, contract) for contract in list_contracts(case))
+        if not is_entered and not _has_bought_since(get_grantor(act), grant, case):
+            return grant
+    return None
+
+
+def _is_request_for(grant: RefusedGrant, contract: Contract) -> bool:
+    if grant.name:
+        return grant.name == contract.name
+    if not contract.requests.isdisjoint({grant.first_request, (grant.office, grant.reference)}):
+        return True
+    return not contract.name and grant.terms == contract.terms and 0 < grant.stated_day == contract.stated_day
+
+
+def _has_bought_since(grantor: str, grant: RefusedGrant, case: EntryContext) -> bool:
+    """Return whether an assignment to the grantor was requested after the first request for this contract."""
+    requests = list_refused_requests(grant.name, {grant.first_request}, case.record, case.book)
+    first = next(request for request in requests if request.reason not in _FORMAL_REASONS)
+    later_changes = owner_changes.list_changes(case)[first.change_count :]
+    purchases = (change for change in later_changes if change.act.assignee == grantor and not change.is_award)
+    return any(request.reason not in _FORMAL_REASONS for change in purchases for request in change.requests.values())
 
 
 def _select_with_terms(act: Dealing, contracts: Sequence[Contract], case: EntryContext) -> list[Contract]:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from datetime import date
 
 from ipchain.analysis.checkers.second_reading import contract_history, own_legal_owners
-from ipchain.analysis.checkers.second_reading.contract_records import RefusedPledge
+from ipchain.analysis.checkers.second_reading.contract_records import RefusedGrant
 from ipchain.analysis.checkers.second_reading.holders import find_name
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER
 from ipchain.analysis.checkers.second_reading.licences import classes_overlap
@@ -185,12 +185,12 @@ def _restate_notice(pledge: Deal, rival: Deal, record: RightState, book: RecordB
     def find_references(deal: Deal) -> set[str]:
         for contract in book.contracts.get(family_name, ()):
             if (deal.office, deal.reference) in contract.requests:
-                refused = contract_history.list_refused_pledges(contract.name, contract.requests, record, book)
+                refused = contract_history.list_refused_requests(contract.name, contract.requests, record, book)
                 return {reference for _, reference in contract.requests} | {request.reference for request in refused}
         return {deal.reference}
 
     own_references = {pledge.reference} if pledge.known_rival_reference else find_references(pledge)
-    requests: list[Deal | RefusedPledge] = [*record.deals, *book.refused_pledges.get(family_name, ())]
+    requests: list[Deal | RefusedGrant] = [*record.deals, *book.refused_grant_requests.get(family_name, ())]
     known_references = {request.known_rival_reference for request in requests if request.reference in own_references}
     if known_references.isdisjoint(find_references(rival)):
         return pledge
