@@ -13,6 +13,7 @@ from ipchain.analysis.metrics import idle_tail, table
 from ipchain.foundation.names import MINUTE, SECOND, YEAR
 from ipchain.foundation.trace import EntryExecuted, Sent
 from ipchain.scenario.checking import times
+from ipchain.scenario.loader import load_all_cells
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from tests.support.cli import commands
 
@@ -180,6 +181,15 @@ def test_a_written_duration_counts_in_full_but_not_that_of_a_resolved_file(tmp_p
     assert read_values(run(resolved)) == read_values(default)
     assert read_values(run(file | {"measure": {"idle_tail": "yes"}})) == read_values(written)
     assert written.metrics["messages_per_entry"].value > 10 * default.metrics["messages_per_entry"].value
+
+
+@pytest.mark.parametrize("measure", [{}, {"measure": {"idle_tail": "yes"}}, {"measure": {"idle_tail": "no"}}])
+@pytest.mark.parametrize("path", ["steps.0.at", "duration", "network.delay"])
+def test_the_cells_of_a_resolved_sweep_treat_the_idle_tail_as_before(path, measure):
+    sweep = ipchain.load(RAFT | measure | {"steps": [FILING], "sweep": {path: ["5 s", "6 s"]}})
+    resolved = ipchain.load_text(sweep.resolved())
+    before, after = ([cell.counts_idle_tail for cell in load_all_cells(file.value)] for file in (sweep, resolved))
+    assert after == before
 
 
 @pytest.mark.parametrize("words", [("messages_per_entry",), ("traffic_per_year", "--at-office", "GB")])
