@@ -74,7 +74,8 @@ The whole run counts if:
 - the run has no request, or the warm-up covers all its activity.
 
 A resolved file writes out the default duration, and therefore also `idle_tail: no`.
-The window of a `limit` ends at the idle tail too, unless that would leave it without a value.
+The window of a `limit` ends at the idle tail too, unless it begins after the last request or would have no value.
+Such a limit asks about the idle time itself, so its window lasts until the run ends.
 
 **These metrics always measure the whole run**, because an outage matters even if no request meets it:
 INCLUDING_METRICS. So does a plugin's metric.
