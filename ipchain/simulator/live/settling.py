@@ -67,7 +67,8 @@ class SettlingMonitor:
     def __init__(self, scenario: Scenario) -> None:
         self.is_enabled: Final = may_settle(scenario)
         self.quiet_us: Final = _compute_quiet_time(scenario)
-        self.busy_until: Micros = scenario.duration_us // DAY * DAY  # a legal deadline can pass at midnight
+        last_midnight = scenario.duration_us // DAY * DAY  # a legal deadline can pass then
+        self.busy_until: Micros = max(last_midnight, scenario.warm_up_us)
         self._opened: set[tuple[str, ...]] = {("step", step.id) for step in scenario.steps}
         self._closed: set[tuple[str, ...]] = set()
         self._faults = {fault.id: fault for fault in scenario.faults}

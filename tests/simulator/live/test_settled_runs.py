@@ -41,6 +41,7 @@ SETTLING = {
         "expect: [{eventually: {evidence: equivocation, against: GB}, after: filing ends, within: 30 s}]",
         31,
     ),
+    "a warm-up": ("measure: {warm_up: 30 s}", 30),
     "a witness": ("witness: {reads: [EM], every: 30 s}", 31),
     "the final owner": ("expect: [{at_end: {right: mark, owner: Bob}}]", 1),
 }
