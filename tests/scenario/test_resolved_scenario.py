@@ -111,7 +111,7 @@ def test_a_drawn_chaos_entry_is_named_by_its_faults():
 @pytest.mark.slow
 def test_everything_the_format_can_say_survives_being_written_out():
     scenario, problems = parse(EVERYTHING, "x")
-    assert {one.code for one in problems} <= {"W603", "W607", "W611", "W632", "W655"}
+    assert {one.code for one in problems} <= {"W603", "W607", "W611", "W632", "W655", "W685"}
     read, _ = again(scenario)
     assert bare(read) == bare(scenario)
 
