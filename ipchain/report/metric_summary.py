@@ -38,6 +38,6 @@ def format_statistics(metric: Measured) -> str:
     texts = []
     for stat, value in metric.stats.items():
         bound = "at least " if stat in metric.lower_bounds else ""
-        remark = " (too few samples: the maximum)" if has_too_few_samples(stat, metric.samples) else ""
+        remark = " (too few samples: the maximum)" if has_too_few_samples(stat, metric.samples, metric.name) else ""
         texts.append(f"{stat} {bound}{format_terminal_metric(value, metric.unit)}{remark}")
     return ", ".join(texts)

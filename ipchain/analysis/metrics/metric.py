@@ -120,9 +120,14 @@ MIN_SAMPLES_FOR_P99: Final = 1_000
 _MAX_SCANNED_WINDOWS: Final = 2
 """Up to this many windows, each scans all samples. That spares runs with at most one fault a bisection per sample."""
 
+_WEIGHTED_BY_TIME: Final = frozenset({"staleness", "office_lag"})
+"""The metrics whose percentiles are taken over time, and not by the rank of a sample."""
 
-def has_too_few_samples(stat: str, sample_count: int) -> bool:
+
+def has_too_few_samples(stat: str, sample_count: int, metric: str = "") -> bool:
     """Return whether this is an upper percentile that is simply the maximum: a p95 of under 20 samples, say."""
+    if metric in _WEIGHTED_BY_TIME:
+        return False
     is_upper_percentile = PERCENTILES.get(stat, 0) > PERCENTILES["median"]
     return is_upper_percentile and sample_count > 0 and _compute_nearest_rank(stat, sample_count) == sample_count
 

@@ -72,6 +72,8 @@ def describe_membership_changes(run: RunFacts, motion: str = "") -> TopicStateme
             key = "member-withdrew"
         elif decision.kind == "expel-office":
             key = "member-expelled"
+        elif decision.concerns not in run.all_profiles:
+            key = "member-only-recorded"
         elif decision.concerns in offices_mentioned:
             key = "member-returned"
         else:

@@ -483,7 +483,7 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
         *exchanges.describe_basis(run, expectation),
         *filter(None, _describe_metric_basis(run, check)),
     ]
-    few_samples = sample_count if has_too_few_samples(check.stat, sample_count) else 0
+    few_samples = sample_count if has_too_few_samples(check.stat, sample_count, check.metric) else 0
     if is_percentile and 1 < sample_count < _FEW_SAMPLES:
         grounds.append(question_clause("samples-give-maximum" if few_samples else "samples", count=Count(sample_count)))
     if reading.unfinished and not reading.is_lower_bound:

@@ -93,7 +93,7 @@ def do_ledgers_differ(run: RunFacts, right: Right) -> bool:
 def describe_disagreement(
     run: RunFacts, right: Right, owners_in_law: Mapping[OfficeId, Owners | str]
 ) -> Sentence | None:
-    """Say that the ledgers, or the copies of a forked one, differ on the owners at these offices. None if not."""
+    """Say that the ledgers differ on the owners at these offices, or that a fork leaves them open. None if not."""
     if do_ledgers_differ(run, right):
         return case_clause("ledgers-differ")
     contested_offices = (office for office, owners in owners_in_law.items() if owners == "contested")

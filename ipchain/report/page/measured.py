@@ -70,7 +70,9 @@ def _list_assumptions(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str
         yield say("fact-skipped"), say.number(measured.skipped_entries)
     for office, held, parked in measured.deferred_entries:
         yield say("fact-deferred", office=say.get_office_name(office)), say("deferred", held=held, parked=parked)
-    yield say("fact-samples"), say("samples", requests=measured.requests, messages=measured.messages)
+    # `measured.requests` counts a jump, and a vote once for all its ballots. Older runs have no other count.
+    request_count = measured.requests if measured.request_counts is None else measured.request_counts.offered
+    yield say("fact-samples"), say("samples", requests=request_count, messages=measured.messages)
 
     fault_model = say("trust-lie" if assumed.tolerates_byzantine_faults else "trust-stop")
     quorum = say("quorum", quorum=assumed.quorum, members=assumed.members, tolerated=assumed.tolerated)
@@ -157,7 +159,7 @@ def _list_statistics(metric: MetricData, say: SectionLocalizer) -> Content:
     def qualify(statistic: str, text: str) -> str:
         if statistic in metric.lower_bounds:
             text = say("at-least", value=text)
-        return say("too-few", value=text) if has_too_few_samples(statistic, metric.samples) else text
+        return say("too-few", value=text) if has_too_few_samples(statistic, metric.samples, metric.name) else text
 
     rows = [(name_statistic(statistic), qualify(statistic, format_value(value))) for statistic, value in metric.stats]
     return DescriptionList(rows, "figures") if rows else say("no-samples")

@@ -71,10 +71,12 @@ def _select_load_rates(ledgers: Sequence[Mapping[str, MetricReading]]) -> dict[s
 
 def count_few_samples(readings: Mapping[str, MetricReading]) -> dict[str, int]:
     """Count the samples of each percentile that has so few that it is their maximum."""
-    stats = {name: (split_metric_name(name) or {}).get("stat", "") for name in readings}
-    return {
-        name: readings[name].samples for name in readings if has_too_few_samples(stats[name], readings[name].samples)
-    }
+    counts = {}
+    for name, reading in readings.items():
+        parts = split_metric_name(name) or {}
+        if has_too_few_samples(parts.get("stat", ""), reading.samples, parts.get("metric", "")):
+            counts[name] = reading.samples
+    return counts
 
 
 def count_undecided(readings: Mapping[str, MetricReading]) -> dict[str, int]:

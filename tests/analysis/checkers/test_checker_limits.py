@@ -159,7 +159,10 @@ def test_a_step_can_be_the_window():
     ],
 )  # fmt: skip
 def test_figures_are_told_in_the_unit_of_their_metric(limit, words):
-    assert judged([seen(5, 2)], limit).observed == f"measured {words} (samples: 1)"
+    expected = f"measured {words} (samples: 1)"
+    if limit.metric == "availability":
+        expected = wording("observed.limit.not-uptime", observed=expected)
+    assert judged([seen(5, 2)], limit).observed == expected
 
 
 @pytest.mark.slow

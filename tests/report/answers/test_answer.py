@@ -270,7 +270,7 @@ def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
     assert result.ok
     assert answer.register == "split"
     assert says(answer.expected.en, "expected-failure" if "violates" in text else "expected-unasked")
-    assert not re.search("offices holds? all|agreed throughout", with_grounds(answer))
+    assert not re.search("offices holds? all|without a fork", with_grounds(answer))
     split = answer.sentences[0].en
     assert split.startswith("The ledger forked")
     assert answer.tab().startswith("\N{MULTIPLICATION X} The ledger forked")

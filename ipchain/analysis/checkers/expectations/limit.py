@@ -205,17 +205,19 @@ class LimitChecker:
             return observation_sentence(
                 "limit.open-range", unfinished=reading.unfinished, lowest=lowest, highest=highest, **facts
             )
-        if has_too_few_samples(self._check.stat, reading.samples):
+        if has_too_few_samples(self._check.stat, reading.samples, self._check.metric):
             return observation_sentence("limit.few-samples", stat=self._check.stat, **facts)
         return observation_sentence("observed:limit", **facts)
 
     def _add_what_counts(self, observed: str) -> str:
-        """Qualify the two metrics whose names promise something else than they count."""
+        """Qualify the metrics whose names promise something else than they count."""
         facts = (
             {**observed.arguments, "observed": observed} if isinstance(observed, Sentence) else {"observed": observed}
         )
         if self._check.metric == "deadlines_met" and not ALL_METRICS["deadlines_met"].is_plugin:
             return observation_sentence("limit.only-timely", **facts)
+        if self._check.metric == "availability" and not ALL_METRICS["availability"].is_plugin:
+            return observation_sentence("limit.not-uptime", **facts)
         if self._check.metric == "time_without_leader" and self._window.is_always:
             return observation_sentence("limit.with-first-election", **facts)
         return observed
