@@ -34,6 +34,17 @@ def test_a_surrender_leaves_the_buyers_class(details, mode):
     assert story.map_owners("GB") == {25: "bob"}
 
 
+def test_a_class_is_not_lost_at_an_office_that_cannot_divide_its_part():
+    story = Story(
+        step("extend", "GB", "to: [CN], route: direct"),
+        "jump: 2 years",
+        step("assign", "GB", "from: ann, to: bob, part_of: [25]") + " => partial-not-allowed",
+        step("assign", "GB", "from: ann, to: bob, part_of: [25], territory: [GB, JP, EM]"),
+    )
+    assert story.map_owners("CN") == {9: "ann", 25: "ann"}
+    assert story.map_owners("GB") == {9: "ann", 25: "bob"}
+
+
 def test_the_surrender_of_a_division_that_is_not_yet_split_off_ends_only_its_classes():
     sale = step("assign", "GB", "from: ann, to: bob, part_of: [25]")
     assert Story(sale, step("surrender", "JP", right="nova/2"), mode="separate").map_owners("JP") == {9: "ann"}

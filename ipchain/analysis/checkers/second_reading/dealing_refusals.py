@@ -105,7 +105,7 @@ def check_assignment(act: acts.Assign, case: EntryContext) -> Reasons:
             dividing_offices = tuple(offices)
         yield "goods-outside-right", any(goods - record.find_remaining_classes(office) for office in dividing_offices)
     elif goods and find_live_classes(case, case.live_offices) - goods:
-        dividing_offices = (case.office,)
+        dividing_offices = (case.office, *list_following_offices(goods, case))
     permissions = (
         case.book.profiles[office].fact("transfer.partial_goods", record.kind) for office in dividing_offices
     )
@@ -134,6 +134,20 @@ def list_own_parts(goods: Collection[int], offices: Collection[OfficeId], case: 
             and not record.find_remaining_classes(office).isdisjoint(goods)
         )
     ]
+
+
+def list_following_offices(goods: frozenset[int], case: EntryContext) -> list[OfficeId]:
+    """List the offices whose own law must allow a division of these classes that this office enters for all."""
+    record = case.record
+    if not case.book.resolves_scope or case.kept_offices is not None:
+        return []
+    offices = [office for office in case.live_offices if goods & record.find_remaining_classes(office)]
+    if case.office != WIPO or not record.treaty_route:
+        return offices
+
+    # WIPO's division binds an office whose law is silent (Madrid Protocol Art. 9).
+    facts = {office: case.book.profiles[office].fact("transfer.partial_goods", record.kind) for office in offices}
+    return [office for office, fact in facts.items() if get_fact_value(fact) is not None]
 
 
 def find_live_classes(case: EntryContext, offices: Collection[OfficeId]) -> frozenset[int]:
