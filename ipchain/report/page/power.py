@@ -25,7 +25,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     if power.amended:
         amended_finding = _describe_amended_veto_players(power.amended, say)
         finding = say.sentences(say("before", text=finding), say("after", text=amended_finding))
-    stage = "title-before" if power.amended else ""
+    stage = "power.title-before" if power.amended else ""
     yield SectionFinding(finding)
     yield Heading(_add_stage(say("enough"), stage, say))
     yield _build_threshold_table(power.enough, say)
@@ -35,7 +35,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     for number, body in enumerate(power.bodies, 1):
         yield from _describe_body(body, number, stage, say)
     for number, body in enumerate(power.amended, len(power.bodies) + 1):
-        yield from _describe_body(body, number, "title-after", say)
+        yield from _describe_body(body, number, "power.title-after", say)
 
     yield Heading(say("weak"))
     yield BulletList(tuple(_describe_weak_points(power.weak, power.enough.members, say)))

@@ -30,6 +30,7 @@ from ipchain.rights.acts import ACTS
 from ipchain.rights.legal_effect import EFFECT_REASONS, Standing, Validity
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, OppositionMode, OptOut
 from ipchain.rights.lifecycle import State
+from ipchain.rights.scope import DEALINGS_NOT_SHARED
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, KeyEvent
 from ipchain.scenario.sections.metric_words import METRICS, OUTCOME_VERBS
@@ -94,6 +95,7 @@ CLOSED_LISTS = {
     "comparison-view.{}-at": ["assignment-effect", "ground"],
     "legal.{}": [
         *EFFECT_REASONS,
+        DEALINGS_NOT_SHARED,
         *values([*Effect, *Confidence, *OppositionMode, *OptOut]),
         *get_args(Ending),
         *(key for key, _ in legal.EFFECT_STYLES.values()),
