@@ -128,3 +128,63 @@ def test_a_licence_of_a_division_is_not_listed_as_a_request_without_entry(divide
 def test_a_percentile_over_time_is_not_called_the_maximum(divided_mark_page):
     assert re.search(r"staleness 95th percentile [\d.]+ s \d", divided_mark_page)
     assert re.search(r"commit_latency 95th percentile [\d.]+ s \(too few samples", divided_mark_page)
+
+
+@pytest.mark.parametrize("ballot", ["yes", "no"])
+def test_a_vetoed_motion_gives_the_veto_as_its_reason(tmp_path, ballot):
+    text = f"""\
+offices: [EM, GB, JP, US]
+governance: {{rule: majority, veto: [US]}}
+duration: 10 s
+steps:
+  - {{id: motion, propose: {{at_office: EM, decision: upgrade, version: schema 2}}}}
+  - vote: {{proposal: motion, ballots: {{EM: yes, GB: yes, JP: {ballot}, US: no}}}}
+"""
+    _, page = run_file(tmp_path, text)
+    assert "rejected: " + wording("answer.motion-veto", offices="USPTO") in page
+
+
+@pytest.mark.parametrize(("seller", "is_refused"), [("Ann", True), ("Bob", False)])
+def test_the_least_reach_says_that_it_leaves_out_refused_acts(tmp_path, seller, is_refused):
+    text = f"""\
+offices: [EM, GB, JP]
+parties: [Ann, Bob, Cleo]
+duration: 10 s
+steps:
+  - register: {{right: nova, kind: trade-mark, at_office: GB, owner: Ann}}
+  - assign: {{right: nova, at_office: GB, from: Ann, to: Bob}}
+  - assign: {{right: nova, at_office: GB, from: {seller}, to: Cleo}}
+"""
+    _, page = run_file(tmp_path, text)
+    assert (wording("legal.least-without-refused") in page) is is_refused
+
+
+@pytest.mark.parametrize(("network", "is_fixed"), [("", True), ("network: {loss: 1 %}\n", False)])
+def test_a_difference_that_follows_from_fixed_ballots_is_not_put_down_to_chance(tmp_path, network, is_fixed):
+    text = f"""\
+offices: [EM, GB, JP]
+{network}steps:
+  - {{id: motion, propose: {{at_office: EM, decision: upgrade, version: schema 2}}}}
+  - vote: {{proposal: motion, ballots: {{EM: yes, GB: no, JP: yes}}}}
+governance: {{rule: majority}}
+sweep: {{governance.rule: [majority, unanimity]}}
+compare: {{seeds: 1-2, metrics: [success_share at_office GB]}}
+"""
+    terminal, page = run_file(tmp_path, text)
+    assert "100 %" in terminal
+    assert ("significant" in terminal) is not is_fixed
+    assert ("statistically significant" in page) is not is_fixed
+    assert ("0.500" in page) is not is_fixed
+
+
+def test_an_extension_is_not_taken_for_the_first_filing(tmp_path):
+    text = """\
+offices: [EM, GB, JP]
+parties: [Ann]
+duration: 10 s
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}
+  - extend: {right: nova, at_office: EM, to: [GB, JP]}
+"""
+    _, page = run_file(tmp_path, text)
+    assert "Effective in GB and JP filing abroad" in page

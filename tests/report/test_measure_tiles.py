@@ -43,7 +43,7 @@ def test_the_demo_has_the_measures_of_all_three_topics():
         ("4.4 s", "downtime"),
         ("1", wording("tile-label.leader-changes", count=1)),
         ("9 of 9", wording("tile-label.requests-committed")),
-        ("Effective in GB", "filing"),
+        ("Effective in GB", "filing abroad"),
         ("Effective in EM, not GB", "assignment"),
         ("Effective in EM, not GB", "licence"),
         ("1 of 1", wording("tile-label.motions", count=1)),

@@ -268,7 +268,7 @@ def test_several_ledgers_have_one_outcome_also_when_the_folder_is_opened_later(t
     assert check["observed"].startswith("measured"), "it names no ledger"
 
     lines = [line["text"]["en"] for line in summary["measures"] if line["topic"] == "interoperability"]
-    assert lines[0].startswith("filing effective in RU; ")
+    assert lines[0].startswith("filing abroad effective in RU; ")
     assert list_interoperability_lines(restore_facts(read_run(folder))) == lines
     assert lines[0] in (folder / "summary.md").read_text("utf-8").replace("\\", "")
     assert "Licence|Rospatent|not effective|\N{EN DASH}" in read_outcome_table(

@@ -124,19 +124,20 @@ def describe_motion(run: RunFacts, step: Step) -> TopicStatement | None:
     ballots = motion.choices
     outcome = motion.decided.outcome if motion.decided else "open"
     electorate = find_final_electorate(run, act, motion)
+    reasons = list(_describe_tally(electorate, ballots))
+    vetoes = [office for office in electorate.rule.veto if ballots.get(office) == "no"]
+    if vetoes and outcome == "rejected":
+        reasons.insert(0, answer_clause("motion-veto", offices=run.names.offices(vetoes)))
     summary = answer_clause(
         f"motion-{outcome}",
         purpose=run.names.build_localized_text(partial(purpose_of, act.content)),
         count=sum(choice == "yes" for choice in ballots.values()),
         offices=sum(office not in motion.leavers for office, _ in motion.opened.entitled),
-        votes=join_clauses(_describe_tally(electorate, ballots)),
+        votes=join_clauses(reasons),
     )
 
-    vetoes = [office for office in electorate.rule.veto if ballots.get(office) == "no"]
     detail = None
-    if vetoes and outcome == "rejected":
-        detail = answer_clause("motion-veto", offices=run.names.offices(vetoes))
-    elif motion.enacted and motion.enacted.obstacle:
+    if motion.enacted and motion.enacted.obstacle:
         detail = answer_clause("motion-obstacle", reason=describe_reason_code(motion.enacted.obstacle))
     elif motion.enacted and 0 < motion.requested_height < motion.enacted.height:
         detail = answer_clause("motion-block-passed", block=motion.requested_height, height=motion.enacted.height)

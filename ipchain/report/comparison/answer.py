@@ -185,9 +185,14 @@ def _has_only_fixed_outcomes(summary: ComparisonSummary) -> bool:
     return _do_runs_agree(summary)
 
 
+def is_decided_by_ballots(summary: ComparisonSummary) -> bool:
+    """Return whether the ballots are fixed, and the runs confirm that no result is left to chance."""
+    return summary.has_fixed_ballots and not summary.left_over and _do_runs_agree(summary)
+
+
 def describe_few_seeds(summary: ComparisonSummary, words: Localizer) -> str:
     """Say why fixed ballots were run with few seeds. Empty for other comparisons, or if their runs differ after all."""
-    if not summary.has_fixed_ballots or summary.left_over or not _do_runs_agree(summary):
+    if not is_decided_by_ballots(summary):
         return ""
     return words.say("compared.fixed-ballots", count=len(summary.made_from.seeds))
 

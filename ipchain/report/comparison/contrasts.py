@@ -20,7 +20,7 @@ from typing import Final, Literal
 
 from ipchain.analysis.metrics.paired_difference import adjust_by_holm, compute_min_adjusted_p, count_pairs_needed
 from ipchain.analysis.metrics.statistics import Why
-from ipchain.report.comparison.leading import get_leading_estimate
+from ipchain.report.comparison.leading import get_leading_estimate, is_exact_difference
 from ipchain.report.comparison.summary import (
     ComparisonSummary,
     DifferenceTold,
@@ -157,6 +157,16 @@ def is_exact(difference: DifferenceTold) -> bool:
     return difference.mean.no_interval == Why.EXACT.value
 
 
+def is_tested(difference: DifferenceTold) -> bool:
+    """Return whether a significance test decides if the difference is real."""
+    return difference.p is not None and not is_exact(difference)
+
+
+def get_shown_p_value(metric: FigureTold, difference: DifferenceTold) -> float | None:
+    """Return the adjusted p-value, or None if the difference needs no test or rests on a lower bound."""
+    return difference.adjusted_p if is_tested(difference) and is_exact_difference(metric, difference) else None
+
+
 def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
     """Contrast each variant with the baseline's variant of the same axis, in the order of the scenario file."""
     significance = judge_differences(summary)
@@ -178,9 +188,9 @@ def find_seed_shortfall(summary: ComparisonSummary) -> SeedShortfall | None:
     sentences. There is a shortfall if neither can be significant, and `seeds_needed` is enough for both.
     """
     table_tests = [
-        difference for metric in summary.figures for difference in metric.differences if difference.p is not None
+        difference for metric in summary.figures for difference in metric.differences if is_tested(difference)
     ]
-    contrast_tests = [difference for _, _, difference in _list_differences(summary) if difference.p is not None]
+    contrast_tests = [difference for _, _, difference in _list_differences(summary) if is_tested(difference)]
     family_sizes = [len(family) for family in (table_tests, contrast_tests) if family]
     if not family_sizes:
         return None
@@ -204,7 +214,7 @@ def _collect_tests(differences: Iterable[tuple[str, DifferenceTold]]) -> frozens
     return frozenset(
         (metric_name, difference.cell, difference.baseline)
         for metric_name, difference in differences
-        if difference.p is not None
+        if is_tested(difference)
     )
 
 

@@ -15,6 +15,7 @@ from ipchain.analysis.metrics.statistics import Why
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.plot import FULL_WIDTH, NARROW, ChartSize
 from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
+from ipchain.report.comparison.contrasts import get_shown_p_value
 from ipchain.report.comparison.data import ComparisonPageData, PlotSpec
 from ipchain.report.comparison.interval_methods import (
     describe_student_t,
@@ -325,7 +326,7 @@ def _format_row(metric: FigureTold, estimate: FigureInCell, words: Localizer) ->
     format_amount = partial(_format_amount, unit=unit, words=words)
     leading = get_leading_estimate(metric, estimate)
     second_value = mark_cell_value(estimate, format_amount(get_second_value(metric, estimate)))
-    p_value = difference.adjusted_p if difference and is_exact_difference(metric, difference) else None
+    p_value = get_shown_p_value(metric, difference) if difference else None
     row = {
         "comparison.head-runs": words.number(estimate.runs),
         _ESTIMATOR_COLUMNS[metric.leading]: format_leading_value(metric, estimate, format_amount) or _NO_VALUE,

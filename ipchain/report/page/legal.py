@@ -122,6 +122,7 @@ def _summarise(legal: LegalData, act: ActData | None, say: SectionLocalizer) -> 
     """State the section's finding: the reach of this act or, without one, the finding of a further table."""
     if act is not None:
         unverified_count = sum(row.is_unverified for row in act.rows)
+        omits_refused = not act.refused and any(other.refused for other in legal.acts)
         return say.sentences(
             say(
                 "least-extend" if act.verb == "extend" else "least",
@@ -132,6 +133,7 @@ def _summarise(legal: LegalData, act: ActData | None, say: SectionLocalizer) -> 
             ),
             say("stolen") if act.contestable else "",
             say("doubted", count=unverified_count) if unverified_count else "",
+            say("least-without-refused") if omits_refused else "",
         )
     if legal.coexisting:
         return _summarise_coexisting_marks(legal, say)

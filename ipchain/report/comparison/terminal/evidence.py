@@ -3,7 +3,13 @@
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.report.comparison.contrasts import BOUNDED_UNITS, find_seed_shortfall, is_exact, judge_differences
+from ipchain.report.comparison.contrasts import (
+    BOUNDED_UNITS,
+    find_seed_shortfall,
+    is_exact,
+    is_tested,
+    judge_differences,
+)
 from ipchain.report.comparison.outcome_shares import list_outcome_shares
 from ipchain.report.comparison.summary import DifferenceTold
 from ipchain.report.comparison.terminal.series import Series, format_amount
@@ -37,7 +43,7 @@ class Evidence:
         return {
             difference.cell: difference
             for difference in series.figure.differences
-            if difference.p is not None and {difference.cell, difference.baseline} <= series.values.keys()
+            if is_tested(difference) and {difference.cell, difference.baseline} <= series.values.keys()
         }
 
     def mark_difference(self, series: Series, difference: DifferenceTold) -> str:
