@@ -124,7 +124,7 @@ def terminal(run):
 @pytest.mark.parametrize(
     ("name", "topic", "facts"),
     [
-        ("healthy", "requests", ["stay consistent? Yes", "All 4", "same ledger"]),
+        ("healthy", "requests", ["stay consistent? Yes", "All 4", "without a fork"]),
         ("slow-link", "figure", ["95 %", "UKIPO", "1.1 s"]),
         ("leader-crash", "fault", ["? Yes", "no committed entry", "5 of 5"]),
         ("forgetful-disk", "fault", ["? Yes", "INPI Brazil", "2 min"]),
