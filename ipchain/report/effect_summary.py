@@ -106,8 +106,10 @@ def _group_offices(effects: TransactionEffects) -> dict[str, list[str]]:
     groups = {}
     for key, offices in offices_by_result.items():
         groups[key] = [office for office in offices if result_counts[office] == 1]
+    groups["only-some-in"] = [office for office in effects.effective_in if office in effects.ineffective_in]
     for key, offices in offices_by_result.items():
-        groups[f"some-{key}"] = [office for office in offices if result_counts[office] > 1]
+        described = () if key == "unknown-in" else groups["only-some-in"]
+        groups[f"some-{key}"] = [office for office in offices if result_counts[office] > 1 and office not in described]
     return {key: offices for key, offices in groups.items() if offices}
 
 

@@ -77,7 +77,7 @@ SURRENDERED_MARK = BASE | {
 EFFECTS = {
     "tour": ("tour", ["Effective in GB", "Effective in EM, not GB", "Effective in EM, not GB"]),
     "several dealings": (
-        "licence-conflict", ["Effective in EM", "Effective in EM, some effective in CH, some not effective in CH"],
+        "licence-conflict", ["Effective in EM", "Effective in EM, only some effective in CH"],
     ),
     "a refused filing": ("late-refusal", ["Effective in EM and RU, not US"]),
     "two ledgers": ("two-registers", ["Effective in RU", "Some effective in RU, some unknown in RU"]),

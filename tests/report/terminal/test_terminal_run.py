@@ -225,7 +225,7 @@ def test_downtime_that_nothing_observed_is_not_zero():
     [
         (1, ("EM",), ("GB", "JP"), (), "licence effective in EM, not GB or JP"),
         (1, (), ("GB",), ("CN",), "licence not effective in GB, effect unknown in CN"),
-        (3, ("EM", "GB"), ("GB",), (), "3 licences: effective in EM, some effective in GB, some not effective in GB"),
+        (3, ("EM", "GB"), ("GB",), (), "3 licences: effective in EM, only some effective in GB"),
     ],
 )
 def test_each_verb_says_where_it_is_effective(count, effective, ineffective, unknown, line):
