@@ -10,7 +10,7 @@ from datetime import timedelta
 
 import pytest
 
-from ipchain.cli import filing, law, node_export, running_office, showing, vouching
+from ipchain.cli import filing, law, node_export, node_import, node_motions, running_office, showing, vouching
 from ipchain.node.local_network.state import read_state
 from ipchain.node.presence import mark_present
 from tests.support.cli.commands import HEALTHY, ipchain, write
@@ -79,7 +79,7 @@ def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch
 @pytest.mark.parametrize("command", ["show EM mark-1", "file EM renew right=mark-1", "backup EM copy.db"])
 def test_an_office_that_is_starting_is_not_called_down(tmp_path, monkeypatch, command, has_data):
     # A module that is first imported under the patch would keep the 0.
-    for module in (running_office, filing, law, node_export, showing, vouching):
+    for module in (running_office, filing, law, node_export, node_import, node_motions, showing, vouching):
         monkeypatch.setattr(module, "TIMEOUT_S", 0)
     monkeypatch.setattr("ipchain.cli.running_office._GRACE_S", 0)
     if has_data:
