@@ -568,26 +568,27 @@ GOVERNANCE = (
     ),
     # With the weights 4, 3, 2 and 1, the coalitions 43, 432, 431, 421 and 4321 have the 7 votes. EM is decisive in all
     # five, JP in the first three, US and AU in one. EM completes the majority in 14 of the 24 orders.
+    # AU's later exit tells these metrics from those after the amendments.
     Calibration(
         "banzhaf",
         "max",
-        Case(FOUR_MOTIONS, Fraction(5, 5 + 3 + 1 + 1)),
+        Case(AU_LEAVES, Fraction(5, 5 + 3 + 1 + 1)),
         Case((), Fraction(1, 4)),
-        irrelevant_change=(PBFT,),
+        irrelevant_change=(LONG_DELAY,),
     ),
     Calibration(
         "shapley_shubik",
         "max",
-        Case(FOUR_MOTIONS, Fraction(14, 24)),
+        Case(AU_LEAVES, Fraction(14, 24)),
         Case((), Fraction(1, 4)),
-        irrelevant_change=(PBFT,),
+        irrelevant_change=(LONG_DELAY,),
     ),
     Calibration(
         "power_to_act",
         "mean",
-        Case(FOUR_MOTIONS, Fraction(5, 16)),
+        Case(AU_LEAVES, Fraction(5, 16)),
         Case(("governance=unanimity",), Fraction(1, 16)),
-        irrelevant_change=(PBFT,),
+        irrelevant_change=(LONG_DELAY,),
     ),
     # Without AU, the coalitions 43, 42 and 432 have the 6 of 9 votes. EM is decisive in all three, JP and US in one.
     # EM completes the majority in the 4 of 6 orders that it does not begin.
