@@ -322,7 +322,7 @@ class StepLine(Struct, frozen=True, kw_only=True):
 
     @property
     def label(self) -> str:
-        """The id, after the step's number if the id would suggest another: `3 (id step-6)`."""
+        """The id, after the step's number if the id would suggest another, as in `3 (id step-6)`."""
         if self.number and is_misnumbered(self.repeats or self.step, self.number):
             return f"{self.number} (id {self.step})"
         return self.step
