@@ -136,12 +136,12 @@ def list_own_parts(goods: Collection[int], offices: Collection[OfficeId], case: 
     ]
 
 
-def list_following_offices(goods: frozenset[int], case: EntryContext) -> list[OfficeId]:
+def list_following_offices(goods: Collection[int], case: EntryContext) -> list[OfficeId]:
     """List the offices whose own law must allow a division of these classes that this office enters for all."""
     record = case.record
     if not case.book.resolves_scope or case.kept_offices is not None:
         return []
-    offices = [office for office in case.live_offices if goods & record.find_remaining_classes(office)]
+    offices = [office for office in case.live_offices if record.find_remaining_classes(office).intersection(goods)]
     if case.office != WIPO or not record.treaty_route:
         return offices
 
