@@ -199,6 +199,7 @@ def test_a_summary_stores_ids_and_ends_with_terms_and_one_without_terms_is_shown
         row.pop("values", None)
         row.pop("outcome", None)
         row.pop("gave_up", None)
+        row.pop("until_us", None)
         assert row.popitem()[0] == "term"
         row.pop("failure", None)
     markdown = format_run_markdown(msgspec.convert(summary, Summary), "story.ipchain.yaml")
