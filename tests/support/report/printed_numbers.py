@@ -144,6 +144,7 @@ class Reader:
             r"\d+ motions": self.read_motion_overview,
             r"[\d,]+ generated motion": self.read_generated_motions,
             r"Withdrawals": self.read_withdrawals,
+            r"Voting power \(": self.read_power_change,
             r"Rights on ": self.read_rights,
             CHECK_HEADING: self.read_checks,
         }
@@ -482,6 +483,20 @@ class Reader:
         generated = next(votes["generated"] for votes in self.summary["votes"] if heading.endswith(votes["ledger"]))
         self.expect(heading, sum(generated.values()), texts=self.ledgers)
         self.expect(counts, *(generated.get(outcome.split()[-1].lower(), 0) for outcome in split_cells(outcomes)))
+
+    def read_power_change(self, lines):
+        """Each row has the index of one of the offices that it names, before and after."""
+        changes = [change for votes in self.summary["votes"] for change in votes["power"]]
+        for line in lines[2:]:
+            names = {node["office"]: list_texts(node["name"]) for node in self.summary["nodes"]}
+            offices = [office for office, texts in names.items() if any(text in line for text in texts)]
+            alternatives = [
+                [Measured(change[stage][office]) for stage in ("before", "after") if office in change[stage]]
+                for change in changes
+                for office in offices
+            ]
+            texts = [text for office in offices for text in names[office]]
+            self.expect_any(line, [*alternatives, []], texts)  # a wrapped row continues without numbers
 
     def read_withdrawals(self, lines):
         notices = next(votes["withdrawals"] for votes in self.summary["votes"] if lines[0].endswith(votes["ledger"]))
