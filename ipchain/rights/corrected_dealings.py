@@ -28,12 +28,16 @@ _POSSIBLY_BINDING_REFUSALS: Final = frozenset({"", "licence-not-recordable"})
 
 
 class Acquisition(NamedTuple):
-    """The entry by which `office` recorded a party as an owner. `position` is None for a filing or an import."""
+    """The entry by which `office` recorded a party as an owner.
+
+    A filing or an import has no `position` and no `contract`.
+    """
 
     entry: Digest
     office: OfficeId
     party: PartyId
     position: int | None
+    contract: str = ""
 
 
 class CorrectedDealings(Struct, frozen=True):
@@ -63,7 +67,7 @@ class RecordedChain:
         """Append an executed dealing, or carry out an accepted correction."""
         action = act.action
         if isinstance(action, Correct):
-            candidates = self.list_acquisitions(action)
+            candidates = self.list_acquisitions(action, act.contract)
             acquisition = next((candidate for candidate in candidates if candidate.office == act.register), None)
             if acquisition is not None and not act.refusal:
                 self.correct(acquisition, PartyId(action.value), act)
@@ -79,15 +83,15 @@ class RecordedChain:
             return None
         return None if act.splits_off_other_than(self._right_id) else act.action
 
-    def list_acquisitions(self, request: Correct) -> list[Acquisition]:
-        """List the acquisitions that a correction may mean, the newest first."""
+    def list_acquisitions(self, request: Correct, contract: str = "") -> list[Acquisition]:
+        """List the acquisitions that a correction may mean, the newest first. `contract` limits the assignments."""
         acquisitions: list[Acquisition] = []
         if self.filing is not None:
             acquisitions += (Acquisition(*self.filing, PartyId(party), None) for party, _, _ in self._first_owners)
         for index, act in enumerate(self._acts):
             sale = self.find_transfer(act)
-            if sale and self._flaws.get(act.reference) != "sale-struck-out":
-                acquisitions.append(Acquisition(act.entry, act.register, sale.assignee, index))
+            if sale and contract in {"", act.contract} and self._flaws.get(act.reference) != "sale-struck-out":
+                acquisitions.append(Acquisition(act.entry, act.register, sale.assignee, index, act.contract))
         return [
             acquisition
             for acquisition in reversed(acquisitions)

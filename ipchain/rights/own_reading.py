@@ -252,7 +252,7 @@ class _Reader:
         corrected = self._acts[corrected_place]
         sources = [self._find_source(transfer, corrected) for transfer in corrected.transfers]
         keys = {source.contract_key for source in sources}
-        entries = [entry for entry in self._entries if not entry.refusal]
+        entries = [entry for entry in self._entries if not entry.refusal and not isinstance(entry.action, Correct)]
         own_entries = [entry for entry in entries if entry.contract_key in keys]
         if not own_entries and self._profile.has(clauses.RESOLVED_SCOPE):
             # A register may have come to the same owners by another contract between the same parties.
@@ -260,7 +260,10 @@ class _Reader:
         if not own_entries:
             return act
         entry = own_entries[-1]
-        return replace(act, register=entry.register, action=replace(correction, entry=entry.entry.hex()))
+        # One `record` may have entered several sales.
+        contract = entry.contract if self._profile.has(clauses.RESOLVED_SCOPE) else ""
+        own_correction = replace(correction, entry=entry.entry.hex())
+        return replace(act, register=entry.register, action=own_correction, contract=contract)
 
     def _divide(self, parent: RightId, stored_division: RightId) -> RightId:
         count = sum(name.rpartition("/")[0] == parent for name in self._classes)

@@ -55,6 +55,12 @@ def correct_owner(act: Correct, case: RuleContext, right: Right) -> Ruling:
     )
 
 
+def find_corrected_contract(act: Correct, case: RuleContext, right: Right) -> str:
+    """Find the contract whose assignee a correction replaces. Empty if it concerns a filing or an import."""
+    acquisition = _find_acquisition(act, case, right, _build_present_chain(case, right))
+    return "" if isinstance(acquisition, Refused) else acquisition.contract
+
+
 def _is_frozen(case: RuleContext, right: Right) -> bool:
     """Return whether a freezing order protects the title. A court overrides one in the register that it binds."""
     is_ordered = case.at.office in case.courts

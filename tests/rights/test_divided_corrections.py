@@ -100,3 +100,41 @@ def test_a_pledgee_that_was_named_as_buyer_by_mistake_has_not_consented():
         step("assign", "CH", "from: ann, to: bank", "rose"),
         step("correct", "CH", "owner: bob, in_place_of: bank", "rose"),
     )
+
+
+_SALE_AND_BACK_AND_AGAIN = (
+    "from: ann, to: bob, contract: one",
+    "from: bob, to: ann, contract: two",
+    "from: ann, to: bob, contract: three",
+)
+
+
+@pytest.mark.parametrize("corrected", ["owner: cy", "owner: cy, in_place_of: bob"])
+@pytest.mark.parametrize("is_one_recordal", [False, True])
+def test_a_follower_corrects_the_same_contract_and_not_its_last_equal_sale(corrected, is_one_recordal):
+    offices = ("EM",) if is_one_recordal else ("EM", "GB")
+    story = Story(
+        *(step("assign", office, sale) for sale in _SALE_AND_BACK_AND_AGAIN for office in offices),
+        *([step("record", "GB")] if is_one_recordal else ()),
+        step("assign", "JP", _SALE_AND_BACK_AND_AGAIN[0]),
+        step("correct", "JP", corrected),
+        step("correct", "GB", "owner: dan, in_place_of: bob") + " => owner-not-entered",
+        step("correct", "GB", "owner: dan, in_place_of: cy"),
+        mode="cross-checked",
+    )
+    assert story.map_owners("GB") == {9: "dan", 25: "dan"}
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_a_correction_of_a_recorded_chain_passes_over_its_struck_out_sale(mode):
+    story = Story(
+        step("assign", "EM", "from: ann, to: bob"),
+        step("assign", "EM", "from: bob, to: cy"),
+        step("record", "GB"),
+        step("correct", "GB", "owner: dan, in_place_of: bob"),
+        step("correct", "GB", "owner: sub"),
+        step("correct", "GB", "owner: lea"),
+        step("record", "JP"),
+        mode=mode,
+    )
+    assert story.map_owners("JP") == {9: "lea", 25: "lea"}

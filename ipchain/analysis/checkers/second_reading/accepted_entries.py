@@ -28,7 +28,8 @@ from ipchain.analysis.checkers.second_reading import (
     restoration,
 )
 from ipchain.analysis.checkers.second_reading.duties import as_renewal
-from ipchain.analysis.checkers.second_reading.record import LIVE_STATES, UNSEEN, EntryContext
+from ipchain.analysis.checkers.second_reading.owner_changes import is_within
+from ipchain.analysis.checkers.second_reading.record import LIVE_STATES, UNSEEN, WIPO, EntryContext
 from ipchain.analysis.checkers.second_reading.shares import are_same_owners, find_owners_after_sale
 from ipchain.analysis.checkers.second_reading.territory import (
     build_licence_scope,
@@ -74,6 +75,8 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
     if isinstance(act, acts.Discharge | acts.EndLicence | acts.Unfreeze) and not case.slice:
         _release_other_divisions(act, case)
 
+    if _changes_owners(act, case) and not isinstance(act, acts.Assign):
+        case.variants = _list_shown_variants(case) or case.variants
     has_own_titles = not case.book.has_one_title
     if has_own_titles and _changes_owners(act, case):
         _change_own_title(act, case)
@@ -132,6 +135,16 @@ def _changes_owners(act: acts.Action, case: EntryContext) -> bool:
         return act.upheld and subject is not None and subject.first.ground == "title"
     is_recordal = isinstance(act, acts.Record) and not holders.is_name_change(act)
     return isinstance(act, acts.Assign) or is_recordal or holders.is_owner_correction(act, case.book)
+
+
+def _list_shown_variants(case: EntryContext) -> list[EntryContext]:
+    """List the variants that agree with the event's holdings, so that a division gets no part that has ended."""
+    if not case.event.holdings:
+        return []
+    record = case.record
+    holdings = (holding for holding in case.event.holdings if is_within(holding.right, record.name))
+    possible_offices = {WIPO, *(holding.office for holding in holdings)}
+    return [variant for variant in case.variants if variant.live_offices <= possible_offices]
 
 
 def _change_own_title(act: acts.Action, case: EntryContext) -> None:

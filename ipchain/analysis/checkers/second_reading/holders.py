@@ -154,13 +154,17 @@ def _is_own_entry(owner_entry: OwnerEntry, case: EntryContext) -> bool:
 def follow_correction(
     title: RegisterTitle, wrong_entry: OwnerEntry, party: str, corrected: RegisterTitle
 ) -> RegisterTitle:
-    """Correct a follower's own entry of the same acquisition. Without one, it is unknown what it can still correct."""
+    """Correct a follower's own entry of the same contract, or else its last between the same parties.
+
+    Without one, it is unknown what the follower can still correct.
+    """
     entries = list(title.owner_entries)
     indexes = [
         index
         for index, entry in enumerate(entries)
         if (entry.seller, entry.party) == (wrong_entry.seller, wrong_entry.party)
     ]
+    indexes = [index for index in indexes if entries[index].contract == wrong_entry.contract] or indexes
     if indexes:
         entries[indexes[-1]] = entries[indexes[-1]]._replace(party=party)
     owners, _ = _trace_shares(entries)
@@ -182,7 +186,7 @@ def note_first_owners(record: RightState, entry: str, office: OfficeId) -> None:
     ]
 
 
-def note_change_of_owner(record: RightState, case: EntryContext) -> None:
+def note_change_of_owner(record: RightState, case: EntryContext, contract: str = "") -> None:
     """Note the assignment or decision that has given the right its present owners."""
     act = case.act
     if not isinstance(act, acts.Assign) or act.ordered:
@@ -190,7 +194,9 @@ def note_change_of_owner(record: RightState, case: EntryContext) -> None:
         record.is_title_settled = True
     else:
         share = Fraction(act.share_numerator, act.share_denominator)
-        owner_entry = OwnerEntry(case.event.entry, case.office, act.assignee, share, act.assignor, record.name)
+        owner_entry = OwnerEntry(
+            case.event.entry, case.office, act.assignee, share, act.assignor, record.name, contract
+        )
         record.owner_entries.append(owner_entry)
 
 
@@ -211,7 +217,7 @@ def _trace_shares(owner_entries: list[OwnerEntry]) -> tuple[Owners, set[int]]:
     """Return the owners after these entries, and the indexes of the assignments that passed nothing."""
     shares: defaultdict[str, Fraction] = defaultdict(Fraction)
     void_indexes = set()
-    for index, (_, _, party, share, seller, _) in enumerate(owner_entries):
+    for index, (_, _, party, share, seller, *_) in enumerate(owner_entries):
         if not seller:
             shares[party] += share
         elif seller == party or not shares[seller]:

@@ -27,7 +27,6 @@ from ipchain.analysis.checkers.second_reading.record import (
     LIVE_STATES,
     WIPO,
     EntryContext,
-    OwnerEntry,
     Reasons,
     RightState,
     normalise_words,
@@ -141,10 +140,9 @@ def apply_correction(act: acts.Correct, case: EntryContext) -> str:
         record.owners = holders.apply_owner_correction(act, case) or record.owners
 
     corrected_entries = [old for old, new in zip(entries_before, record.owner_entries, strict=True) if old != new]
-    for change in owner_changes.list_changes(case) if record.contents_untracked_reason else ():
-        change.is_uncertain = True
-    for index, old in enumerate(entries_before):
-        for change in _find_changes_of_entry(index, entries_before, case) if old != record.owner_entries[index] else ():
+    for change in owner_changes.list_changes(case):
+        change.is_uncertain |= bool(record.contents_untracked_reason)
+        if any(entry.contract == change.key for entry in corrected_entries):
             change.act = replace(change.act, assignee=PartyId(act.value))
     record.entry_count_at_owner_change = len(record.entries)
     followers = {office: title for office, title in record.titles.items() if office in (case.kept_offices or ())}
@@ -155,15 +153,6 @@ def apply_correction(act: acts.Correct, case: EntryContext) -> str:
                 title, corrected_entries[-1], act.value, record.titles[office]
             )
     return "" if are_same_owners(case.event.owners, record.owners) else "register-rules.not-corrected"
-
-
-def _find_changes_of_entry(index: int, entries: list[OwnerEntry], case: EntryContext) -> list[OwnerChange]:
-    """Find the change behind one entry of an owner. A `record` enters several sales of one seller in ledger order."""
-    entry, seller = entries[index].entry, entries[index].seller
-    indexes = [number for number, other in enumerate(entries) if (other.entry, other.seller) == (entry, seller)]
-    entered_changes = owner_changes.list_entered_changes(case)
-    changes = [change for change in entered_changes if entry in change.entries and change.act.assignor == seller]
-    return [changes[indexes.index(index)]] if len(changes) == len(indexes) else changes
 
 
 # ---- one change in one register -----------------------------------------------------------------
@@ -233,7 +222,7 @@ def _store_title(record: RightState, case: EntryContext) -> None:
 
 def _note_owner_entry(change: OwnerChange, record: RightState, case: EntryContext) -> None:
     if not case.record.contents_untracked_reason:
-        holders.note_change_of_owner(record, replace(case, act=None if change.is_award else case.act))
+        holders.note_change_of_owner(record, replace(case, act=None if change.is_award else case.act), change.key)
         if case.event.verb == "record":
             change.entries.append(case.event.entry)
 
