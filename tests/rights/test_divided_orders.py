@@ -152,3 +152,15 @@ def test_an_insolvency_abroad_outlasts_a_sale_that_only_the_office_of_origin_has
     (extract,) = story.registers.build_extracts(("EM",), story.today)
     shown = [interest.sort for interest in extract.interests]
     assert (shown, story.map_owners_in_law("EM")) == (["insolvency"], {9: "ann", 25: "ann"})
+
+
+@pytest.mark.parametrize("scope", ["", ", part_of: [25]"])
+def test_a_refused_request_still_covers_its_offices_after_a_narrower_one_is_entered(scope):
+    sale = f"from: ann, to: bob{scope}"
+    story = Story(
+        step("assign", "GB", f"{sale}, consent: [dan]") + " => consent-by-stranger",
+        step("assign", "GB", f"{sale}, territory: [GB]"),
+        step("assign", "JP", f"{sale}, consent: [dan]"),  # the other registers had their say at GB
+        mode="cross-checked",
+    )
+    assert story.map_owners("JP")[25] == "bob"

@@ -113,6 +113,9 @@ class OwnerChange(Struct, eq=False):
     name: str = ""
     is_award: bool = False
     requests: dict[OfficeId, ChangeRequest] = {}
+    """The latest request at each office."""
+    all_requests: list[tuple[OfficeId, ChangeRequest]] = []
+    """These and the earlier ones, which may have covered other offices."""
     first_references: set[str] = set()
     entries: list[str] = []
     number: int = 0

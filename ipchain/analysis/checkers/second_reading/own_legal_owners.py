@@ -56,7 +56,7 @@ def find_owners_in_law(record: RightState, office: OfficeId, book: RecordBook, f
 
 
 def _may_cover(sale: OwnerChange, office: OfficeId) -> bool:
-    is_requested = any(office in request.covered_offices for request in sale.requests.values())
+    is_requested = any(office in request.covered_offices for _, request in sale.all_requests)
     return is_requested or office in (sale.act.territory or (office,))
 
 

@@ -101,6 +101,7 @@ def _note_change(change: OwnerChange, scoped_act: acts.Assign, case: EntryContex
     )
     if case.office not in change.recorded_at:
         change.requests[case.office] = request
+        change.all_requests.append((case.office, request))
     change.first_references.add(case.identity.first_reference)
     if not case.is_accepted:
         return

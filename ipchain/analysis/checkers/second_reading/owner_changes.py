@@ -73,7 +73,7 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
         has_bought_since = any(later.act.assignee == act.assignor for later in changes[changes.index(change) + 1 :])
         if not is_open or (has_bought_since and not change.entries):
             continue
-        for office, request in change.requests.items():
+        for office, request in change.all_requests:
             is_entered_here = office == case.office and not request.reason
             if not is_entered_here and case.office in request.covered_offices and set(request.classes) == classes:
                 return change
@@ -83,7 +83,7 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
 def _has_same_parties_and_share(change: OwnerChange, act: Assign) -> bool:
     """Compare a request with a change. Its assignee may be the one first requested, or the corrected one."""
     sale = change.act
-    assignees = {sale.assignee, *(request.assignee for request in change.requests.values())}
+    assignees = {sale.assignee, *(request.assignee for _, request in change.all_requests)}
     has_same_share = sale.share_numerator * act.share_denominator == act.share_numerator * sale.share_denominator
     return has_same_share and act.assignor == sale.assignor and act.assignee in assignees
 
