@@ -3,7 +3,7 @@
 An *award* is an upheld claim to the title. It moves the ledger's one title, but the right in each country is
 independent of the others (for marks, Paris Convention Art. 6(3)). So it changes the legal owner at another office only
 once that office records it, or decides for the same claimant. For a designation, WIPO's entries count as the office's,
-but its `record` does not carry one designated office's award to the others.
+but from 2027-06 its `record` does not carry one designated office's award to the others.
 
 Not here: what follows for later deals (`deal_history`), and for earlier ones (`overturned_deals`).
 """
@@ -33,8 +33,9 @@ def has_won_only_abroad(party: PartyId, right: Right, office: OfficeId) -> bool:
 
 
 def is_award_of_designation(act: RecordedAct, right: Right) -> bool:
-    """Return whether a designated office has decided on the title, which concerns its own designation alone."""
-    return act.is_award and act.register != INTERNATIONAL_BUREAU and not right.is_national_at(act.register)
+    """Return whether a designated office has decided on the title. From 2027-06, that concerns it alone."""
+    is_designated = act.register != INTERNATIONAL_BUREAU and not right.is_national_at(act.register)
+    return act.is_award and act.spans_divisions and is_designated
 
 
 def find_foreign_awards(right: Right, acts: Sequence[RecordedAct], office: OfficeId) -> set[Digest]:

@@ -73,9 +73,11 @@ def test_a_decision_on_some_classes_leaves_their_owner_abroad(tmp_path, steps, o
     assert list_owners(result, "nova/2") == owners
 
 
-@pytest.mark.parametrize(("steps", "owners"), [((), "bob ann ann"), ((act("record", "IB"),), "bob ann bob")])
-def test_a_recordal_at_wipo_counts_for_designations_but_not_for_the_basic_mark(tmp_path, steps, owners):
-    assert list_owners(run_story(tmp_path, *BOB_WINS, *steps, route="madrid")) == owners
+@pytest.mark.parametrize(("edition", "owners"), [("2027-05", "bob ann bob"), ("2027-06", "bob ann ann")])
+def test_a_recordal_at_wipo_carried_an_award_to_other_designations_but_never_the_basic_mark(tmp_path, edition, owners):
+    result = run_story(tmp_path, *BOB_WINS, act("record", "IB"), route="madrid", head=f"law: {edition}")
+
+    assert list_owners(result) == owners
 
 
 def test_a_later_recordal_does_not_count_on_a_past_day(tmp_path):
