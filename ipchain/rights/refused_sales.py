@@ -60,7 +60,7 @@ def _list_open_refusals(
 ) -> Iterator[tuple[RecordedAct, Assign]]:
     """Yield the refused assignments by an owner that no later entry has made good or settled, the newest first."""
     office = profile.office
-    foreign_awards = find_foreign_awards(right, acts, office)
+    foreign_awards = find_foreign_awards(right, acts, profile)
     claimants = list_title_claimants(right, foreign_awards)
     displaced_abroad = _find_owners_displaced_abroad(acts, foreign_awards)
     current_owners = {party for party, _, _ in right.title.list_owners()}

@@ -12,7 +12,9 @@ from collections.abc import Sequence
 
 from ipchain.foundation.names import Digest, OfficeId, PartyId
 from ipchain.rights.actions import Challenge, Extend, Record
+from ipchain.rights.clauses import GOVERNING_REGISTRATION
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.recorded_act import RecordedAct
 from ipchain.rights.right import Right
 
@@ -33,15 +35,15 @@ def has_won_only_abroad(party: PartyId, right: Right, office: OfficeId) -> bool:
 
 
 def is_award_of_designation(act: RecordedAct, right: Right) -> bool:
-    """Return whether a designated office has decided on the title. From 2027-06, that concerns it alone."""
-    is_designated = act.register != INTERNATIONAL_BUREAU and not right.is_national_at(act.register)
-    return act.is_award and act.spans_divisions and is_designated
+    """Return whether a designated office has decided on the title, which concerns its own designation alone."""
+    return act.is_award and act.register != INTERNATIONAL_BUREAU and not right.is_national_at(act.register)
 
 
-def find_foreign_awards(right: Right, acts: Sequence[RecordedAct], office: OfficeId) -> set[Digest]:
+def find_foreign_awards(right: Right, acts: Sequence[RecordedAct], profile: LegalProfile) -> set[Digest]:
     """Find the entries of the awards that do not count at this office. `acts` are the right's, in ledger order."""
     if not any(act.is_award for act in acts):
         return set()
+    office = profile.office
     own_registers = {office} if right.is_national_at(office) else {office, INTERNATIONAL_BUREAU}
 
     foreign_awards: dict[Digest, PartyId] = {}
@@ -57,7 +59,7 @@ def find_foreign_awards(right: Right, acts: Sequence[RecordedAct], office: Offic
         elif act.register not in own_registers:
             if isinstance(action, Challenge):
                 foreign_awards[act.entry] = action.by
-                if is_award_of_designation(act, right):
+                if is_award_of_designation(act, right) and profile.has(GOVERNING_REGISTRATION):
                     awards_of_designations.add(act.entry)
         elif isinstance(action, Challenge):
             overruled_awards.update(entry for entry, claimant in foreign_awards.items() if claimant != action.by)
