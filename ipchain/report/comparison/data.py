@@ -12,6 +12,7 @@ from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from ipchain.analysis.checkers.verdict import CheckValues
+from ipchain.report.captions import caption_fault
 from ipchain.report.comparison.facts import ComparisonFact, collect_facts
 from ipchain.report.comparison.focus import Focus, choose_focus
 from ipchain.report.comparison.overview import select_main_metric
@@ -162,7 +163,9 @@ def gather_comparison(
         plots=tuple(_resolve_plot(comparison, plot) for plot in comparison.plan.plots),
         focus=focus,
         curves=dict(_pool_curves(comparison, focus)),
-        fault_captions={fault.id: wrap_author_text(fault.say) for cell in cells for fault in cell.faults if fault.say},
+        fault_captions={
+            fault.id: caption_fault(fault, cell, RunNames(cell)) for cell in cells for fault in cell.faults
+        },
         protocols={name: collect_protocol_facts(cell) for name, cell in comparison.cells.items() if not cell.ledgers},
         sweep_plot=_plan_sweep_plot(comparison, summary, focus),
         facts=collect_facts(comparison.cells),

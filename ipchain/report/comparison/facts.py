@@ -9,9 +9,8 @@ from typing import Annotated, NamedTuple
 from msgspec import Meta, Struct
 
 from ipchain.foundation.names import SECOND, Micros
-from ipchain.report.data.localized import wrap_author_text
+from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.page.words import Localizer
-from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_legal_term
@@ -90,11 +89,11 @@ def _list_events(scenario: Scenario) -> Iterator[_Event]:
     for step in scenario.written_steps:
         step_start = None if step.at_us is None else locate(step.at_us)
         positions[step.id] = positions.get(step.after, locate(0)) if step_start is None else step_start
-        caption = _wrap_label(step.say) or names.build_localized_text(partial(format_caption_of_step, step))
+        caption = caption_step(step, scenario, names)
         yield _Event("step", caption, positions[step.id], step_start)
 
     for fault in scenario.faults:
-        caption = _wrap_label(fault.say) or names.build_localized_text(partial(format_fault_caption, fault))
+        caption = caption_fault(fault, scenario, names)
         if fault.from_us is None:
             caption = _add_length(caption, fault.for_us) if fault.for_us < scenario.duration_us else caption
             yield _Event("fault", caption, positions.get(fault.after, locate(0)), None)
@@ -113,10 +112,6 @@ def _add_length(caption: LocalizedText, length_us: Micros) -> LocalizedText:
         return Localizer(language).say("comparison-view.lasting", what=caption.in_language(language), length=length_us)
 
     return in_every_language(describe) if length_us else caption
-
-
-def _wrap_label(label: str) -> LocalizedText | None:
-    return wrap_author_text(" ".join(label.split())) if label else None
 
 
 def _localize(key: str, **values: str | int) -> LocalizedText:

@@ -1,4 +1,4 @@
-"""Completes a comparison of constitutions: the voting power after amendments, and no more seeds than can differ."""
+"""Completes a comparison of constitutions: the voting power at the end, and no more seeds than can differ."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -14,7 +14,7 @@ from ipchain.scenario.sections.steps import Propose, Refound, Withdraw
 
 
 def complete_voting_comparison(scenario: Scenario, cells: Sequence[Scenario], *, has_seeds: bool) -> Scenario:
-    """Add the power after amendments if a step can change the constitution, and choose the default seeds."""
+    """Add the power at the end if a step can change the constitution, and choose the default seeds."""
     plan = scenario.compare
     if plan is None:
         return scenario

@@ -1,4 +1,4 @@
-"""Comparisons of constitutions show the voting power before and after amendments, under the file's own keys."""
+"""Comparisons of constitutions show the voting power before and at the end, under the file's own keys."""
 
 import re
 from fractions import Fraction
@@ -103,7 +103,7 @@ def test_a_single_run_shows_the_power_before_and_after(tmp_path, text, rows):
     assert rows in " ".join((folder / "summary.md").read_text().replace("|", "").split())
     page = (folder / "report.html").read_text()
     assert ", before amendments</h4>" in page
-    assert ", after amendments</h4>" in page
+    assert ", at the end</h4>" in page
 
 
 @pytest.mark.slow

@@ -124,3 +124,11 @@ def test_the_facts_of_a_comparison_keep_fractions_of_a_second_and_say_that_arriv
     load_fact, step_fact = collect_facts({"only": ipchain.load(text).value})
     assert (load_fact.when.en, step_fact.when.en) == ("0:00-0:20", "0:10.05")
     assert wording("comparison-view.random-arrivals") in load_fact.text.en
+
+
+def test_the_facts_of_a_comparison_are_translated_unless_the_author_wrote_them():
+    faults = "faults: [{crash: JP, at: 3 s, for: 3 s}, {crash: JP, at: 9 s, for: 3 s, say: Tokyo goes dark}]\n"
+    generated, written = collect_facts({"only": ipchain.load(f"{HEAD}duration: 20 s\n{faults}").value})
+    assert "crashes" in generated.text.en
+    assert "crashes" not in generated.text.zh
+    assert written.text.zh == "Tokyo goes dark"
