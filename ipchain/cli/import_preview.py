@@ -10,7 +10,7 @@ import msgspec
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.import_report import ImportReport, describe_error
+from ipchain.cli.import_report import ImportReport, list_error_details
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
@@ -108,7 +108,7 @@ def preview(
     _check_output_names(mapping, write_mapping, write_table)
 
     if write_mapping:
-        with _wrapped_errors(list_all=output.verbose > 0):
+        with _detailed_errors(list_all=output.verbose > 0):
             guess = survey_register(tuple(_read_files(files)), hints, law, today, code)
         draft = "".join(f"{escape_controls(line)}\n" for line in draft_mapping_file(guess, hints))
         _write_draft(write_mapping, make_portable(draft, MAPPING).encode(), force=force)
@@ -118,7 +118,7 @@ def preview(
             print(escape_controls(f"Wrote a draft mapping. Correct it, then import with --mapping {write_mapping}"))
         return Exit.SUCCESS
 
-    with _wrapped_errors(list_all=output.verbose > 0):
+    with _detailed_errors(list_all=output.verbose > 0):
         reading = read_register(tuple(_read_files(files)), hints, law, today, office=code, is_plain=mapping == PLAIN)
     report = ImportReport(reading, law, code, today, list_all=output.verbose > 0)
     if write_table:
@@ -145,7 +145,7 @@ def preview(
 def read_register_files(files: Sequence[str], mapping: str, law: OfficeLaw, today: date) -> ImportResult:
     """Read the register of the office with this law, as the preview does with `--mapping` alone."""
     hints = with_mapping(Hints(), mapping, _read_mapping_file) if mapping else Hints()
-    with _wrapped_errors(list_all=False):
+    with _detailed_errors(list_all=False):
         return read_register(tuple(_read_files(files)), hints, law, today, office=law.office, is_plain=mapping == PLAIN)
 
 
@@ -167,15 +167,14 @@ def _write_draft(name: str, content: bytes, *, force: bool) -> None:
 
 
 @contextmanager
-def _wrapped_errors(*, list_all: bool) -> Iterator[None]:
-    """Wrap the message of an unreadable register to the width of the preview."""
+def _detailed_errors(*, list_all: bool) -> Iterator[None]:
+    """Report an unreadable register with its details."""
     try:
         yield
     except UnreadableRegister as error:
-        first_line, *further_lines = describe_error(error, list_all=list_all)
-        wrapped_error = UsageError(first_line)
-        wrapped_error.__notes__ = further_lines
-        raise wrapped_error from error
+        usage_error = UsageError(str(error))
+        usage_error.__notes__ = list_error_details(error, list_all=list_all)
+        raise usage_error from error
 
 
 def _parse_columns(values: Sequence[str]) -> tuple[tuple[str, str], ...]:

@@ -30,7 +30,6 @@ from ipchain.scenario.reading.binding import write_fields
 from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
 from ipchain.sentences.visible_text import escape_controls
 
-_ERROR_PREFIX: Final = "ipchain: "
 _MAX_CAUSES_LISTED: Final = 20
 _MAX_FILES_LISTED: Final = 10
 _MAX_COLUMN_NAME_LENGTH: Final = 90
@@ -233,26 +232,25 @@ class ImportReport:
             yield f"  {_format_count(count, 'right', 'rights')}: {note}"
 
 
-def describe_error(error: UnreadableRegister, *, list_all: bool) -> list[str]:
-    """Wrap an error. The caller prints the first line after the program's name, and indents the others by two."""
-    first_line, *continuation = wrap_message(escape_controls(str(error)), WRAP_WIDTH - len(_ERROR_PREFIX), "  ")
+def list_error_details(error: UnreadableRegister, *, list_all: bool) -> list[str]:
+    """List the lines that follow the message of an error."""
     further_lines = list(error.further_lines)
     unread_columns = error.unread_columns if isinstance(error, UnresolvedImportIssues) else ()
     if list_all:
         further_lines += [f"not read: {column}" for column in unread_columns]
     elif len(unread_columns) > MAX_LISTED_COLUMNS:
         further_lines.append(f"-v lists all {len(unread_columns):,} columns that are not read")
-    return [first_line, *continuation, *_wrap(further_lines, WRAP_WIDTH - 2)]
+    return further_lines
 
 
-def _wrap(lines: Iterable[str], width: int = WRAP_WIDTH) -> Iterator[str]:
+def _wrap(lines: Iterable[str]) -> Iterator[str]:
     """Escape the lines, and wrap the long ones with a hanging indent."""
     for line in map(escape_controls, lines):
-        if len(line) <= width:
+        if len(line) <= WRAP_WIDTH:
             yield line
             continue
         indent = " " * (len(line) - len(line.lstrip(" ")) + 2)
-        yield from wrap_message(line, width, indent)
+        yield from wrap_message(line, WRAP_WIDTH, indent)
 
 
 def _wrap_yaml(line: str) -> Iterator[str]:

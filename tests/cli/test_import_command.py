@@ -30,7 +30,7 @@ def _in_folder_with_registers(tmp_path, monkeypatch):
 
 
 def run(command, code=0):
-    output = ipchain(*shlex.split(command), cwd=Path.cwd())
+    output = ipchain(*shlex.split(command), cwd=Path.cwd(), COLUMNS="120")
     assert output.code == code, output.all
     return output.all
 
@@ -311,3 +311,11 @@ def test_a_wrapped_scenario_snippet_loads():
 )
 def test_a_wrong_output_file_is_explained(flags, code, message):
     assert message in preview(f"1-past-expiry.csv --office AR {flags}", code)
+
+
+def test_a_long_error_is_wrapped_and_indented_once():
+    Path("unnamed.csv").write_text("a,b\n1,2\n")
+
+    _, *continuation, _ = run("import unnamed.csv --office GB", 2).splitlines()
+
+    assert {len(line) - len(line.lstrip()) for line in continuation} == {2}
