@@ -3,7 +3,6 @@
 A mapping file has those keys of a scenario's `holdings` that are also fields of `Hints`.
 """
 
-import json
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import fields, replace
 from importlib.resources import files
@@ -31,7 +30,7 @@ from ipchain.scenario.reading.reader import read_typed_values
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.holdings import HOLDINGS_SOURCE, format_columns_by_field
 from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
-from ipchain.scenario.yaml.writing import quote_if_needed
+from ipchain.scenario.yaml.writing import quote_if_needed, quote_text
 
 SUFFIX: Final = ".mapping.yaml"
 _HINT_NAMES: Final = frozenset(field.name for field in fields(Hints))
@@ -149,7 +148,7 @@ def _draft_owners(hints: Hints, guesses: Mapping[str, Names]) -> Iterator[str]:
     for index, (text, names) in enumerate((*hints.owners, *guesses.items())):
         is_guess = text in guesses
         comment_mark = "# " if is_guess else ""
-        line = f"  {comment_mark}{quote_if_needed(text, in_flow=True)}: {json.dumps(names, ensure_ascii=False)},"
+        line = f"  {comment_mark}{quote_if_needed(text, in_flow=True)}: [{', '.join(map(quote_text, names))}],"
         remaining_bytes -= len(line.encode(errors="replace"))
         if is_guess and (remaining_bytes < 0 or index >= _MAX_OWNER_LINES):
             yield "  # There is no room for the others: correct them in the register."

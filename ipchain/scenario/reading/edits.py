@@ -3,7 +3,6 @@
 Each function returns no edits if the layout leaves doubt: showing no correction is better than showing a wrong one.
 """
 
-import json
 import re
 from collections.abc import Sequence
 from dataclasses import replace
@@ -11,6 +10,7 @@ from typing import Final
 
 from ipchain.problems import OVERRIDE_SOURCE, Edit, Position
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.writing import quote_text
 
 _QUOTED_TEXT: Final = r"""(?<![^\s\[{,:])(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')"""
 _BRACKET_OR_COMMENT: Final = re.compile(rf"{_QUOTED_TEXT}|(?P<comment>(?<!\S)#.*)|(?P<open>[\[{{])|(?P<close>[\]}}])")
@@ -20,7 +20,7 @@ _BRACKET_OR_COMMENT: Final = re.compile(rf"{_QUOTED_TEXT}|(?P<comment>(?<!\S)#.*
 def format_scalar(text: str, node: ScalarNode) -> str:
     """Format a text to replace a node, in quotes if the node had them, the file is JSON, or YAML may need them."""
     is_plain = re.fullmatch(r"[+-]?\w[\w ./%-]*", text) and not node.quoted and not _is_json(node.spot)
-    return text if is_plain else json.dumps(text, ensure_ascii=False)
+    return text if is_plain else quote_text(text)
 
 
 def is_editable(node: ScalarNode) -> bool:

@@ -108,10 +108,9 @@ _BYTE_ORDER_MARKS: Final = (
 _INDENTING_TAB: Final = re.compile(
     r"^ *+\t(?=[ \t]*+[^\s#])|^[ \u2022-]++\t(?=[ \t]*+(?:-\s|[^\s{\[#][^:\n]*+:(?:\s|$)))", re.MULTILINE
 )
-# Control characters, and line ends that the parser counts but editors do not.
-_FORBIDDEN: Final = re.compile(
-    "[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]|\r(?!\n)"
-)
+FORBIDDEN_CHARACTERS: Final = "\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff"
+"""Control characters, and line ends that the parser counts but editors do not, as a regular expression's class."""
+_FORBIDDEN: Final = re.compile(f"[{FORBIDDEN_CHARACTERS}]|\r(?!\n)")
 # Brackets, and the quoted texts and comments in which they do not count. A quote opens only where a value can begin.
 _BRACKETS: Final = re.compile(
     r"""(?<![^\s\[{,:])"(?:\\.|[^"\\])*" | (?<![^\s\[{,:])'[^']*' | (?<!\S)\#.* | [\[\]{}]""", re.VERBOSE

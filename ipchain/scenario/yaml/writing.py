@@ -8,11 +8,13 @@ from typing import Final, TypeAlias
 from msgspec import Struct
 
 from ipchain.foundation.structs import replaceable
+from ipchain.scenario.yaml.guard import FORBIDDEN_CHARACTERS
 
 YamlData: TypeAlias = str | list["YamlData"] | dict[str, "YamlData"]
 """The contents of a YAML file. Every scalar is a string, as in a scenario file."""
 
 _SAFE_WITHOUT_QUOTES: Final = re.compile(r"[A-Za-z0-9](?:[\w .()/%+-]*[\w.()/%+-])?", re.ASCII)
+_NEEDS_ESCAPE: Final = re.compile(f"[{FORBIDDEN_CHARACTERS}\r\n]")
 
 
 @replaceable
@@ -27,7 +29,17 @@ class YamlLine(Struct, frozen=True):
 def quote_if_needed(text: str, *, in_flow: bool = False) -> str:
     """Format a string as a YAML scalar, in double quotes unless it is safe without. `in_flow` means inside brackets."""
     needs_quotes = not _SAFE_WITHOUT_QUOTES.fullmatch(text) or (in_flow and ("(" in text or ")" in text))
-    return json.dumps(text, ensure_ascii=False) if needs_quotes else text
+    return quote_text(text) if needs_quotes else text
+
+
+def quote_text(text: str) -> str:
+    """Format a string in double quotes, as both YAML and JSON read it."""
+    return escape_forbidden(json.dumps(text, ensure_ascii=False))
+
+
+def escape_forbidden(text: str) -> str:
+    """Escape line breaks and the characters that no YAML file may hold, for a comment or a string in double quotes."""
+    return _NEEDS_ESCAPE.sub(lambda match: json.dumps(match[0])[1:-1], text)
 
 
 def format_inline_list(items: Sequence[str | int]) -> str:
@@ -49,8 +61,7 @@ def format_inline_yaml(data: YamlData) -> str:
         return f"{{{entries}}}"
     if isinstance(data, list):
         return f"[{', '.join(map(format_inline_yaml, data))}]"
-    # Escape the characters that YAML takes for line breaks.
-    return re.sub("[\x85\u2028\u2029]", lambda match: json.dumps(match[0])[1:-1], quote_if_needed(data, in_flow=True))
+    return quote_if_needed(data, in_flow=True)
 
 
 def format_yaml_document(keys: Mapping[str, YamlData], depth: int = 2) -> str:

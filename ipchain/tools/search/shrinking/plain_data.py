@@ -9,6 +9,7 @@ from typing import TypeAlias, cast
 
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree
+from ipchain.scenario.yaml.writing import quote_text
 
 YamlValue: TypeAlias = str | list["YamlValue"] | dict[str, "YamlValue"]
 ScenarioData: TypeAlias = dict[str, YamlValue]
@@ -52,7 +53,7 @@ def format_scenario_data(file: ScenarioData) -> str:
 def _convert_node(node: Node) -> YamlValue:
     match node:
         case ScalarNode():
-            return json.dumps(node.text, ensure_ascii=False) if node.quoted else node.text
+            return quote_text(node.text) if node.quoted else node.text
         case ListNode():
             return [_convert_node(item) for item in node.items]
         case MapNode():
@@ -91,4 +92,4 @@ def _format_flow(value: YamlValue) -> str:
     if isinstance(value, list):
         return f"[{', '.join(map(_format_flow, value))}]"
     needs_quotes = not set(value).isdisjoint(",[]{}") and value[0] != '"'
-    return json.dumps(value, ensure_ascii=False) if needs_quotes else value
+    return quote_text(value) if needs_quotes else value
