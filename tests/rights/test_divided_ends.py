@@ -174,3 +174,19 @@ def test_one_decision_may_end_two_oppositions_after_the_term():
         "jump: 12 years",
         step("decide", "GB", "upheld: yes, challenge: s2", "luna"),
     )
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("offices", [("IB", "GB"), ("GB", "IB")])
+def test_an_international_registration_without_a_class_is_neither_extended_nor_renewed(mode, offices):
+    Story(
+        step("extend", "GB", "to: [IB, CH], route: madrid"),
+        "jump: 2 years",
+        step("surrender", offices[0], "part_of: [9]"),
+        step("surrender", offices[1], "part_of: [25]"),
+        step("extend", "GB", "to: [CN], route: madrid") + " => route-closed",
+        step("extend", "GB", "to: [CN], route: direct"),
+        "jump: 2800 days",
+        step("renew", "IB") + " => life-cycle",
+        mode=mode,
+    )
