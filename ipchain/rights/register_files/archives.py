@@ -5,6 +5,7 @@ Sizes are counted while unpacking, because an archive can state false ones.
 
 import gzip
 import io
+import math
 import zipfile
 import zlib
 from collections.abc import Iterable, Iterator
@@ -16,6 +17,7 @@ from ipchain.rights.register_files.records import (
     MAX_REGISTER_FILES,
     File,
     UnreadableRegister,
+    check_limit,
     select_data_files,
 )
 
@@ -115,7 +117,5 @@ class ArchiveUnpacker:
         """Add to the totals, and refuse the register if they exceed its limits."""
         self._total_bytes += size_bytes
         self._total_files += files
-        if self._total_bytes > MAX_REGISTER_BYTES or self._total_files > MAX_REGISTER_FILES:
-            limits = f"{MAX_REGISTER_BYTES >> 20} MiB or {MAX_REGISTER_FILES:,} files"
-            message = f"with {name}, the register has more than {limits}"
-            raise UnreadableRegister(message, "import a part of the register")
+        check_limit(name, self._total_files, MAX_REGISTER_FILES, "files")
+        check_limit(name, math.ceil(self._total_bytes / (1 << 20)), MAX_REGISTER_BYTES >> 20, "MiB")

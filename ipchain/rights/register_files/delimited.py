@@ -23,8 +23,10 @@ from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Sou
 
 MAX_TITLE_ROWS: Final = 50
 
-_MAX_LINES_PER_ROW: Final = 500
-"""How far to look for a closing quote in a file that may have stray quotes."""
+_HEAD_CHARS: Final = 1 << 20
+"""How much of a text is searched for the header."""
+_MAX_UNCHECKED_LINES: Final = 500
+"""How far to look for a closing quote in invalid CSV, where no width of the table shows which lines are rows."""
 
 _SEPARATORS: Final = ("\t", ";", "|", ",", " ")
 _BINARY_SIGNATURES: Final = {
@@ -78,40 +80,52 @@ def read_table(
     encoding: str = "",
     allow_stray_quotes: bool = False,
     old_reading: bool = False,
+    check_size: Callable[[str, str], None] | None = None,
 ) -> DelimitedTable:
     """Read the table under the first row that passes a header test. Earlier tests win.
 
-    `encoding` applies to a text without a byte order mark. `allow_stray_quotes` is for exports that quote nothing: a
-    quote that does not enclose a cell is then part of its text. `old_reading` finds such quotes as version 0.2 did.
+    `encoding` applies to a text without a byte order mark. `allow_stray_quotes` is for exports that quote nothing: if
+    the table is not valid CSV, a quote that does not enclose a cell is part of its text. `old_reading` looks for such
+    quotes in every table, as version 0.2 did. `check_size` gets the text and its separator before the rows are split.
     Raises ScenarioError, which suggests the header `example` if no row passes.
     """
     text, is_encoding_guessed = _decode(raw, name, encoding)
     text = text.replace("\ufeff", "").removesuffix("\x1a")
-    source = Source.of(name, re.sub(r"\r+\n?", _normalise_line_ends, text))
+    text = re.sub(r"\r+\n?", _normalise_line_ends, text)
+    head = Source.of(name, text[:_HEAD_CHARS])
+    # The `csv` module has one limit on a cell for the whole process, by default 128 KiB.
+    csv.field_size_limit(max(csv.field_size_limit(), len(text) + 1))
     read_rows = partial(_read_rows_with_stray_quotes, old_reading=old_reading) if allow_stray_quotes else _read_rows
 
     top_rows_by_separator: dict[str, list[TableRow]] = {}
-    for is_header, separator in product(header_tests, _list_separators(source)):
+    for is_header, separator in product(header_tests, _list_separators(head)):
         if separator not in top_rows_by_separator:
             top_rows_by_separator[separator] = []
             with suppress(ScenarioError):  # a wrong separator can make quotes look unbalanced
-                top_rows_by_separator[separator].extend(islice(read_rows(source, separator), MAX_TITLE_ROWS + 1))
+                top_rows_by_separator[separator].extend(islice(read_rows(head, separator), MAX_TITLE_ROWS + 1))
         top_rows = top_rows_by_separator[separator]
 
         header_index = next((index for index, row in enumerate(top_rows) if is_header(row.cells)), None)
         if header_index is None:
             continue
 
+        if check_size:
+            check_size(text, separator)
+        source = Source.of(name, text)
         header = top_rows[header_index]
-        rows_from_header = islice(read_rows(source, separator), header_index, None)
-        body = [row for row in rows_from_header if not _is_filler_row(row, header)]
+        rows = _read_valid_rows(source, separator, header) if allow_stray_quotes and not old_reading else None
+        body = [
+            row
+            for row in rows or read_rows(source, separator)
+            if row.line_number > header.line_number and not _is_filler_row(row, header)
+        ]
         header, *body = _drop_empty_leading_columns([header, *body])
         return DelimitedTable(
             source, separator, is_encoding_guessed, tuple(top_rows[:header_index]), header, tuple(body)
         )
 
     note = f"write '{example}'" if example else ""
-    raise ScenarioError([Problem("E203", Position(source, 1, 1), "no line names the columns", note)])
+    raise ScenarioError([Problem("E203", Position(head, 1, 1), "no line names the columns", note)])
 
 
 def _list_separators(source: Source) -> tuple[str, ...]:
@@ -202,18 +216,42 @@ def _read_rows(source: Source, separator: str) -> Iterator[TableRow]:
     """Yield the rows that are not empty. A quoted cell can span lines."""
     reader = csv.reader((f"{line}\n" for line in (*source.lines, "")), delimiter=separator, skipinitialspace=True)
     line_number = 1
-    with suppress(csv.Error):  # a cell above the size limit
-        for row_number, raw_cells in enumerate(reader, 1):
-            if reader.line_num > len(source.lines) and raw_cells:
-                break  # an open quote has swallowed the empty line that was added above
-            if cells := _clean_cells(raw_cells):
-                yield TableRow(line_number, cells, row_number, len(raw_cells))
-            line_number = reader.line_num + 1
+    for row_number, raw_cells in enumerate(reader, 1):
+        if reader.line_num > len(source.lines) and raw_cells:
+            break  # an open quote has swallowed the empty line that was added above
+        if cells := _clean_cells(raw_cells):
+            yield TableRow(line_number, cells, row_number, len(raw_cells))
+        line_number = reader.line_num + 1
 
     if line_number <= len(source.lines):
-        message = "a quote in this row is never closed, or a cell is too long"
+        message = "a quote in this row is never closed"
         position = Position(source, line_number, 1)
         raise ScenarioError([Problem("E101", position, message, "close it with the same quote")])
+
+
+def _read_valid_rows(source: Source, separator: str, header: TableRow) -> list[TableRow] | None:
+    """Read the rows that are not empty by RFC 4180, from the header on. Return None if the table is not valid CSV.
+
+    It is not if a quote is closed badly or never, or if quotes join lines of the header's width into a row of another.
+    """
+    lines = source.lines[header.line_number - 1 :]
+    reader = csv.reader(
+        (f"{line}\n" for line in lines), delimiter=separator, skipinitialspace=separator != " ", strict=True
+    )
+    width = header.raw_cell_count
+    rows = []
+    start = 0
+    try:
+        for row_number, raw_cells in enumerate(reader, header.row_number):
+            is_misshapen = reader.line_num > start + 1 and not _has_width(raw_cells, width)
+            if is_misshapen and all(line.count(separator) + 1 == width for line in lines[start : reader.line_num]):
+                return None
+            if cells := _clean_cells(raw_cells):
+                rows.append(TableRow(header.line_number + start, cells, row_number, len(raw_cells)))
+            start = reader.line_num
+    except csv.Error:
+        return None
+    return rows
 
 
 def _read_rows_with_stray_quotes(source: Source, separator: str, *, old_reading: bool) -> Iterator[TableRow]:
@@ -222,10 +260,18 @@ def _read_rows_with_stray_quotes(source: Source, separator: str, *, old_reading:
     line_index = 0
     row_number = 0
     table_width = 0
+    last_searched = 0
     while line_index < len(lines):
         row_number += 1
         if '"' in lines[line_index]:
-            raw_cells, line_count = _read_quoted_row(lines, line_index, separator, table_width, old_reading=old_reading)
+            if old_reading or table_width <= 2:
+                end = min(line_index + 1 + _MAX_UNCHECKED_LINES, len(lines))
+            else:  # searching the same lines for a closing quote again would take quadratic time
+                end = line_index + 1 if line_index < last_searched else len(lines)
+            raw_cells, line_count, searched_count = _read_quoted_row(
+                lines, line_index, end, separator, table_width, old_reading=old_reading
+            )
+            last_searched = max(last_searched, line_index + searched_count - 1)
         else:
             raw_cells = lines[line_index].split(separator)
             line_count = 1
@@ -238,13 +284,12 @@ def _read_rows_with_stray_quotes(source: Source, separator: str, *, old_reading:
 
 
 def _read_quoted_row(
-    lines: Sequence[str], start: int, separator: str, table_width: int, *, old_reading: bool
-) -> tuple[list[str], int]:
-    """Read the row at the line index `start`, which has a quote. Return its cells and its number of lines.
+    lines: Sequence[str], start: int, end: int, separator: str, table_width: int, *, old_reading: bool
+) -> tuple[list[str], int, int]:
+    """Read the row with a quote that begins `lines[start:end]`. Return its cells, and the lines used and searched.
 
     A quoted cell spans lines only if it is closed properly, and those lines do not look like rows themselves.
     """
-    end = min(start + 1 + _MAX_LINES_PER_ROW, len(lines))
     following_lines = (f"{lines[index]}\n" for index in range(start, end))
     reader = csv.reader(following_lines, delimiter=separator, skipinitialspace=True, strict=True)
     try:
@@ -259,8 +304,8 @@ def _read_quoted_row(
         spans_rows = _are_separate_rows(spanned_lines, separator, table_width)
 
     if raw_cells and not spans_rows:
-        return raw_cells, reader.line_num
-    return _split_line(lines[start], separator), 1
+        return raw_cells, reader.line_num, reader.line_num
+    return _split_line(lines[start], separator), 1, reader.line_num
 
 
 def _are_separate_rows(lines: Sequence[str], separator: str, width: int) -> bool:

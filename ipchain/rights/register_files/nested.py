@@ -28,7 +28,6 @@ from ipchain.rights.register_files.paths import (
 )
 from ipchain.rights.register_files.publications import holds_kind_codes
 from ipchain.rights.register_files.records import (
-    MAX_RECORDS,
     MAX_TOTAL_CELLS,
     VALUE_SEPARATOR,
     Fields,
@@ -37,6 +36,8 @@ from ipchain.rights.register_files.records import (
     InvalidField,
     RegisterSheet,
     UnreadableRegister,
+    check_limit,
+    check_record_count,
 )
 from ipchain.rights.register_files.safe_xml import (
     MAX_NESTING_DEPTH,
@@ -53,6 +54,7 @@ INLINE_ELEMENTS: Final = frozenset(
 _OUTLINE_DOCUMENTS: Final = 200
 _OUTLINE_BYTES: Final = 256 << 10
 _MAX_ELEMENTS: Final = 1_000_000
+_JSON_STRING: Final = re.compile(r'"(?:[^"\\]++|\\.)*+"?', re.DOTALL)
 _DOCUMENT_START: Final = re.compile(r"[^\s,\ufeff\x1a]")
 
 
@@ -100,16 +102,21 @@ def _convert_table_to_objects(document: object) -> object:
     return document
 
 
+def _count_values(text: str) -> int:
+    return text.count(",") + 2 * (text.count("{") + text.count("["))
+
+
 def _parse_json_documents(name: str, raw: bytes, encoding: str) -> Iterator[Any]:
     """Yield each line of JSON Lines, or each item of the outermost list. Numbers stay strings, as written."""
-    if raw.count(b",") + 2 * (raw.count(b"{") + raw.count(b"[")) > MAX_TOTAL_CELLS:
-        raise UnreadableRegister(f"{name} has more than {MAX_TOTAL_CELLS:,} values and brackets", "import a part of it")
     decoder = json.JSONDecoder(
         object_pairs_hook=_build_object, parse_int=str, parse_float=str, parse_constant=lambda _: None, strict=False
     )
     try:
         detected_encoding = json.detect_encoding(raw)
         text = raw.decode(encoding if encoding and detected_encoding == "utf-8" else detected_encoding)
+        if _count_values(text) > MAX_TOTAL_CELLS:  # commas and brackets in strings do not count
+            outline = _JSON_STRING.sub("", text, 2 * MAX_TOTAL_CELLS)  # a name and a string for each value
+            check_limit(name, _count_values(outline), MAX_TOTAL_CELLS, "values and brackets in one file")
         offset = 0
         while start := _DOCUMENT_START.search(text, offset):
             document, offset = decoder.raw_decode(text, start.start())
@@ -276,8 +283,7 @@ def read_nested_sheet(files: Sequence[File], hints: Hints, outline: PathNode) ->
     outside_survey = PathReader()
 
     def survey_record(name: str, _headings: PathSteps, record: object) -> None:
-        if record_survey.root.record_count >= MAX_RECORDS:
-            raise UnreadableRegister(f"{name} has more than {MAX_RECORDS:,} records", "import a part of it")
+        check_record_count(record_survey.root.record_count + 1)
         record_survey.read(name, 0, record)
 
     def survey_enclosure(name: str, enclosure: _Enclosure) -> None:

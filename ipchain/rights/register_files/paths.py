@@ -19,7 +19,7 @@ from ipchain.rights.register_files.records import (
     InvalidField,
     RegisterRow,
     RegisterSheet,
-    UnreadableRegister,
+    check_limit,
 )
 from ipchain.rights.register_files.safe_xml import MAX_NESTING_DEPTH, build_too_deep_error
 from ipchain.rights.register_files.xml_paths import normalise_xml_name
@@ -215,7 +215,9 @@ class PathReader:
         row = RegisterRow(file, number, {})
         for field, hits in hits_by_field.items():
             if len(hits) > _MAX_REPEATS:
-                row.error = InvalidField(field, hits[0].text, "the list is too long", "shorten it")
+                row.error = InvalidField(
+                    field, hits[0].text, f"the list has more than {_MAX_REPEATS} items", "shorten it"
+                )
                 del hits[1:]
             hits[:] = [hit for hit in hits if hit.rank == 0 or not any(_supersedes(rival, hit) for rival in hits)]
 
@@ -307,8 +309,7 @@ class PathReader:
 
     def _add_node(self, parent: PathNode, name: str) -> PathNode:
         self._node_count += 1
-        if self._node_count > MAX_PATH_NODES:
-            raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
+        check_limit(self._file, self._node_count, MAX_PATH_NODES, "kinds of element")
 
         step = name
         if name != "..":

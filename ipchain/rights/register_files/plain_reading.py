@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import date
+from functools import partial
 from typing import Final
 
 from msgspec.structs import replace
@@ -177,7 +178,7 @@ def _read_sheets(files: Sequence[File], hints: Hints, notes: list[str]) -> Itera
         for title, table in tables:
             size_limit.add_table(title, table)
             if isinstance(table, bytes):
-                sheet = _read_text(title, table, hints)
+                sheet = _read_text(title, table, hints, size_limit)
             else:
                 sheet = _read_worksheet(title, table, hints, uses_1904_dates=uses_1904_dates)
             if sheet is None:
@@ -191,10 +192,10 @@ def _has_header(rows: Sequence[TableRow]) -> bool:
     return _find_header(rows) is not None
 
 
-def _read_text(name: str, raw: bytes, hints: Hints) -> RegisterSheet | None:
+def _read_text(name: str, raw: bytes, hints: Hints, size_limit: TableSizeLimit) -> RegisterSheet | None:
     encoding = hints.encoding or guess_legacy_encoding(name, raw, _is_header)
     try:
-        table = read_table(raw, name, _is_header, encoding=encoding)
+        table = read_table(raw, name, _is_header, encoding=encoding, check_size=partial(size_limit.add_text, name))
     except ScenarioError as error:
         problem = error.problems[0]
         if problem.code == "E203":  # no row is a header

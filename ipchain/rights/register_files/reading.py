@@ -202,7 +202,10 @@ def _read_records(
     records = []
     results: list[ParsedRight | InvalidField] = []
     assumptions_by_result: list[tuple[str, ...]] = []
-    for record in joiner.join_records(None if hints.old_reading else reader.read_publication_date):
+    joined_records = list(joiner.join_records(None if hints.old_reading else reader.read_publication_date))
+    if not shared_with:  # reading the records takes most of the time
+        check_record_count(len(joined_records))
+    for record in joined_records:
         if shared_with and cells.parse_country(record.first_row.fields.get("office", "")) in shared_with:
             _read_owners_only(reader.owners, record, is_foreign=True)
             continue
@@ -392,10 +395,10 @@ def _read_sheets(
             size_limit.add_table(title, table)
             try:
                 if isinstance(table, bytes):
-                    sheet = read_delimited_sheet(title, table, hints)
+                    sheet = read_delimited_sheet(title, table, hints, size_limit)
                 else:
                     assert isinstance(book, Workbook)
-                    sheet = read_workbook_sheet(title, table, hints, counts_from_1904=book.uses_1904_dates)
+                    sheet = read_workbook_sheet(title, table, hints, size_limit, counts_from_1904=book.uses_1904_dates)
                     for row in sheet.rows:
                         row.headings = (book.get_sheet_title(title),)
                 sheets.append(sheet)

@@ -28,7 +28,8 @@ MAX_RECORD_CHARS: Final = 4_000
 MAX_RECORDS: Final = 200_000
 MAX_TOTAL_ROWS: Final = 1_000_000
 MAX_TOTAL_CELLS: Final = 16_000_000
-"""The limits on rows and cells apply to all tables together."""
+MAX_TOTAL_LINES: Final = 16_000_000
+"""The limits on rows, cells and lines of text apply to all tables together."""
 MAX_SAMPLE_VALUES: Final = 100
 """How many distinct values of a column are kept as samples, to show to the user and to guess the column's field."""
 
@@ -406,6 +407,12 @@ def check_record_size(words: str, parties: Names) -> None:
     if len(parties) > MAX_PARTIES or len(words) + sum(map(len, parties)) > MAX_RECORD_CHARS:
         reason = f"the right has more than {MAX_PARTIES} parties or {MAX_RECORD_CHARS:,} characters"
         raise InvalidField("owner", parties[0], reason, "shorten it")
+
+
+def check_limit(name: str, count: int, limit: int, unit: str) -> None:
+    """Raise UnreadableRegister if the file `name` takes a count of the register above its limit."""
+    if count > limit:
+        raise UnreadableRegister(f"with {name}, the register has more than {limit:,} {unit}", "import a part of it")
 
 
 def check_record_count(count: int) -> None:

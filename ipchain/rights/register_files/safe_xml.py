@@ -11,7 +11,7 @@ from typing import Final
 from xml.parsers import expat
 
 from ipchain.problems import truncate
-from ipchain.rights.register_files.records import UnreadableRegister
+from ipchain.rights.register_files.records import UnreadableRegister, check_limit
 
 MAX_NESTING_DEPTH: Final = 64
 _MAX_TAG_BYTES: Final = 4 << 20
@@ -81,8 +81,8 @@ def parse_xml(
             parser.Parse(chunk, False)
             if offset - parser.CurrentByteIndex > _MAX_TAG_BYTES:
                 raise UnreadableRegister(f"{name} has a tag of more than 4 MiB", "export the register again")
-            if offset > _MAX_TAG_BYTES and len(parser.intern or ()) > _MAX_NAMES:
-                raise UnreadableRegister(f"{name} has too many kinds of element", "export the register again")
+            if offset > _MAX_TAG_BYTES:
+                check_limit(name, len(parser.intern or ()), _MAX_NAMES, "names of elements and attributes")
             offset += len(chunk)
         parser.Parse(b"", True)
     except expat.ExpatError as error:

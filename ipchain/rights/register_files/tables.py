@@ -7,8 +7,9 @@ read as version 0.2 read it, so that old runs can be reproduced.
 import json
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
+from functools import partial
 from itertools import combinations, compress, islice, zip_longest
 from operator import itemgetter
 from typing import Final
@@ -45,6 +46,7 @@ from ipchain.rights.register_files.records import (
     MAX_SAMPLE_VALUES,
     MAX_TABLES,
     MAX_TOTAL_CELLS,
+    MAX_TOTAL_LINES,
     MAX_TOTAL_ROWS,
     MONTH_FIRST,
     VALUE_SEPARATOR,
@@ -54,6 +56,8 @@ from ipchain.rights.register_files.records import (
     RegisterRow,
     RegisterSheet,
     UnreadableRegister,
+    check_limit,
+    check_record_count,
 )
 from ipchain.rights.register_files.statuses import (
     NOT_IN_FORCE,
@@ -80,6 +84,7 @@ _MARK_WORDS: Final = re.compile(r"mar(?:k|que|ca)|brand|nice|\bwords?\b|figurati
 _DESIGN_NUMBER_HEADING: Final = re.compile(r"design (?:number|no|nr|id|identifier)")
 _BOTH_NUMBERS: Final = re.compile(r"(登録\d+)\s*[(\uff08](\w願[\w-]+)[)\uff09]")
 """The JPO's search writes the registration and the application into one cell."""
+_PLAIN_NUMBER: Final = re.compile(r"[A-Z]{0,4}([\d /-]+)")
 _SAMPLE_ROWS: Final = 500
 NOT_UNICODE: Final = "is not Unicode, and is read as"
 _MAX_COLUMNS: Final = 1_000
@@ -93,48 +98,73 @@ class MissingHeader(UnreadableRegister):
 
 
 class TableSizeLimit:
-    """Enforces the limits on the tables, rows and cells of one register."""
+    """Enforces the limits on the tables of one register, before their rows are read. Raises UnreadableRegister."""
 
     def __init__(self) -> None:
-        self._table_count = 0
-        self._row_count = 0
-        self._cell_count = 0
+        self._counts: Counter[str] = Counter()
+        self._numbers_by_office: dict[str, set[str]] = {}
 
     def add_table(self, name: str, table: bytes | Sequence[TableRow]) -> None:
-        """Count a worksheet, or estimate a text file that is not yet parsed. Raises UnreadableRegister."""
-        self._table_count += 1
-        if self._table_count > MAX_TABLES:
-            raise UnreadableRegister(f"the register has more than {MAX_TABLES} tables", "name fewer files")
+        """Count a table, and the rows and cells of a worksheet. Those of a text are left to `add_text`."""
+        self._add(name, 1, MAX_TABLES, "tables")
+        if not isinstance(table, bytes):
+            self._add(name, len(table), MAX_TOTAL_ROWS, "rows")
+            self._add(name, sum(len(row.cells) for row in table), MAX_TOTAL_CELLS, "cells")
 
-        if isinstance(table, bytes):
-            self._row_count += max(table.count(b"\n"), table.count(b"\r"))
-            self._cell_count += max(map(table.count, (b",", b";", b"|", b"\t", b" ")))
-        else:
-            self._row_count += len(table)
-            self._cell_count += sum(len(row.cells) for row in table)
-        if self._row_count > MAX_TOTAL_ROWS or self._cell_count > MAX_TOTAL_CELLS:
-            message = f"with {name}, the register has more than {MAX_TOTAL_ROWS:,} rows or {MAX_TOTAL_CELLS:,} cells"
-            raise UnreadableRegister(message, "import a part of it")
+    def add_text(self, name: str, text: str, separator: str) -> None:
+        """Count the lines of delimited text, its cells, and its rows that are not empty."""
+        self._add(name, text.count("\n"), MAX_TOTAL_LINES, "lines")
+
+        delimiter = re.escape(separator)
+        quoted_cell = rf'"(?<![^{delimiter}\n ]")(?:[^"]++|"")*+"(?![^{delimiter}\n ])'
+        outline = re.sub(quoted_cell, lambda cell: "x" if cell[0] != '""' else "", text, count=MAX_TOTAL_CELLS)
+        _, row_count = re.subn(rf"[^\s{delimiter}].*", "", outline, count=MAX_TOTAL_ROWS + 1)
+        self._add(name, row_count, MAX_TOTAL_ROWS, "rows")
+        self._add(name, row_count + outline.count(separator), MAX_TOTAL_CELLS, "cells")
+
+    def add_numbers(self, offices_and_numbers: Iterable[tuple[str, str]]) -> None:
+        """Count the records that are certain before rows are joined: plain numbers whose digits differ.
+
+        Offices count apart, because each of those that share a file reads only its own records.
+        """
+        for office, number in offices_and_numbers:
+            if match := _PLAIN_NUMBER.fullmatch(number):
+                digits = "".join(filter(str.isdecimal, match[1]))
+                self._numbers_by_office.setdefault(office, set()).add(digits.lstrip("0"))
+        check_record_count(max((len(numbers - {""}) for numbers in self._numbers_by_office.values()), default=0))
+
+    def _add(self, name: str, count: int, limit: int, unit: str) -> None:
+        self._counts[unit] += count
+        check_limit(name, self._counts[unit], limit, unit)
 
 
-def read_delimited_sheet(name: str, raw: bytes, hints: Hints) -> RegisterSheet:
+def read_delimited_sheet(name: str, raw: bytes, hints: Hints, size_limit: TableSizeLimit) -> RegisterSheet:
     """Read delimited text. A large file must have its header and a record near the top. Raises UnreadableRegister."""
     if len(raw) > _TOP_BYTES:
         _check_top_has_record(name, raw, hints)
+    check_size = partial(size_limit.add_text, name)
     header_tests = _build_header_tests(hints)
     encoding = hints.encoding or guess_legacy_encoding(name, raw, header_tests[0])
 
     def build_error(lines: Sequence[str]) -> MissingHeader:
         rows: Sequence[TableRow] = ()
         with suppress(ScenarioError):
-            table = read_table(raw, name, _may_be_header, encoding=encoding, allow_stray_quotes=True)
+            table = read_table(
+                raw, name, _may_be_header, encoding=encoding, allow_stray_quotes=True, check_size=check_size
+            )
             rows = (table.header, *table.rows) if table.separator != " " else ()
         first_line = next(filter(str.strip, lines), "")
         return _build_no_header_error(name, first_line, rows, hints)
 
     try:
         table = read_table(
-            raw, name, *header_tests, encoding=encoding, allow_stray_quotes=True, old_reading=hints.old_reading
+            raw,
+            name,
+            *header_tests,
+            encoding=encoding,
+            allow_stray_quotes=True,
+            old_reading=hints.old_reading,
+            check_size=check_size,
         )
     except ScenarioError as error:
         problem = error.problems[0]
@@ -147,10 +177,28 @@ def read_delimited_sheet(name: str, raw: bytes, hints: Hints) -> RegisterSheet:
         if len(other_separators) > 1:  # the row was split at the wrong separator
             raise build_error(table.source.lines)
 
-    sheet = _build_sheet(name, table.header, table.rows, hints, find_misaligned_rows(table))
+    sheet = _build_sheet(name, table.header, table.rows, hints, find_misaligned_rows(table), size_limit)
+    if not hints.old_reading:
+        sheet.notes[:0] = islice(_describe_quoted_records(name, table, sheet.field_by_column), 1)
     if encoding and not hints.encoding:
         sheet.notes.append(describe_guessed_encoding(name, encoding))
     return sheet
+
+
+def _describe_quoted_records(name: str, table: DelimitedTable, field_by_column: dict[str, str]) -> Iterator[str]:
+    """Yield a note on each line in a quoted cell that could be a record: two stray quotes can make valid CSV."""
+    header = table.header
+    columns = [index for index, cell in enumerate(header.cells) if field_by_column.get(cell) in _NUMBER_FIELDS]
+    for row in table.rows:
+        line_count = "".join(row.cells).count("\n")
+        for line in table.source.lines[row.line_number : row.line_number + line_count]:
+            cells = line.split(table.separator)
+            is_as_wide = len(cells) >= header.raw_cell_count
+            if is_as_wide and any(_PLAIN_NUMBER.fullmatch(cells[column].strip()) for column in columns):
+                yield (
+                    f"{name}, row {row.row_number}: the line '{truncate(line)}' is read as part of a quoted cell; "
+                    "if it is a record, remove the quote that opens the cell"
+                )
 
 
 def build_syntax_error(name: str, problem: Problem) -> UnreadableRegister:
@@ -171,18 +219,20 @@ def _check_top_has_record(name: str, raw: bytes, hints: Hints) -> None:
     is_wide_encoding = b"\0" in raw[:1024]
     line_end = 0 if is_wide_encoding else max(raw.rfind(newline, 0, _TOP_BYTES) for newline in (b"\n", b"\r")) + 1
 
+    top = raw[: line_end or _TOP_BYTES]
     try:
-        is_empty = not read_delimited_sheet(name, raw[: line_end or _TOP_BYTES], hints).rows
+        is_empty = not read_delimited_sheet(name, top, hints, TableSizeLimit()).rows
     except MissingHeader:
         raise
     except UnreadableRegister:
         return  # the full text may reveal its encoding, or the meaning of a column
-    if is_empty:
+    ends_within_row = top.count(b'"') % 2 or raw[:_TOP_BYTES].splitlines()[-1].strip(b"\0\t ,;|")
+    if is_empty and not ends_within_row:
         raise MissingHeader(f"{name} has no record in its first {_TOP_BYTES >> 10} KiB", "delete the empty rows")
 
 
 def read_workbook_sheet(
-    name: str, rows: Sequence[TableRow], hints: Hints, *, counts_from_1904: bool = False
+    name: str, rows: Sequence[TableRow], hints: Hints, size_limit: TableSizeLimit, *, counts_from_1904: bool = False
 ) -> RegisterSheet:
     """Read a sheet of a workbook, which may use Excel's 1904 date system. Raises UnreadableRegister."""
     header_index = _find_header_index(rows, hints)
@@ -196,7 +246,7 @@ def read_workbook_sheet(
         header = _join_header_rows(header, body[0])
         body = body[1:]
 
-    sheet = _build_sheet(name, header, body, hints, {})
+    sheet = _build_sheet(name, header, body, hints, {}, size_limit)
     if not hints.old_reading:
         # Whether a cell's number format applies depends on its field, so the sheet may have to be built twice.
         displayed_rows, notes = apply_number_formats(name, header, body, sheet.field_by_column)
@@ -401,14 +451,20 @@ def find_misaligned_rows(table: DelimitedTable) -> dict[int, InvalidField]:
 
 
 def _build_sheet(
-    name: str, header: TableRow, rows: Sequence[TableRow], hints: Hints, row_errors: dict[int, InvalidField]
+    name: str,
+    header: TableRow,
+    rows: Sequence[TableRow],
+    hints: Hints,
+    row_errors: dict[int, InvalidField],
+    size_limit: TableSizeLimit | None = None,
 ) -> RegisterSheet:
     """Map the columns to fields, and convert the rows. `row_errors` holds errors found earlier, by row number."""
-    if len(header.cells) > _MAX_COLUMNS or len(header.cells) * len(rows) > MAX_TOTAL_CELLS:
-        message = f"{name} has more than {_MAX_COLUMNS:,} columns or {MAX_TOTAL_CELLS:,} cells"
-        raise UnreadableRegister(message, "export the columns that you need")
+    check_limit(name, len(header.cells), _MAX_COLUMNS, "columns")
+    check_limit(name, len(header.cells) * len(rows), MAX_TOTAL_CELLS, "cells")
 
     columns = _ColumnMapper(name, header.cells, rows, hints)
+    if size_limit:
+        size_limit.add_numbers(columns.iter_record_numbers(rows))
     date_order = _find_date_order(header.cells)
     sheet = RegisterSheet(name, columns.map_used_headings(), columns.list_unused_headings(), [], date_order=date_order)
     sheet.notes = columns.notes
@@ -630,6 +686,17 @@ class _ColumnMapper:
                 error = InvalidField("row", ", ".join(row.cells), reason, "give each table a file or sheet of its own")
                 return dict.fromkeys((later_row.row_number for later_row in rows[index:]), error)
         return {}
+
+    def iter_record_numbers(self, rows: Sequence[TableRow]) -> Iterator[tuple[str, str]]:
+        """Yield the office and the number of each row, unless the table may only add to the records of another."""
+        number_columns = self._rank_columns("number") or self._rank_columns("registration_number")
+        if not (number_columns and self._has_field("owner") and self._has_field("status", *DATE_FIELDS[:4])):
+            return
+        _, number_column = number_columns[0]
+        office_columns = self._list_columns("office")
+        for row in rows:
+            if not is_total_or_remark(row):
+                yield row.get_cell(office_columns[0]) if office_columns else "", row.get_cell(number_column)
 
     def find_varying_headings(self, rows: Sequence[TableRow]) -> set[str]:
         """Find the columns that differ between rows with the same number but a different owner or status."""

@@ -24,6 +24,7 @@ from ipchain.rights.register_files.records import (
     MAX_TOTAL_CELLS,
     MAX_TOTAL_ROWS,
     UnreadableRegister,
+    check_limit,
 )
 from ipchain.rights.register_files.safe_xml import parse_xml
 
@@ -32,6 +33,7 @@ if TYPE_CHECKING:
 
 _SAVE_AS_CSV: Final = "save the table as 'CSV UTF-8'"
 _MAX_SHEETS: Final = 100
+_SPANNED_CELLS: Final = "cells, with the empty ones between A1 and its last row and column"
 _MOST_TAGS: Final = {"sharedStrings": 10_000_000, "styles": 1_000_000}
 """The most XML tags allowed in each of the parts that all sheets share."""
 _TOP_BYTES: Final = 4 << 20
@@ -96,12 +98,12 @@ class Workbook:
                 relationship_id = next((value for key, value in attributes.items() if key.endswith(":id")), "")
                 self._titles[path_by_id.get(relationship_id, "")] = attributes.get("name", "")
 
-        if len(self._titles) > _MAX_SHEETS or not all(path.casefold() in self._parts for path in self._titles):
-            message = f"{name} lacks a sheet that it names, or has more than {_MAX_SHEETS}"
-            raise UnreadableRegister(message, _SAVE_AS_CSV)
+        check_limit(name, len(self._titles), _MAX_SHEETS, "sheets in one workbook")
+        if not all(path.casefold() in self._parts for path in self._titles):
+            raise UnreadableRegister(f"{name} lacks a sheet that it names", _SAVE_AS_CSV)
         for kind, raw in self._shared_parts.items():
-            if len(raw) > MAX_REGISTER_BYTES // 3 or raw.count(b"<") > _MOST_TAGS[kind]:
-                raise UnreadableRegister(f"{name} has too many texts or styles", _SAVE_AS_CSV)
+            check_limit(name, len(raw), MAX_REGISTER_BYTES // 3, f"bytes in the workbook's {kind}")
+            check_limit(name, raw.count(b"<"), _MOST_TAGS[kind], f"tags in the workbook's {kind}")
 
         settings = [attributes for _, attributes in book_elements]
         self.uses_1904_dates: Final = any(setting.get("date1904") in {"1", "true"} for setting in settings)
@@ -203,10 +205,12 @@ class Workbook:
             return []
         import python_calamine  # noqa: PLC0415 - loaded only when a workbook is read
 
-        max_cells = sum(map(self._estimate_max_cells, sheets))
-        self._check_size(max_cells > MAX_TOTAL_CELLS)
+        max_cells = sum(map(self._count_spanned_cells, sheets))
+        check_limit(self._name, max_cells, MAX_TOTAL_CELLS, _SPANNED_CELLS)
+        copied_bytes = sum(map(self._count_copied_bytes, sheets))
+        check_limit(self._name, copied_bytes, MAX_REGISTER_BYTES, "bytes of text")
         # The library aborts the process when memory runs out. Allocating about as much here raises MemoryError instead.
-        bytes(64 * max_cells + 5 * sum(map(len, (*sheets, *self._shared_parts.values()))))
+        bytes(64 * max_cells + 4 * copied_bytes + 5 * sum(map(len, (*sheets, *self._shared_parts.values()))))
 
         try:
             book = python_calamine.load_workbook(self._build_package(sheets))
@@ -217,25 +221,22 @@ class Workbook:
                 raise
             raise UnreadableRegister(f"{self._name} is damaged: {truncate(str(error))}", _SAVE_AS_CSV) from None
 
-    def _estimate_max_cells(self, sheet: bytes) -> int:
-        """Estimate the library's memory use for a sheet, in cells.
-
-        It allocates the rectangle around all cells, and copies a shared string into each cell that uses it.
-        """
+    def _count_spanned_cells(self, sheet: bytes) -> int:
+        """Count the cells of the rectangle around all values, which the library allocates."""
         width = max(map(_parse_column_letters, set(_COLUMN.findall(sheet))), default=0)
         height = max(map(int, set(_ROW.findall(sheet))), default=0)
         if not width:  # cell references are optional
-            self._check_size(sheet.count(b"row>") > 2 * MAX_TOTAL_ROWS)
+            check_limit(self._name, sheet.count(b"row>") // 2, MAX_TOTAL_ROWS, "rows")
             rows = _ROW_END.split(sheet)
             width = max(row.count(b"<c") + row.count(b":c") for row in rows)
             height = len(rows)
+        return width * height
 
+    def _count_copied_bytes(self, sheet: bytes) -> int:
+        """Count the bytes of long shared strings, which the library copies into each cell that uses them."""
         sizes = self._shared_string_sizes
         uses = Counter(map(int, _SHARED_STRING_INDEX.findall(sheet)))
-        copied_bytes = sum(
-            sizes[index] * count for index, count in uses.items() if index < len(sizes) and sizes[index] > 100
-        )
-        return width * height + copied_bytes // 16
+        return sum(sizes[index] * count for index, count in uses.items() if index < len(sizes) and sizes[index] > 100)
 
     def _build_package(self, sheets: Sequence[bytes]) -> io.BytesIO:
         """Build a minimal .xlsx file from these sheets and the shared parts."""
@@ -304,7 +305,8 @@ class Workbook:
             return []
         _, left = sheet.start
         bottom, _ = sheet.end
-        self._check_size(bottom >= MAX_TOTAL_ROWS or (bottom + 1) * sheet.width > MAX_TOTAL_CELLS)
+        check_limit(self._name, (bottom + 1) * sheet.width, MAX_TOTAL_CELLS, _SPANNED_CELLS)
+        check_limit(self._name, bottom + 1, MAX_TOTAL_ROWS, "rows, with the empty ones above its last value")
 
         grid = [list(map(_format_cell, row)) for row in sheet.iter_rows()]
         if self._formats:
@@ -316,7 +318,8 @@ class Workbook:
             for (first_row, column), (last_row, _) in sheet.merged_cell_ranges or ()
             if first_row < min(last_row, bottom) and 0 <= column - left < sheet.width
         ]
-        self._check_size(sum(last_row - first_row for first_row, last_row, _ in merged_ranges) > MAX_TOTAL_CELLS)
+        merged_count = sum(last_row - first_row for first_row, last_row, _ in merged_ranges)
+        check_limit(self._name, merged_count, MAX_TOTAL_CELLS, "merged cells")
         for first_row, last_row, column in merged_ranges:
             for row in grid[first_row + 1 : last_row + 1]:
                 row[column] = grid[first_row][column]
@@ -329,11 +332,6 @@ class Workbook:
                 rows.append(TableRow(number, tuple(cells), number))
             cells.clear()
         return rows
-
-    def _check_size(self, is_too_large: bool) -> None:  # noqa: FBT001 - the condition is the only argument
-        if is_too_large:
-            message = f"{self._name} has more than {MAX_TOTAL_ROWS:,} rows or {MAX_TOTAL_CELLS:,} cells"
-            raise UnreadableRegister(message, "import a part of the register")
 
 
 @lru_cache(maxsize=1 << 14, typed=True)

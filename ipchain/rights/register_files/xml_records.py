@@ -23,7 +23,6 @@ from ipchain.rights.register_files.parties import parse_party_names
 from ipchain.rights.register_files.paths import MAX_PATH_NODES, PathNode, PathReader, PathSteps, path_matches
 from ipchain.rights.register_files.records import (
     FIELDS,
-    MAX_RECORDS,
     MAX_TOTAL_ROWS,
     VALUE_SEPARATOR,
     Fields,
@@ -33,6 +32,8 @@ from ipchain.rights.register_files.records import (
     RegisterRow,
     RegisterSheet,
     UnreadableRegister,
+    check_limit,
+    check_record_count,
 )
 from ipchain.rights.register_files.safe_xml import (
     MAX_NESTING_DEPTH,
@@ -426,7 +427,8 @@ class XmlReader:
             fields[field], ranks[field] = text, rank
         elif field in _LIST_FIELDS or (rule.element_name == "freeformatnameline" and rank == ranks[field]):
             if len(fields[field]) > _MAX_LIST_LENGTH:
-                self._open_nodes[0].error = InvalidField(field, fields[field], "the list is too long", "shorten it")
+                reason = f"the list has more than {_MAX_LIST_LENGTH:,} characters"
+                self._open_nodes[0].error = InvalidField(field, fields[field], reason, "shorten it")
             else:
                 fields[field] += f"{VALUE_SEPARATOR if field in _LIST_FIELDS else ' '}{text}"
         elif rank > ranks[field] or text == fields[field]:
@@ -497,9 +499,8 @@ class XmlReader:
 
         self._numbered_count += "number" in fields or "registration_number" in fields
         self._part_count += len(parts)
-        if len(rows) > MAX_RECORDS or self._part_count > MAX_TOTAL_ROWS:
-            message = f"{self._file} has more than {MAX_RECORDS:,} records, or {MAX_TOTAL_ROWS:,} parties and classes"
-            raise UnreadableRegister(message, "import a part of it")
+        check_record_count(len(rows))
+        check_limit(self._file, self._part_count, MAX_TOTAL_ROWS, "parties and classes")
 
     def _note_doubts(self) -> None:
         for name in self._doubts:
@@ -564,8 +565,7 @@ class XmlReader:
         self._rule_count += 1
         if len(self._rule_stack) > MAX_NESTING_DEPTH:
             raise build_too_deep_error(self._file)
-        if self._rule_count > MAX_PATH_NODES:
-            raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
+        check_limit(self._file, self._rule_count, MAX_PATH_NODES, "kinds of element")
 
         name = tag.rpartition(":")[2]
         build_rule = self._build_rule_in_record if parent.scope else self._build_rule_outside_records

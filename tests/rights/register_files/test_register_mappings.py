@@ -544,11 +544,6 @@ def test_a_sale_to_another_applicant_of_the_file_is_named():
     assert "'Present owner' is not read" in read(text).notes[0]
 
 
-def test_two_stray_quotes_swallow_no_record():
-    text = 'Number,Mark,Owner,Status\n7,"AURORA, Al, Filed\n8, DISK 12", Bo, Filed\n'
-    assert [one.owners for one in read(text).imported] == [("Al",), ("Bo",)]
-
-
 def test_an_unknown_encoding_is_chosen_by_how_a_word_reads():
     assert "'encoding: cp932' gives '株式会社オーロラ'" in refusal(table({"owner": "株式会社オーロラ"}).encode("cp932"))
 

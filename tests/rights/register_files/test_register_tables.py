@@ -175,8 +175,10 @@ def test_running_text_with_many_commas_stays_in_its_cell(column):
 @pytest.mark.parametrize("first", ['"OPEN|A|Expired', '"OPEN|A|Expired|', '"OP|EN|A|Expired'])
 @pytest.mark.parametrize("last", ['12"|C|Expired', '12"|C|Expired|', '1|2"|C|Expired'])
 def test_stray_quotes_swallow_no_rows_between_broken_ones(first, last):
-    reading = read(BARS + f"UK001|{first}\nUK002|X|B|Expired\nUK003|Y|B|Expired\nUK004|{last}\n")
-    assert len(reading.imported) + len(reading.refused) == 4
+    reading = read(
+        BARS + f"UK001|{first}\nUK002|X|B|Expired\nUK003|Y|B|Expired\nUK004|{last}\n" + 'UK005|"BIG" APPLE|D|Expired\n'
+    )
+    assert len(reading.imported) + len(reading.refused) == 5
 
 
 def test_a_row_with_a_bare_separator_refuses_its_right_even_if_a_co_owners_row_is_sound():

@@ -191,8 +191,8 @@ HARMFUL = {
     "cells far apart": (workbook(SHEET + '<row><c r="ZZ100000"><v>1</v></c></row>'), "cells"),
     "cells without places": (workbook(f"<row>{'<c><v>1</v></c>' * 5_000}</row>{'<row></row>' * 5_000}"), "cells"),
     "a long text in many cells": (
-        workbook('<row><c t="s"><v>0</v></c></row>' * 9_000, strings=f"<sst><si><t>{'x' * 32_000}</t></si></sst>"),
-        "cells",
+        workbook('<row><c t="s"><v>0</v></c></row>' * 13_000, strings=f"<sst><si><t>{'x' * 32_000}</t></si></sst>"),
+        "bytes of text",
     ),
 }
 
@@ -206,7 +206,7 @@ def test_a_harmful_or_damaged_workbook_is_refused_with_its_cause(name):
 
 def test_the_texts_of_a_workbook_have_a_limit(monkeypatch):
     monkeypatch.setitem(module._MOST_TAGS, "sharedStrings", 10)
-    with pytest.raises(UnreadableRegister, match="too many texts"):
+    with pytest.raises(UnreadableRegister, match="more than 10 tags"):
         read(workbook(SHEET))
 
 

@@ -77,7 +77,7 @@ HARMFUL = {
     "an entity of another document type": ('<!DOCTYPE a SYSTEM "other.dtd"><a>&b;</a>', "entity of its own"),
     "entities in UTF-16": ('<!DOCTYPE a [<!ENTITY b "x">]><a/>'.encode("utf-16"), "entity of its own"),
     "deep elements": ("<a>" * 10_000, "more than 64 deep"),
-    "endless names": ("<a>" + "".join(f"<b{at}/>" for at in range(30_000)), "too many kinds"),
+    "endless names": ("<a>" + "".join(f"<b{at}/>" for at in range(30_000)), "20,000 kinds of element"),
     "an endless tag": ('<a b="' + "x" * (7 << 20), "more than 4 MiB"),
     "an endless record": ("<a><Trademark>" + "<Applicant/>" * 3_000, "more than 2,000"),
     "a file that is cut off": (ST96[:-30], "is damaged"),
@@ -87,7 +87,7 @@ HARMFUL = {
     "a method without a limit": (zipped({"a.csv": "a"}, zipfile.ZIP_BZIP2), "unusual method"),
     "half an archive": (zipped({"a.csv": table({})})[:-30], "is damaged"),
     "too many tables": (zipped({f"{at}.csv": "" for at in range(201)}), "more than 200 tables"),
-    "too many rows": ("Number,Owner\n" + "\n" * 1_000_001, "1,000,000 rows"),
+    "too many rows": ("Number,Owner\n" + "1,A\n" * 1_000_000, "1,000,000 rows"),
 }
 
 
