@@ -53,10 +53,13 @@ UNUSED = re.compile(
     r"|^ipchain/tools/((findings|gateway|search|validation)/|\w+/(arguments|command|reproduce|\w+_handler)\.)"
     r"|^(_pyrepl|unittest|xmlrpc|wsgiref|pydoc|pdb|doctest|mailbox|imaplib)[/.]"
     r"|^(bdb|pstats|c?[pP]rofile|trace|pickletools|modulefinder|optparse|plistlib|smtplib|poplib|ftplib|wave)\.py"
+    r"|^(cmd|compileall|filecmp|fileinput|netrc|pyclbr|tabnanny|timeit|zipapp|urllib/robotparser|\w+/__main__)\.py"
+    r"|^(asyncio/(windows_|proactor_|tools)|multiprocessing/popen_spawn_win32|importlib/_bootstrap)"
     r"|^(http/(server|cookie)|logging/(config|handlers)|xml/(dom|sax)/)"
 )
 """Files that the browser has no use for: tests, stubs, Linux code, lists of files, the parts of ipchain that only
-commands use, and the standard library's development tools and its modules for mail, servers and other formats."""
+commands use, and of the standard library: development tools, modules that are built in, and those for Windows, mail,
+servers and other formats."""
 
 Make = Callable[[Path], None]
 """Writes a part into an empty folder."""
