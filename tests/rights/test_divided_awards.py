@@ -36,3 +36,15 @@ def test_a_backdated_award_of_a_class_leaves_out_a_part_that_has_ended(mode, off
     )
     assert story.map_owners("CH") == {}
     assert story.map_owners("CN") == {9: "ann", 25: "bob"}
+
+
+@pytest.mark.parametrize("claim", ["", ", part_of: [9]"])
+def test_an_award_of_all_that_is_left_at_its_office_needs_no_office_to_divide(claim):
+    story = Story(
+        step("extend", "GB", "to: [CN], route: direct"),
+        step("surrender", "JP", "part_of: [25]"),
+        step("challenge", "JP", f"by: bob, ground: title{claim}"),
+        step("decide", "JP", "upheld: yes"),
+    )
+    assert story.registers.right("nova/2") is None
+    assert story.map_owners("JP") == {9: "bob"}
