@@ -78,6 +78,9 @@ def draw_latency_distribution(latency: LatencyData, words: Localizer) -> ChartBl
         notes.append(
             words.say("charts.latency_open_counted", requests=phrases.format_request_count(words, overall.open))
         )
+    ungrouped_count = overall.samples - sum(spread.samples for spread in spreads[1:])
+    if len(spreads) > 1 and ungrouped_count:
+        notes.append(words.say("charts.latency_in_neither_group", count=ungrouped_count))
     if any(spread.samples > MAX_CURVE_POINTS for spread in spreads):
         notes.append(words.say("charts.latency_curve", points=MAX_CURVE_POINTS))
     if latency.warm_up_us:

@@ -8,6 +8,7 @@ import msgspec
 import pytest
 
 from ipchain.report.charts.lag import draw_lag_in_entries, find_causing_fault
+from ipchain.report.charts.latency import draw_latency_distribution
 from ipchain.report.charts.space_time import draw_space_time, list_first_window_messages
 from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE
 from ipchain.report.data.lag import gather_lag
@@ -54,6 +55,18 @@ def test_the_check_finds_a_band_that_is_shifted_by_a_second():
     assert is_where_the_fault_was(draw_lag_in_entries(lag, Localizer("en")), result("split"))
     planted = msgspec.structs.replace(lag, bands=(shifted,))
     assert not is_where_the_fault_was(draw_lag_in_entries(planted, Localizer("en")), result("split"))
+
+
+def test_requests_that_a_fault_overtook_are_counted_beside_the_two_groups():
+    latency = gather_latency(RunFacts(result("split")))
+    overall, outside, *others = latency.spreads
+    fewer_outside = msgspec.structs.replace(outside, samples=overall.samples - others[0].samples - 2)
+
+    chart = draw_latency_distribution(
+        msgspec.structs.replace(latency, spreads=(overall, fewer_outside, *others)), Localizer("en")
+    )
+
+    assert wording("charts.latency_in_neither_group", count=2) in chart.note
 
 
 def test_the_curve_of_all_requests_rises_from_none_to_all_at_the_right_times():
