@@ -235,7 +235,14 @@ class _Reader:
             self._local_names[division] = name
         elif division:
             entry = replace(entry, divided_right=self._divide(name, division))
+        elif self._is_divided_elsewhere(transfer.right):
+            entry = replace(entry, owners=())  # it is no link in the chain of title of the right that is left
         self._entries.append(self._localise(self._date_by_contract(entry, place, is_copy=source is act), name))
+
+    def _is_divided_elsewhere(self, name: RightId) -> bool:
+        """Return whether this is WIPO's reading, and only a designated office has split that right off."""
+        is_at_wipo = self._office == INTERNATIONAL_BUREAU
+        return is_at_wipo and name not in self._local_names and self._profile.has(clauses.RESOLVED_SCOPE)
 
     def _find_corrected_sale(self, sale: RecordedAct, place: int) -> Assign:
         sale = correct_assignee(sale, map_corrected_assignees(self._acts[:place]))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.rights.divided_stories import OWN_REGISTERS, Story, step
+from tests.support.rights.divided_stories import HEAD, OWN_REGISTERS, Story, step
 
 pytestmark = pytest.mark.slow
 
@@ -138,3 +138,18 @@ def test_a_correction_of_a_recorded_chain_passes_over_its_struck_out_sale(mode):
         mode=mode,
     )
     assert story.map_owners("JP") == {9: "lea", 25: "lea"}
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_wipos_sale_of_a_division_that_a_designated_office_made_settles_no_title_of_the_rest(mode):
+    Story(
+        step("challenge", "EM", "by: bank, ground: title, part_of: [25]"),
+        step("decide", "EM", "upheld: yes"),
+        step("challenge", "GB", "by: bank, ground: title"),
+        step("decide", "GB", "upheld: yes"),
+        step("assign", "IB", "from: ann, to: bob, share: 25 %"),
+        step("correct", "IB", "owner: cy, in_place_of: bob") + " => owner-not-entered",
+        step("correct", "IB", "owner: cy, in_place_of: bob", "nova/3"),
+        mode=mode,
+        head=HEAD.replace("route: direct", "route: madrid"),
+    )
