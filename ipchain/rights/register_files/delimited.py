@@ -91,7 +91,7 @@ def read_table(
     """
     text, is_encoding_guessed = _decode(raw, name, encoding)
     text = text.replace("\ufeff", "").removesuffix("\x1a")
-    text = re.sub(r"\r+\n?", _normalise_line_ends, text)
+    text = re.sub(r"\r+\n?", _normalise_line_ends, text.replace("\r\n", "\n"))
     head = Source.of(name, text[:_HEAD_CHARS])
     # The `csv` module has one limit on a cell for the whole process, by default 128 KiB.
     csv.field_size_limit(max(csv.field_size_limit(), len(text) + 1))

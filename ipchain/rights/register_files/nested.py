@@ -42,6 +42,7 @@ from ipchain.rights.register_files.records import (
 from ipchain.rights.register_files.safe_xml import (
     MAX_NESTING_DEPTH,
     build_too_deep_error,
+    check_record_elements,
     is_xml,
     parse_xml,
     split_xml_documents,
@@ -477,8 +478,10 @@ class _RecordSplitter:
             headings.start(tag, attributes)
             counts_at_start.append(self._record_count)
 
-        def end(_tag: str) -> None:
+        def end(tag: str) -> None:
             steps = tuple(tree.steps)
+            if not self._record_count and self._is_record(steps):
+                check_record_elements(self._name, raw, tag, len(steps))
             count_before = counts_at_start.pop()
             holds_records = self._is_record(steps) or self._record_count > count_before
             element = tree.end(is_record=holds_records)

@@ -6,12 +6,13 @@ resolved; a prefix stays part of the name.
 
 import codecs
 import re
+from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import Final
 from xml.parsers import expat
 
 from ipchain.problems import truncate
-from ipchain.rights.register_files.records import UnreadableRegister, check_limit
+from ipchain.rights.register_files.records import MAX_RECORDS, UnreadableRegister, check_limit, check_record_count
 
 MAX_NESTING_DEPTH: Final = 64
 _MAX_TAG_BYTES: Final = 4 << 20
@@ -45,8 +46,8 @@ def parse_xml(
     name: str,
     raw: bytes,
     on_start: Callable[[str, dict[str, str]], None],
-    on_end: Callable[[str], None],
-    on_text: Callable[[str], None],
+    on_end: Callable[[str], object],
+    on_text: Callable[[str], None] | None,
     on_chunk: Callable[[bytes], None] = lambda _: None,
     *,
     lines_above: int = 0,
@@ -90,6 +91,25 @@ def parse_xml(
         raise UnreadableRegister(message, "export it again; a file that was cut off lacks records") from None
     except (ValueError, LookupError):
         raise UnreadableRegister(f"{name} names an encoding that it does not have", "save it as UTF-8") from None
+
+
+def check_record_elements(name: str, raw: bytes, record_tag: str, depth: int) -> None:
+    """Refuse a file with too many elements at the path of its first record. That is faster than reading them."""
+    if sum(raw.count(f"<{record_tag}{end}".encode()) for end in "> \r\n") <= MAX_RECORDS:
+        return
+    open_tags: list[str] = []
+    counts: Counter[tuple[str, ...]] = Counter()
+
+    def start(tag: str, _attributes: dict[str, str]) -> None:
+        open_tags.append(tag)
+        if len(open_tags) > MAX_NESTING_DEPTH:
+            raise build_too_deep_error(name)
+        if tag == record_tag and len(open_tags) == depth:
+            counts[tuple(open_tags)] += 1
+            check_record_count(next(iter(counts.values())))
+
+    for document, lines_above in split_xml_documents(raw):
+        parse_xml(name, document, start, lambda _: open_tags.pop(), None, lines_above=lines_above)
 
 
 def build_too_deep_error(name: str) -> UnreadableRegister:

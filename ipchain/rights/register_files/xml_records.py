@@ -38,6 +38,7 @@ from ipchain.rights.register_files.records import (
 from ipchain.rights.register_files.safe_xml import (
     MAX_NESTING_DEPTH,
     build_too_deep_error,
+    check_record_elements,
     parse_xml,
     split_xml_documents,
 )
@@ -223,6 +224,7 @@ class XmlReader:
 
         # The parser's position
         self._file = ""
+        self._raw = b""
         self._record_count = 0
         self._rule_stack: list[_PathRule] = []
         self._text: list[str] = []
@@ -248,6 +250,7 @@ class XmlReader:
     def read(self, name: str, raw: bytes) -> None:
         """Add the records of a file. Raises UnreadableRegister."""
         self._file = name
+        self._raw = raw
         self._record_count = 0
         self._notes.current_record = (name, 1)
         count_before = len(self._parties) + len(self._recordals)
@@ -365,7 +368,7 @@ class XmlReader:
             elif rule.attributes[name] and value.strip():
                 self._store(rule, rule.attributes[name], 99, value.strip())
 
-    def _end(self, _tag: str) -> None:
+    def _end(self, tag: str) -> None:
         rule = self._rule_stack[-1]
         record = None
         if self._wants_tree and not rule.is_inline and self._is_in_tree(rule):
@@ -389,6 +392,8 @@ class XmlReader:
             node = self._open_nodes.pop()
             if record is not None and rule.scope in _RIGHT_SCOPES:
                 self._apply_user_paths(node, record)
+            if not self._record_count and not self._open_nodes and rule.scope in _RIGHT_SCOPES:
+                check_record_elements(self._file, self._raw, tag, len(self._rule_stack))
             self._close(node)
             if not self._open_nodes and not self._is_old_reading and rule.scope in _RIGHT_SCOPES:
                 hints = self._hints

@@ -8,7 +8,7 @@ import random
 
 import pytest
 
-from ipchain.rights.register_files import archives, delimited, nested, reading, records, tables
+from ipchain.rights.register_files import archives, delimited, nested, reading, records, safe_xml, tables
 from ipchain.rights.register_files.records import UnreadableRegister
 from tests.support.scenario.register_files import read, zipped
 from tests.support.scenario.workbooks import workbook
@@ -78,6 +78,7 @@ def test_a_quoted_cell_whose_lines_are_as_wide_as_rows_stays_whole(title):
     assert not any("quoted cell" in note for note in result.notes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stray_row", ["", '9,"BIG" APPLE,tea,Bo,Filed\n'], ids=["valid", "stray quote"])
 @pytest.mark.parametrize("goods", ["tea\n" * 600, "tea " * 40_000 + "\nrice", "tea, " * 40_000], ids=len)
 def test_a_cell_may_have_any_size(goods, stray_row):
@@ -175,6 +176,27 @@ def test_too_many_records_are_refused_before_one_is_read(form, number, later_ste
     monkeypatch.setattr(f"{reading.__name__}.{later_step}", None)
     with pytest.raises(UnreadableRegister, match="more than 4 records"):
         read(FORMATS[form](marks(5, number=number)))
+
+
+@pytest.mark.parametrize(
+    ("record", "later_step"),
+    [
+        ("<Trademark><ApplicationNumber>{}</ApplicationNumber></Trademark>", "xml_records.XmlReader._add_row"),
+        ("<thing><number>{}</number><status>filed</status></thing>", "nested._RecordSplitter._emit"),
+    ],
+)
+def test_too_many_xml_records_are_refused_before_one_is_read(record, later_step, monkeypatch):
+    def read_xml(count):
+        elements = "".join(record.format(1001 + index) for index in range(count))
+        records_path = "all/thing" if "thing" in record else ""
+        return read(f"<all>{elements}<!-- {elements} --></all>", owner="Al", status="filed", records=records_path)
+
+    monkeypatch.setattr(records, "MAX_RECORDS", 4)
+    monkeypatch.setattr(safe_xml, "MAX_RECORDS", 4)
+    assert len(read_xml(4).imported) == 4
+    monkeypatch.setattr(f"ipchain.rights.register_files.{later_step}", None)
+    with pytest.raises(UnreadableRegister, match="more than 4 records"):
+        read_xml(5)
 
 
 def test_rows_of_one_right_count_as_one_record(monkeypatch):
