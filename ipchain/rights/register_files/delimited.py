@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from fractions import Fraction
-from functools import partial
+from functools import cache, partial
 from itertools import islice, product
 from typing import Final, NamedTuple
 from unicodedata import normalize
@@ -97,22 +97,27 @@ def read_table(
     csv.field_size_limit(max(csv.field_size_limit(), len(text) + 1))
     read_rows = partial(_read_rows_with_stray_quotes, old_reading=old_reading) if allow_stray_quotes else _read_rows
 
-    top_rows_by_separator: dict[str, list[TableRow]] = {}
-    for is_header, separator in product(header_tests, _list_separators(head)):
-        if separator not in top_rows_by_separator:
-            top_rows_by_separator[separator] = []
-            with suppress(ScenarioError):  # a wrong separator can make quotes look unbalanced
-                top_rows_by_separator[separator].extend(islice(read_rows(head, separator), MAX_TITLE_ROWS + 1))
-        top_rows = top_rows_by_separator[separator]
+    @cache
+    def read_top_rows(separator: str) -> list[TableRow]:
+        rows: list[TableRow] = []
+        with suppress(ScenarioError):  # a wrong separator can make quotes look unbalanced
+            rows.extend(islice(read_rows(head, separator), MAX_TITLE_ROWS + 1))
+        return rows
 
+    separators = _list_separators(head)
+    for is_header, separator in product(header_tests, separators):
+        top_rows = read_top_rows(separator)
         header_index = next((index for index, row in enumerate(top_rows) if is_header(row.cells)), None)
         if header_index is None:
+            continue
+        header = top_rows[header_index]
+        other_tables = (read_top_rows(other) for other in separators if other not in {separator, " "})
+        if not old_reading and any(_is_in_record(header.line_number, rows, is_header) for rows in other_tables):
             continue
 
         if check_size:
             check_size(text, separator)
         source = Source.of(name, text)
-        header = top_rows[header_index]
         rows = _read_valid_rows(source, separator, header) if allow_stray_quotes and not old_reading else None
         body = [
             row
@@ -134,6 +139,14 @@ def _list_separators(source: Source) -> tuple[str, ...]:
     if declaration and declaration[1] != '"':
         return (declaration[1],)
     return _SEPARATORS
+
+
+def _is_in_record(line_number: int, rows: Sequence[TableRow], is_header: Callable[[Sequence[str]], object]) -> bool:
+    """Return whether the line belongs to a row that has the width of a header above it."""
+    rows_so_far = [row for row in rows if row.line_number <= line_number]
+    return any(
+        1 < row.raw_cell_count == rows_so_far[-1].raw_cell_count and is_header(row.cells) for row in rows_so_far[:-1]
+    )
 
 
 def _drop_empty_leading_columns(rows: list[TableRow]) -> list[TableRow]:

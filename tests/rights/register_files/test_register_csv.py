@@ -87,6 +87,13 @@ def test_a_cell_may_have_any_size(goods, stray_row):
     assert len(read(text).imported) == 2 + bool(stray_row)
 
 
+@pytest.mark.parametrize("separator", ";|\t")
+def test_headings_in_a_quoted_cell_are_no_header(separator):
+    goods = "forms with the fields\n" + separator.join(["Number", "Owner", "Status"]) + "\nand pens"
+    assert len(read(write([HEADER, *marks(2, goods)])).imported) == 2
+    assert len(read("By number, owner, status\n" + write([HEADER, *marks(2)], delimiter=separator)).imported) == 2
+
+
 def test_two_stray_quotes_that_make_valid_csv_are_named():
     result = read('Number,Mark,Owner,Status\n7,"AURORA,Al,Filed\n8,DISK 12",Bo,Filed\n')
     assert [right.words for right in result.imported] == ["AURORA,Al,Filed\n8,DISK 12"]
