@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from typing import Annotated, Final, Literal
@@ -14,6 +15,7 @@ from ipchain.cli.import_report import ImportReport, list_error_details
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.folder_search import find_files
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.suggestions import did_you_mean, format_short_list
 from ipchain.foundation.user_files import Output, note_input, write_files
@@ -33,6 +35,7 @@ from ipchain.rights.register_files.records import (
     Hints,
     ImportResult,
     UnreadableRegister,
+    list_unread_files,
 )
 from ipchain.scenario.data.mapping_file import MAPPING, draft_mapping_file, with_mapping
 from ipchain.scenario.data.offices import (
@@ -120,6 +123,7 @@ def preview(
 
     with _detailed_errors(list_all=output.verbose > 0):
         reading = read_register(tuple(_read_files(files)), hints, law, today, office=code, is_plain=mapping == PLAIN)
+    reading = _add_unread_files(reading, files)
     report = ImportReport(reading, law, code, today, list_all=output.verbose > 0)
     if write_table:
         _write_draft(write_table, format_plain_table(reading), force=force)
@@ -128,7 +132,7 @@ def preview(
     if output.json:
         print_json(report.format_json(write_table))
     elif output.quiet:
-        lines += report.describe_refusals()
+        lines += report.describe_left_out()
     else:
         lines += report.describe_reading()
         lines += report.describe_table(write_table)
@@ -146,7 +150,19 @@ def read_register_files(files: Sequence[str], mapping: str, law: OfficeLaw, toda
     """Read the register of the office with this law, as the preview does with `--mapping` alone."""
     hints = with_mapping(Hints(), mapping, _read_mapping_file) if mapping else Hints()
     with _detailed_errors(list_all=False):
-        return read_register(tuple(_read_files(files)), hints, law, today, office=law.office, is_plain=mapping == PLAIN)
+        reading = read_register(
+            tuple(_read_files(files)), hints, law, today, office=law.office, is_plain=mapping == PLAIN
+        )
+    return _add_unread_files(reading, files)
+
+
+def _add_unread_files(reading: ImportResult, names: Sequence[str]) -> ImportResult:
+    """Add the files of the named folders that the reader was not given."""
+    skipped = list(reading.skipped)
+    for folder in filter(Path.is_dir, map(Path, dict.fromkeys(names))):
+        paths = [path.relative_to(folder).as_posix().encode(errors="replace").decode() for path in find_files(folder)]
+        skipped += list_unread_files(folder.as_posix().encode(errors="replace").decode(), paths)
+    return replace(reading, skipped=tuple(skipped))
 
 
 def _check_output_names(mapping: str, mapping_file: str, table_file: str) -> None:

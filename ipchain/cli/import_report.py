@@ -23,6 +23,7 @@ from ipchain.rights.register_files.garbled_names import MAX_NOTED_NAMES, describ
 from ipchain.rights.register_files.open_points import UnresolvedImportIssues
 from ipchain.rights.register_files.places import MAX_LISTED_COLUMNS
 from ipchain.rights.register_files.records import PLAIN, Hints, ImportResult, ParsedRight, Refusal, UnreadableRegister
+from ipchain.rights.register_files.row_counts import describe_possible_losses, describe_skipped
 from ipchain.scenario.completing.imported_names import build_holding, name_imported_right
 from ipchain.scenario.data.mapping_file import MAPPING
 from ipchain.scenario.describing.portable import make_portable
@@ -72,6 +73,8 @@ class ImportReport:
             "calendar": self._today,
             "records": sum(map(len, lists.values())),
             **{f"{name}_count": len(rows) for name, rows in lists.items()},
+            "rows": {"total": reading.row_counts.total, **asdict(reading.row_counts)},
+            "skipped": reading.skipped,
             "state_assumed_count": self._assumed_count,
             "files": reading.files,
             "notes": reading.notes,
@@ -83,14 +86,26 @@ class ImportReport:
         return msgspec.json.encode(document | lists)
 
     def describe_reading(self) -> Iterator[str]:
-        """Yield the preview: totals, columns, rights, notes and refusals."""
+        """Yield the preview: totals, columns, rights, notes, skipped rows and refusals."""
         yield from _wrap((*self._describe_totals(), *self._describe_columns()))
         if self._reading.imported:
             yield from _wrap(self._describe_rights())
-        if self._reading.notes:
-            yield from _wrap(("", "Check", *self._describe_notes()))
+        if notes := list(self._describe_notes()):
+            yield from _wrap(("", "Check", *notes))
+        if self._reading.skipped:
+            yield from ("", "Skipped", *self._describe_skipped())
         if self._reading.refused:
             yield from ("", "Refused", *self.describe_refusals())
+
+    def describe_left_out(self) -> Iterator[str]:
+        """Yield the counts of rows with what is skipped and refused; nothing if every row is imported."""
+        if self._reading.has_rows_left_out:
+            yield from (f"{self._reading.row_counts}.", *self._describe_skipped(), *self.describe_refusals())
+
+    def _describe_skipped(self) -> Iterator[str]:
+        skipped = self._reading.skipped
+        groups = [(item,) for item in skipped] if self._list_all else [skipped]
+        return _wrap(f"  {line}" for group in groups for line in describe_skipped(group))
 
     def describe_refusals(self) -> Iterator[str]:
         """Yield one entry for each cause of refusal, the most frequent first; with `list_all`, one for each record."""
@@ -163,13 +178,14 @@ class ImportReport:
         line = f"{imported_count:,} of {total:,} records would be imported"
         line += f", {refused_count:,} refused ({refused_count / total:.1%})." if refused_count else "."
         if duplicate_count:
-            line += f" {_format_count(duplicate_count, 'duplicate is', 'duplicates are')} skipped."
+            line += f" {_format_count(duplicate_count, 'duplicate is', 'duplicates are')} left out."
         yield line
 
         assumed_states = _format_count(self._assumed_count, "assumed state", "assumed states")
         yield (
             f"{assumed_states}: no status in the file gives the state." if self._assumed_count else f"{assumed_states}."
         )
+        yield f"{self._reading.row_counts}."
 
     def _describe_columns(self) -> Iterator[str]:
         files = self._reading.files
@@ -222,7 +238,8 @@ class ImportReport:
     def _describe_notes(self) -> Iterator[str]:
         """Yield the doubts, then the assumptions with the number of rights behind each."""
         counts = self._reading.assumption_counts
-        yield from (f"  {note}" for note in self._reading.notes if note not in counts)
+        listed_elsewhere = {*counts, *describe_possible_losses(self._reading.skipped)}
+        yield from (f"  {note}" for note in self._reading.notes if note not in listed_elsewhere)
         further_names = self._reading.garbled[MAX_NOTED_NAMES:]
         if self._list_all:
             yield from (f"  {describe_garbled_name(name)}" for name in further_names)

@@ -35,6 +35,7 @@ from ipchain.office.import_entries import build_designated_part
 from ipchain.rights.actions import Holding, Particulars
 from ipchain.rights.law import build_office_laws
 from ipchain.rights.register_files.records import ImportResult
+from ipchain.rights.register_files.row_counts import describe_skipped
 from ipchain.scenario.completing.imported_names import convert_records, name_imported_right
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.sentences.reasons import REGISTER_REASONS
@@ -147,6 +148,9 @@ def _check_reading(reading: ImportResult, preview_command: str, *, skips: bool) 
         print(escape_controls(f"warning: {problem}"), file=sys.stderr)
     for note in reading.notes:
         print(escape_controls(f"warning: {note}"), file=sys.stderr)
+    if reading.has_rows_left_out:
+        for line in (*describe_skipped(item for item in reading.skipped if not item.may_hold_data), reading.row_counts):
+            print(escape_controls(str(line)), file=sys.stderr)
 
 
 class _ProgressPrinter:

@@ -15,6 +15,7 @@ Read `reading` first.
 | joining | one record from the rows and tables that share its number |
 | cells, dates, parties, particulars | the value of one field, or why it has none |
 | reading | the rights that are taken, and the records that are refused |
+| row_counts | what became of each row |
 | plain_table, plain_reading, plain_cells | the table in which a user corrects an import: writing, reading, its cells |
 | plain_dealings | its cells for licences, pledges, priority claims and basic marks |
 | refused_rows, plain_refusals | its rows for refused records, and how they stay refused until corrected |

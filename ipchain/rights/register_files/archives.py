@@ -16,8 +16,10 @@ from ipchain.rights.register_files.records import (
     MAX_REGISTER_BYTES,
     MAX_REGISTER_FILES,
     File,
+    Skipped,
     UnreadableRegister,
     check_limit,
+    list_unread_files,
     select_data_files,
 )
 
@@ -46,6 +48,7 @@ class ArchiveUnpacker:
     def __init__(self) -> None:
         self._total_bytes = 0
         self._total_files = 0
+        self.unread: list[Skipped] = []
 
     def unpack_files(self, files: Iterable[File], depth: int = 0) -> Iterator[tuple[str, bytes | dict[str, bytes]]]:
         """Yield each plain file with its bytes, and each Excel workbook with its parts by name."""
@@ -87,6 +90,7 @@ class ArchiveUnpacker:
                 wanted_names = {part for part in names if part.endswith((".xml", ".rels"))}
             else:
                 wanted_names = set(select_data_files(names))
+                self.unread += list_unread_files(name, names)
             members = [
                 (member.filename, self._read_member(name, archive, member))
                 for member in sorted(archive.infolist(), key=lambda member: member.filename)

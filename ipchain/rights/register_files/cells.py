@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import Final
 from unicodedata import normalize
 
+from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register_files.columns import normalise_words
 from ipchain.rights.register_files.records import VALUE_SEPARATOR, InvalidField
 
@@ -19,6 +20,8 @@ UNSAVED_FORMULA: Final = "#FORMULA!"
 """The placeholder for a workbook cell whose formula has no saved value."""
 
 _BLANK: Final = frozenset({"", "-", "--", "\u2013", "\u2014", "null", "n/a", "na", "nan", "nat", "none", "\\n"})
+_SHORT_NAMES: Final = frozenset({"Na", "Nan", "Nat", "NAT"})
+"""Programs spell their placeholders `NA`, `NaN` and `NaT`."""
 _SPREADSHEET_ERROR: Final = re.compile(r"#(?:[A-ZА-Я/0]{2,10}[!?]|N/A|NV|Н/Д|#+)|Err:\d{3}")
 _EXPONENT: Final = re.compile(r"\d(?:[.,]\d+)?[eE][+-]\d+|\d[.,]\d+[eE]\d+")
 _SCIENTIFIC_NOTATION: Final = re.compile(r"([1-9])[.,](\d{1,14})[eE]\+(\d\d?)")
@@ -49,8 +52,16 @@ _CLASS_WORD: Final = re.compile(
     r"(?:nice|ncl ?\(\d+\)|intl?|ic|class(?:es?|i)?|klassen?|kl|clases?|cl|классы?|and|et|und|y|第|类|類|제|류)\.?"
 )
 _CLASS_WITH_GOODS: Final = re.compile(
-    r"(?:^|[;\n|]) *(?:class |ic |第)?(\d{1,3})(?: *[-:\u2013\u2014] *|[类類][ :]+)(?!第)[^\W\d]"
+    r"(?:^|[;\n|]|[.,](?= ?class )) *(?:class |ic |第)?(\d{1,3})(?: *[-:\u2013\u2014] *|[类類][ :]+)(?!第)[^\W\d]"
 )
+_POSSIBLE_CLASS: Final = re.compile(
+    rf"(?:^|[;\n|/&+(、。]|(?<!\d)[.,]|\d[.,](?= )|第|(?<!\w){_CLASS_WORD.pattern}) *"
+    r"(\d{1,3})(?![\da-z%]|-[a-z]|[.,]\d{3})"
+    r"|(?<!\w)(\d{1,3})(?= ?:| [-\u2013\u2014] |[类類류]|\.?$)"
+)
+"""A number among goods that stands where a class could: at the start of a phrase, before a colon, or at the end."""
+_CLASS_REFERENCE: Final = re.compile(r"\b(?:in|of) class(?:es)? \d++(?:(?:,| and| or| to) \d++)*+(?! ?:)")
+"""As in `retail of goods in class 25`."""
 _YES: Final = frozenset(
     {"1", "1 0", "true", "t", "yes", "y", "x", "oui", "vrai", "ja", "wahr", "si", "да", "истина", "是"}
 )
@@ -92,6 +103,13 @@ _CODE_BY_COUNTRY: Final = _index_country_codes()
 def is_blank(text: str) -> bool:
     """Return whether the text is a placeholder for a missing value, such as `n/a`. A mark may have such words too."""
     return len(text) < 5 and text.casefold() in _BLANK
+
+
+def is_placeholder(field: str, text: str) -> bool:
+    """Return whether the text stands for a missing value of this field, and not for a mark, a name or Namibia."""
+    if field == "words" or (text == "NA" and field.endswith("territory")):
+        return False
+    return is_blank(text) and not (field in {"owner", "licensee"} and text in _SHORT_NAMES)
 
 
 def is_spreadsheet_damage(text: str) -> bool:
@@ -165,6 +183,12 @@ def normalise_number_for_name(number: str) -> str:
     return "-".join(re.findall(r"[^\W_]+", number.upper()))
 
 
+def name_right(kind: str, number: str) -> str:
+    """Return the name of a right within its office. Records with one name cannot both be imported."""
+    kind_prefix = "" if kind == Kind.TRADE_MARK.value else f"{kind}-"
+    return kind_prefix + normalise_number_for_name(number)
+
+
 def parse_text(field: str, text: str) -> str:
     """Parse the words of a mark or the name of a party."""
     if len(text) > MAX_TEXT_LENGTH:
@@ -204,11 +228,27 @@ def parse_nice_classes(text: str, *, is_padded: bool = False) -> tuple[int, ...]
         normalised = normalize("NFKC", value).casefold()
         if is_blank(normalised):
             continue
-        numbers = _CLASS_WITH_GOODS.findall(normalised) or _split_class_list(value, normalised, is_padded=is_padded)
+        numbers = _find_classes_with_goods(value, normalised) or _split_class_list(
+            value, normalised, is_padded=is_padded
+        )
         if not all(len(number) < 4 and 1 <= int(number) <= 45 for number in numbers):
             raise InvalidField("classes", value, "Nice classes go from 1 to 45", "correct the class")
         classes.update(map(int, numbers))
     return tuple(sorted(classes))
+
+
+def _find_classes_with_goods(text: str, normalised: str) -> list[str]:
+    """Find the classes that head a list of goods. Raises InvalidField if another number may be a class too."""
+    numbers: list[str] = _CLASS_WITH_GOODS.findall(normalised)
+    if not numbers:
+        return []
+    other_classes = set(range(1, 46)).difference(map(int, numbers))
+    for match in _POSSIBLE_CLASS.finditer(_CLASS_REFERENCE.sub("", normalised)):
+        number = int(match[1] or match[2])
+        if number in other_classes:
+            remedy = "write each class like '9: software; 35: advertising', or leave out the goods"
+            raise InvalidField("classes", text, f"{number} may be a further class, or part of the goods", remedy)
+    return numbers
 
 
 def _split_class_list(text: str, normalised: str, *, is_padded: bool) -> list[str]:
@@ -277,9 +317,11 @@ def find_office_prefix(number: str) -> str:
 
 def parse_offices(name: str, text: str) -> tuple[str, ...]:
     """Parse a list of countries or offices into their codes, without duplicates. `name` is the field, for errors."""
+    if is_placeholder("territory", text):
+        return ()
     codes: list[str] = []
     for part in map(str.strip, re.split(rf"[,;/|\n{VALUE_SEPARATOR}]", text)):
-        if is_blank(part):
+        if is_placeholder("territory", part.upper()):
             continue
         # Spaces separate codes, but not the words of a country's name.
         countries = part.split() if _OFFICE_CODES.fullmatch(part) else [part]

@@ -2,7 +2,8 @@
 
 The main table is the one with the status and the dates. Tables with the same fields continue it; the others are joined
 to it by number. A further row with the same number may add an owner, a class or a licence. If it differs in anything
-else, it is refused as a second right with a duplicate number, unless it is a later notice about the same right.
+else, it is refused as a second right with a duplicate number, unless it is a later notice about the same right. A row
+of a joined table that matches no record, but describes a right itself, is a record too.
 
 A *notice* is one of several records that an office has published about one right over time, such as its application,
 its registration and its renewal. Each may repeat only part of the data.
@@ -11,14 +12,16 @@ its registration and its renewal. Each may repeat only part of the data.
 """
 
 import re
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from datetime import date
 from functools import lru_cache
 from itertools import pairwise
 from typing import Final
 
 from msgspec import Struct
+from msgspec.structs import replace
 
+from ipchain.problems import truncate
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register_files.cells import (
     is_blank,
@@ -37,9 +40,12 @@ from ipchain.rights.register_files.records import (
     DuplicateRecord,
     Fields,
     InvalidField,
+    Outcome,
     RegisterRow,
     RegisterSheet,
+    Skipped,
     UnreadableRegister,
+    build_used_number_fault,
 )
 from ipchain.rights.register_files.statuses import parse_right_kind
 
@@ -68,11 +74,17 @@ class SheetJoiner:
     """Joins the sheets of one register, at least one of which must have a column of numbers.
 
     `office` and `kind` apply to rows that state none. `stateless` lists the status words that say nothing about the
-    state of a right.
+    state of a right. With `is_old_run`, a joined table adds no records, as before version 0.4.
     """
 
     def __init__(
-        self, sheets: Sequence[RegisterSheet], office: str = "", kind: str = "", stateless: Collection[str] = ()
+        self,
+        sheets: Sequence[RegisterSheet],
+        office: str = "",
+        kind: str = "",
+        stateless: Collection[str] = (),
+        *,
+        is_old_run: bool = False,
     ) -> None:
         numbered = [sheet for sheet in sheets if not _list_fields(sheet).isdisjoint(_NUMBER_FIELDS)]
         best_sheet = max(numbered, key=_rank_as_main_table)
@@ -82,11 +94,14 @@ class SheetJoiner:
             sheet for sheet in numbered if id(sheet) not in main_ids and _list_fields(sheet) & _JOINABLE_FIELDS
         ]
         used_ids = main_ids | set(map(id, self.secondary_sheets))
-        self.notes = [
-            f"{sheet.name} is not read: it has no number, or nothing to add"
-            for sheet in sheets
-            if id(sheet) not in used_ids
+        self.unread = [
+            item for sheet in sheets if id(sheet) not in used_ids for item in skip_table(sheet, "no column to add")
         ]
+        self.notes: list[str] = []
+        self._is_old_run = is_old_run
+        self._repeated_row_ids: set[int] = set()
+        self._main_row_by_id: dict[int, RegisterRow] = {}
+        """For the `id` of each joined row, the row that it was joined to."""
         self.duplicates: list[DuplicateRecord] = []
         self._has_check_digits = any(
             _CHECK_DIGIT.fullmatch(row.fields.get("number", ""))
@@ -105,9 +120,14 @@ class SheetJoiner:
 
         `published` reads a row's publication date. If it is given, only the newest publication of each right is kept.
         """
-        records, by_key = self._read_main_rows(published)
-        for sheet in self.secondary_sheets:
-            self._join(sheet, by_key)
+        records: list[JoinedRecord] = []
+        by_key: dict[RightKey, list[JoinedRecord]] = {}
+        for sheet in self.main_sheets:
+            records += self._start_records(sheet, by_key, published)
+        # A table that may add records comes first, so that the others are joined to those too.
+        for sheet in sorted(self.secondary_sheets, key=lambda sheet: _count_essentials(_list_fields(sheet)) < 3):
+            own_rows = self._join(sheet, by_key)
+            records += self._start_records(replace(sheet, rows=own_rows), by_key, published)
 
         nested_row_ids = {id(row) for sheet in self.main_sheets if not sheet.is_table for row in sheet.rows}
         # Only nested JSON and non-standard XML, whose records are found by a path, can hold several notices on a right.
@@ -132,46 +152,53 @@ class SheetJoiner:
         self.duplicates.sort(key=lambda repeat: (repeat.file, repeat.row))
         return (record for record in records if record.rows)
 
-    def _read_main_rows(
-        self, published: Callable[[RegisterRow], date | None] | None
-    ) -> tuple[list[JoinedRecord], dict[RightKey, list[JoinedRecord]]]:
-        """Start a record for each row of the main table. Return all of them, and those with a valid number by key."""
-        records: list[JoinedRecord] = []
-        by_key: dict[RightKey, list[JoinedRecord]] = {}
-        for sheet in self.main_sheets:
-            multi_design_numbers = self._find_multi_design_numbers(sheet)
-            co_owner_row_ids = _find_co_owner_rows(sheet) if published else set()
-            record_above: JoinedRecord | None = None
-            for row in sheet.rows:
-                if (
-                    record_above
-                    and id(row) in co_owner_row_ids
-                    and len(record_above.first_row.subrecords) <= MAX_PARTIES
-                ):
-                    record_above.first_row.subrecords += ({"owner": join_row_owners(row), "is_below": ""},)
-                    if "words" not in row.fields:
-                        continue
+    def find_outcome(self, row: RegisterRow, outcome_by_id: Mapping[int, Outcome]) -> Outcome | None:
+        """Return what became of a row, given the outcome of each row of a record by its `id`. None if it is in none."""
+        if id(row) in outcome_by_id:
+            return outcome_by_id[id(row)]
+        if id(row) in self._repeated_row_ids:
+            return "repeated"
+        main_row = self._main_row_by_id.get(id(row))
+        return self.find_outcome(main_row, outcome_by_id) if main_row else None
 
-                text = _choose_number_text(row, multi_design_numbers)
-                try:
-                    if _has_name_for_number(row, text):
-                        number = text
-                    else:
-                        number = parse_right_number(text, has_check_digits=self._has_check_digits)
-                except InvalidField as error:
-                    records.append(JoinedRecord(row, "", [row], row.error or error))
-                    if text:
-                        record_above = None
+    def _start_records(
+        self,
+        sheet: RegisterSheet,
+        by_key: dict[RightKey, list[JoinedRecord]],
+        published: Callable[[RegisterRow], date | None] | None,
+    ) -> list[JoinedRecord]:
+        """Start a record for each row. Return all of them, and add those with a valid number to `by_key`."""
+        records: list[JoinedRecord] = []
+        multi_design_numbers = self._find_multi_design_numbers(sheet)
+        co_owner_row_ids = _find_co_owner_rows(sheet) if published else set()
+        record_above: JoinedRecord | None = None
+        for row in sheet.rows:
+            if record_above and id(row) in co_owner_row_ids and len(record_above.first_row.subrecords) <= MAX_PARTIES:
+                record_above.first_row.subrecords += ({"owner": join_row_owners(row), "is_below": ""},)
+                self._main_row_by_id[id(row)] = record_above.first_row
+                if "words" not in row.fields:
                     continue
 
-                record = JoinedRecord(row, number, [row], row.error)
-                records.append(record)
-                record_above = record
-                if published:
-                    number = self._find_canonical_number(number, row)
-                key = (self._identify_register(row), self._normalise_number(number, row))
-                by_key.setdefault(key, []).append(record)
-        return records, by_key
+            text = _choose_number_text(row, multi_design_numbers)
+            try:
+                if _has_name_for_number(row, text):
+                    number = text
+                else:
+                    number = parse_right_number(text, has_check_digits=self._has_check_digits)
+            except InvalidField as error:
+                records.append(JoinedRecord(row, "", [row], row.error or error))
+                if text:
+                    record_above = None
+                continue
+
+            record = JoinedRecord(row, number, [row], row.error)
+            records.append(record)
+            record_above = record
+            if published:
+                number = self._find_canonical_number(number, row)
+            key = (self._identify_register(row), self._normalise_number(number, row))
+            by_key.setdefault(key, []).append(record)
+        return records
 
     def _find_canonical_number(self, number: str, row: RegisterRow) -> str:
         """Return one number for all documents of a right: they share a filing date and differ only in kind code."""
@@ -223,8 +250,7 @@ class SheetJoiner:
         if earlier:
             newest_row.assumptions += ("of several publications of one right, the newest is used",)
         for record in earlier:
-            self.duplicates.append(DuplicateRecord(record.first_row.file, record.first_row.row, newest_row.row))
-            record.rows = []
+            self._drop_duplicate(record, newest_row.row)
         if max(codes) != newest_key[1]:  # a search report can appear after the grant
             newest_row.fields["publication"] = max(codes)
         group[:] = newest
@@ -276,40 +302,58 @@ class SheetJoiner:
         is_distinct = len(ungrouped) < 7 or (len(groups) == len(first_spelling) and groups != first_spelling)
         return " ".join(groups) if is_distinct else ungrouped
 
-    def _identify_register(self, row: RegisterRow) -> str:
-        word = row.fields.get("kind", "")
-        kind = _cached_kind_of(word or "trade mark")
-        # The same number in the register of another office is another right.
-        return (kind.value if kind else word) + row.fields.get("office", "").upper()
+    def _identify_register(self, row: RegisterRow, by_fields: Collection[str] = ("kind", "office")) -> str:
+        """Return the row's kind and office, in any spelling. In another register, a number is another right."""
+        register = ""
+        if "kind" in by_fields:
+            word = row.fields.get("kind") or self._default_kind or "trade mark"
+            kind = _cached_kind_of(word)
+            register = kind.value if kind else word
+        if "office" in by_fields:
+            register += parse_country(row.fields.get("office", "")).upper() or self._office
+        return register
 
-    def _join(self, sheet: RegisterSheet, by_key: dict[RightKey, list[JoinedRecord]]) -> None:
-        """Add the rows of a secondary table to the records with the same number."""
+    def _join(self, sheet: RegisterSheet, by_key: dict[RightKey, list[JoinedRecord]]) -> list[RegisterRow]:
+        """Add the rows of a secondary table to the records with the same number. Return those that are other rights."""
         main_fields = set().union(*map(_list_fields, self.main_sheets))
         common_fields = main_fields & _list_fields(sheet)
+        if self._is_old_run:
+            common_fields.discard("office")
         number_field = next((name for name in _NUMBER_FIELDS if name in common_fields), None)
         if number_field is None:
             message = f"{sheet.name} and {self.main_sheets[0].name} have no number in common"
             raise UnreadableRegister(message, "name the columns with 'columns: {number: NAME}'")
 
-        by_kind = "kind" in common_fields
         record_keys: dict[RightKey, list[RightKey]] = {}  # by join key
         for key, group in by_key.items():
-            if join_key := self._build_join_key(group[0].first_row, number_field, by_kind=by_kind):
+            if join_key := self._build_join_key(group[0].first_row, number_field, common_fields):
                 record_keys.setdefault(join_key, []).append(key)
 
         # The main table's status and dates take precedence.
         overruled_fields = main_fields & {*_LIFECYCLE_FIELDS, "words", "office"}
         # A block is a run of consecutive rows with one number.
         blocks_by_key: dict[RightKey, list[list[RegisterRow]]] = {}
-        unmatched_rows: list[RegisterRow] = []
+        own_rows: list[RegisterRow] = []
+        first_overruled: dict[str, str] = {}  # a note for each field
         previous_key = None
         for row in sheet.rows:
-            for name in overruled_fields:
-                row.fields.pop(name, None)
-            join_key = self._build_join_key(row, number_field, by_kind=by_kind)
-            if join_key not in record_keys:
-                unmatched_rows.append(row)
-            elif join_key == previous_key:
+            join_key = self._build_join_key(row, number_field, common_fields)
+            main_row = by_key[record_keys[join_key][0]][0].first_row if join_key in record_keys else None
+            if self._is_other_right(row, main_row):
+                own_rows.append(row)
+                main_row = None
+            if not main_row or not join_key:
+                previous_key = None
+                continue
+
+            is_about_right = _count_essentials(row.fields) > 1  # else a status may be that of an event or a party
+            for name in sorted(overruled_fields & row.fields.keys()):
+                is_lost = name != "office" and _has_value(row, name) and (is_about_right or name not in main_row.fields)
+                if is_lost and name not in first_overruled and not _have_same_value(row, main_row, name):
+                    first_overruled[name] = f"{sheet.name}, row {row.row}: {name} '{truncate(row.fields[name])}'"
+                del row.fields[name]
+            self._main_row_by_id[id(row)] = main_row
+            if join_key == previous_key:
                 blocks_by_key[join_key][-1].append(row)
             else:
                 blocks_by_key.setdefault(join_key, []).append([row])
@@ -324,13 +368,25 @@ class SheetJoiner:
             for key in record_keys[join_key]:
                 _attach_blocks(by_key[key], blocks, is_in_same_order=is_in_same_order, is_shared=is_shared)
 
-        if unmatched_rows:
-            self.notes.append(
-                f"{sheet.name}: {len(unmatched_rows):,} of {len(sheet.rows):,} rows have no number of "
-                f"{self.main_sheets[0].name}, first row {unmatched_rows[0].row}"
-            )
+        main_name = self.main_sheets[0].name
+        self.notes += [f"{cell} is left out, as {main_name} decides this field" for cell in first_overruled.values()]
+        for row in own_rows:
+            if _count_essentials(row.fields) < 3:
+                reason = f"{main_name} has no such right, and this row does not give its words, owner and status"
+                remedy = f"add the right to {main_name}, or remove the row"
+                row.error = row.error or InvalidField("number", row.fields.get(number_field, ""), reason, remedy)
+        return own_rows
 
-    def _build_join_key(self, row: RegisterRow, number_field: str, *, by_kind: bool) -> RightKey | None:
+    def _is_other_right(self, row: RegisterRow, main_row: RegisterRow | None) -> bool:
+        """Return whether a row of a secondary table describes a right other than `main_row`, which has its number."""
+        if self._is_old_run:
+            return False
+        if main_row is None:
+            return _count_essentials(row.fields) > 1
+        has_other_words = "words" in main_row.fields and not _have_same_value(row, main_row, "words")
+        return _count_essentials(row.fields) == 3 and has_other_words
+
+    def _build_join_key(self, row: RegisterRow, number_field: str, common_fields: Collection[str]) -> RightKey | None:
         """Return the key on which a row is joined, or None if it has no valid number."""
         text = row.fields.get(number_field, "")
         if text not in self._normalised_numbers:
@@ -343,8 +399,7 @@ class SheetJoiner:
         number = self._normalised_numbers[text]
         if not number:
             return None
-        register = self._identify_register(row) if by_kind else ""
-        return register, number
+        return self._identify_register(row, common_fields), number
 
     def _merge(self, group: list[JoinedRecord], *, allows_continuation_rows: bool, are_notices: bool) -> None:
         """Merge the records that share a number into the first, and mark the others as duplicates or as refused.
@@ -360,10 +415,7 @@ class SheetJoiner:
             contents = _freeze_contents(later)
             has_same_joined_rows = contents[1 + len(later.first_row.subrecords) :] == joined_contents
             if contents in row_by_contents and not later.error:
-                self.duplicates.append(
-                    DuplicateRecord(later.first_row.file, later.first_row.row, row_by_contents[contents])
-                )
-                later.rows = []
+                self._drop_duplicate(later, row_by_contents[contents])
             elif later.error or (
                 allows_continuation_rows and has_same_joined_rows and _is_continuation(first.first_row, later.first_row)
             ):
@@ -377,11 +429,29 @@ class SheetJoiner:
                 notices.append(JoinedRecord(later.first_row, later.number, later.rows))
                 later.rows = []
             else:
-                file_suffix = f" of {first.first_row.file}" if later.first_row.file != first.first_row.file else ""
-                reason = f"the number is already used in row {first.first_row.row}{file_suffix}"
-                remedy = "correct one of the two numbers, or if both are one right, keep only the row that counts"
-                later.error = InvalidField("number", later.number, reason, remedy)
+                later.error = build_used_number_fault(later.first_row, later.number, first.first_row)
         first.notices = tuple(notices)
+
+    def _drop_duplicate(self, record: JoinedRecord, repeated_row: int) -> None:
+        self.duplicates.append(DuplicateRecord(record.first_row.file, record.first_row.row, repeated_row))
+        self._repeated_row_ids.update(map(id, record.rows))
+        record.rows = []
+
+
+def skip_table(sheet: RegisterSheet, reason: str) -> list[Skipped]:
+    """Return the entries for all rows of a table that is not used, or for the table itself if it has none."""
+    return [*sheet.skipped, *(Skipped(row.file, row.row, reason) for row in sheet.rows)] or [
+        Skipped(sheet.name, 0, reason)
+    ]
+
+
+def _count_essentials(fields: Collection[str]) -> int:
+    """Count which are given of an owner, the words, and a status or date. With all, a row is a right by itself."""
+    return ("owner" in fields) + ("words" in fields) + any(name in fields for name in _LIFECYCLE_FIELDS)
+
+
+def _have_same_value(row: RegisterRow, other: RegisterRow, name: str) -> bool:
+    return normalise_words(row.fields.get(name, "")) == normalise_words(other.fields.get(name, ""))
 
 
 def _choose_number_text(row: RegisterRow, multi_design_numbers: Collection[str]) -> str:

@@ -35,6 +35,7 @@ from ipchain.rights.register_files.records import (
     Hints,
     InvalidField,
     RegisterSheet,
+    Skipped,
     UnreadableRegister,
     check_limit,
     check_record_count,
@@ -308,6 +309,8 @@ def read_nested_sheet(files: Sequence[File], hints: Hints, outline: PathNode) ->
         hints = replace(hints, owner_separator=hints.owner_separator or NO_SEPARATOR)  # each owner has its own item
 
     _read_rows(sheet, files, hints)
+    files_with_rows = {row.file for row in sheet.rows}
+    sheet.skipped += [Skipped(name, 0, "no record") for name, _ in files if name not in files_with_rows]
     _trim_owners([part for row in sheet.rows for part in row.subrecords if "owner" in part])
     return sheet
 
@@ -324,7 +327,12 @@ def _check_records_path(sheet: RegisterSheet, record_root: PathNode, outside_roo
     if similar_paths and not hints.records:
         message = f"{sheet.name} has records at {sheet.records_path}, and perhaps at {format_short_list(similar_paths)}"
         raise UnreadableRegister(message, f"name one, or both: 'records: {sheet.records_path} | ./{similar_paths[0]}'")
-    sheet.notes += [f"{sheet.name}: the records at {path} are not read" for path in similar_paths[:5]]
+
+    for node in containers:
+        is_mapped = any(node.steps[-1] in column for _, column in hints.columns if "../" in column)
+        has_numbers = node.is_list and "number" in _find_fields(node.list_subtree(), len(node.steps), hints)
+        if node.path in similar_paths or (has_numbers and not is_mapped):
+            sheet.skipped.append(Skipped(sheet.name, 0, "outside the path of records", node.path))
 
 
 def _guess_columns(root: PathNode, hints: Hints) -> tuple[tuple[str, str], ...]:

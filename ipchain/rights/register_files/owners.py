@@ -12,7 +12,7 @@ from typing import Final
 
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import truncate
-from ipchain.rights.register_files.cells import is_blank, parse_country, parse_text
+from ipchain.rights.register_files.cells import is_placeholder, parse_country, parse_text
 from ipchain.rights.register_files.columns import normalise_words
 from ipchain.rights.register_files.dates import DateReader, infer_date_order
 from ipchain.rights.register_files.owner_points import (
@@ -299,7 +299,7 @@ def _join_texts(texts: Iterable[str]) -> str:
 
 
 def _clean_names(names: Iterable[str]) -> Names:
-    return tuple(dict.fromkeys(parse_text("owner", name) for name in names if not is_blank(name)))
+    return tuple(dict.fromkeys(parse_text("owner", name) for name in names if not is_placeholder("owner", name)))
 
 
 def _normalise_party(party: Fields, dates: DateReader) -> Fields:

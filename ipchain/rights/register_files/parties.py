@@ -11,7 +11,7 @@ from contextlib import suppress
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
-from ipchain.rights.register_files.cells import is_blank, unescape_entities
+from ipchain.rights.register_files.cells import is_blank, is_placeholder, unescape_entities
 from ipchain.rights.register_files.records import VALUE_SEPARATOR
 
 _ENCLOSED: Final = r'\([^()\n]{0,200}\)|\[[^][\n]{0,200}\]|"[^"\n]{0,200}"|«[^«»\n]{0,200}»'
@@ -167,7 +167,7 @@ class PartyColumnReader:
         names: list[str] = []
         for piece in filter(None, map(str.strip, marked_line.split(VALUE_SEPARATOR))):
             is_suffix = self._name_suffix.fullmatch(piece) or not any(map(str.isalnum, piece))
-            if names and is_blank(piece):
+            if names and is_placeholder("owner", piece):
                 continue
             if names and (is_suffix or (" " not in names[-1] and _GIVEN_NAMES.fullmatch(piece))):
                 names[-1] += f"; {piece}"

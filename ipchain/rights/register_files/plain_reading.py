@@ -55,16 +55,20 @@ from ipchain.rights.register_files.records import (
     ImportResult,
     InvalidField,
     Names,
+    Outcome,
     ParsedRight,
     Refusal,
     RegisterRow,
     RegisterSheet,
+    Skipped,
     UnreadableRegister,
     build_refusal,
+    build_used_number_fault,
     check_record_count,
     check_record_size,
     count_assumptions,
 )
+from ipchain.rights.register_files.row_counts import count_rows, describe_possible_losses
 from ipchain.rights.register_files.statuses import parse_right_kind, parse_status, translate_state
 from ipchain.rights.register_files.tables import (
     TableSizeLimit,
@@ -74,6 +78,8 @@ from ipchain.rights.register_files.tables import (
     guess_legacy_encoding,
     is_total_or_remark,
     require_supported_kind,
+    skip_title_rows,
+    skip_total_or_remark,
 )
 from ipchain.rights.register_files.workbook import Workbook
 
@@ -81,7 +87,6 @@ _FIELD_BY_NAME: Final = {column.replace("_", ""): column for column in COLUMNS}
 _STATE_BY_NAME: Final = {normalise_words(state): state for state in STATES}
 _GUESSING_HINTS: Final = ("columns", "records", "owner_separator", "owner_address", "owners", "unclear_owners")
 _WITH_CHECK_DIGIT: Final = re.compile(r"\d{9,}\.\d")
-_MAX_SKIPPED_ROW_NOTES: Final = 5
 _HEADER_REMEDY: Final = "keep the header that --write-table wrote, or read another file without the mapping 'plain'"
 
 
@@ -93,7 +98,8 @@ def has_plain_header(sheet: RegisterSheet) -> bool:
 def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> ImportResult:
     """Read plain tables as the register of `office`, which may be empty. Raises UnreadableRegister."""
     notes = [f"'{key}' has no effect on a plain table" for key in _GUESSING_HINTS if getattr(hints, key)]
-    sheets = list(_read_sheets(files, hints, notes))
+    unread: list[Skipped] = []
+    sheets = list(_read_sheets(files, hints, unread))
     if not sheets:
         raise UnreadableRegister(f"{files[0][0]}: no row names the columns of a plain table", _HEADER_REMEDY)
     row_count = sum(len(sheet.rows) for sheet in sheets)
@@ -101,12 +107,14 @@ def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today:
         raise UnreadableRegister(f"{sheets[0].name} has no record", "export the register with its rows")
     check_record_count(row_count)
 
-    rights: dict[tuple[str, str], ParsedRight] = {}
+    rights: dict[str, ParsedRight] = {}
+    outcome_by_id: dict[int, Outcome] = {}
     refusals: list[Refusal] = []
     refused_rows: list[Fields] = []
     duplicates = []
     assumptions_by_right = []
     for sheet in sheets:
+        notes += sheet.notes
         reader = _RowReader(sheet, hints, law, today, office)
         for row in sheet.rows:
             try:
@@ -114,21 +122,26 @@ def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today:
             except InvalidField as fault:
                 refusals.append(build_refusal(row, row.fields.get("number", "").removeprefix(TEXT_MARK), fault))
                 refused_rows.append(reader.copy_refused_row(row, fault))
+                outcome_by_id[id(row)] = "refused"
                 continue
 
-            first = rights.setdefault((right.kind, cells.normalise_number_for_name(right.number)), right)
+            first = rights.setdefault(cells.name_right(right.kind, right.number), right)
             if first is right:
                 assumptions_by_right.append(tuple(reader.notes))
+                outcome_by_id[id(row)] = "imported"
             elif replace(right, file=first.file, row=first.row) == first:
                 duplicates.append(DuplicateRecord(row.file, row.row, first.row))
+                outcome_by_id[id(row)] = "repeated"
             else:
                 repetition = _build_repetition_fault(right, first)
                 refusals.append(build_refusal(right, right.number, repetition))
                 refused_rows.append(reader.copy_refused_row(row, repetition))
+                outcome_by_id[id(row)] = "refused"
 
     imported = tuple(rights.values())
     assumption_counts = count_assumptions(assumptions_by_right)
-    notes += [*assumption_counts, *describe_contradictions(imported, law, today)]
+    row_counts, skipped = count_rows(sheets, lambda row: outcome_by_id[id(row)], unread)
+    notes += [*describe_possible_losses(skipped), *assumption_counts, *describe_contradictions(imported, law, today)]
     usages = tuple(ColumnUsage(sheet.name, sheet.field_by_column, tuple(sheet.unused_columns)) for sheet in sheets)
     return ImportResult(
         usages,
@@ -139,14 +152,14 @@ def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today:
         assumption_counts,
         is_plain=True,
         build_refused_rows=lambda: refused_rows,
+        row_counts=row_counts,
+        skipped=skipped,
     )
 
 
 def _build_repetition_fault(right: ParsedRight, first: ParsedRight) -> InvalidField:
-    file_suffix = f" of {first.file}" if first.file != right.file else ""
-    reason = f"the number is already used in row {first.row}{file_suffix}"
-    remedy = "keep one row for each right, with ' | ' between co-owners"
-    return InvalidField("number", right.number, reason, remedy)
+    reason = build_used_number_fault(right, right.number, first).reason
+    return InvalidField("number", right.number, reason, "keep one row for each right, with ' | ' between co-owners")
 
 
 def _find_field(heading: str) -> str:
@@ -163,14 +176,16 @@ def _find_header(rows: Sequence[TableRow]) -> TableRow | None:
     return next((row for row in rows[: MAX_TITLE_ROWS + 1] if _is_header(row.cells)), None)
 
 
-def _read_sheets(files: Sequence[File], hints: Hints, notes: list[str]) -> Iterator[RegisterSheet]:
-    """Yield the text files and worksheets that have the header of a plain table, and add a note on each other one."""
+def _read_sheets(files: Sequence[File], hints: Hints, unread: list[Skipped]) -> Iterator[RegisterSheet]:
+    """Yield the text files and worksheets that have the header of a plain table, and add the others to `unread`."""
     size_limit = TableSizeLimit()
-    for name, content in ArchiveUnpacker().unpack_files(files):
+    unpacker = ArchiveUnpacker()
+    for name, content in unpacker.unpack_files(files):
         if isinstance(content, dict):
             book = Workbook(name, content, old_reading=False)
             tables: Iterator[tuple[str, bytes | Sequence[TableRow]]] = book.iter_sheets(_has_header)
             uses_1904_dates = book.uses_1904_dates
+            unread += book.list_hidden_sheets(_has_header)
         else:
             tables = iter([(name, content)])
             uses_1904_dates = False
@@ -182,10 +197,10 @@ def _read_sheets(files: Sequence[File], hints: Hints, notes: list[str]) -> Itera
             else:
                 sheet = _read_worksheet(title, table, hints, uses_1904_dates=uses_1904_dates)
             if sheet is None:
-                notes.append(f"{title} is not read: it is not a plain table")
+                unread.append(Skipped(title, 0, "no plain table"))
             else:
-                notes += sheet.notes
                 yield sheet
+    unread += unpacker.unread
 
 
 def _has_header(rows: Sequence[TableRow]) -> bool:
@@ -203,6 +218,7 @@ def _read_text(name: str, raw: bytes, hints: Hints, size_limit: TableSizeLimit) 
         raise build_syntax_error(name, problem) from None
 
     sheet = _build_sheet(name, table.header, table.rows, hints)
+    sheet.skipped[:0] = skip_title_rows(name, table.title_rows, table.header)
     row_errors = find_misaligned_rows(table)
     for row in sheet.rows:
         row.error = row_errors.get(row.row)
@@ -221,6 +237,7 @@ def _read_worksheet(
     body = [row for row in rows[rows.index(header) :] if row.cells != header.cells]
     displayed_rows, format_notes = apply_number_formats(name, header, body, _map_headings(name, header, hints))
     sheet = _build_sheet(name, header, displayed_rows, hints)
+    sheet.skipped[:0] = skip_title_rows(name, rows[: rows.index(header)], header)
     sheet.notes += format_notes
     if uses_1904_dates:
         for row in sheet.rows:
@@ -260,10 +277,8 @@ def _build_sheet(name: str, header: TableRow, rows: Sequence[TableRow], hints: H
             # `str` turns a workbook's `Formatted` cell into a plain text.
             fields = {field: str(row.get_cell(index)) for field, index in columns if row.get_cell(index)}
             sheet.rows.append(RegisterRow(name, row.row_number, fields))
-        elif len(sheet.notes) < _MAX_SKIPPED_ROW_NOTES:
-            sheet.notes.append(
-                f"{name}, row {row.row_number} is not a record: '{truncate(' '.join(row.cells).strip())}'"
-            )
+        else:
+            sheet.skipped.append(skip_total_or_remark(name, row, is_last=row is rows[-1]))
 
     expected_names = {SOURCE_COLUMN, *map(normalise_words, hints.ignore)}
     if unknown_columns := [heading for heading in unused_columns if normalise_words(heading) not in expected_names]:
@@ -408,7 +423,7 @@ class _RowReader:
         return unescape_characters(read_registration_number(fields))
 
     def _read_owners(self, cell: str) -> Names:
-        names = [] if cells.is_blank(cell) else split_names(_check_text_cell("owner", cell))
+        names = [] if cells.is_placeholder("owner", cell) else split_names(_check_text_cell("owner", cell))
         owners = tuple(dict.fromkeys(map(unescape_characters, names)))
         if not owners and not self._hints.owner:
             raise InvalidField("owner", "", "the record has no owner", "write it, or set 'owner: NAME'")

@@ -32,7 +32,7 @@ from ipchain.rights.register_files.dates import DateReader, check_not_in_future,
 from ipchain.rights.register_files.garbled_names import describe_garbled_names, find_garbled_names
 from ipchain.rights.register_files.guessing import infer_sheet_kind, normalise_column_name
 from ipchain.rights.register_files.headings import apply_headings
-from ipchain.rights.register_files.joining import JoinedRecord, SheetJoiner, read_registration_number
+from ipchain.rights.register_files.joining import JoinedRecord, SheetJoiner, read_registration_number, skip_table
 from ipchain.rights.register_files.nested import is_json, read_nested_sheet, read_outline
 from ipchain.rights.register_files.open_points import ImportSurvey, UnresolvedImportIssues
 from ipchain.rights.register_files.owner_points import join_row_owners
@@ -55,16 +55,20 @@ from ipchain.rights.register_files.records import (
     InvalidField,
     Licence,
     Names,
+    Outcome,
     ParsedRight,
     RegisterRow,
     RegisterSheet,
+    Skipped,
     UnreadableRegister,
     build_refusal,
+    build_used_number_fault,
     check_record_count,
     check_record_size,
     count_assumptions,
 )
 from ipchain.rights.register_files.refused_rows import RefusedRowBuilder
+from ipchain.rights.register_files.row_counts import count_rows, describe_possible_losses
 from ipchain.rights.register_files.safe_xml import is_xml
 from ipchain.rights.register_files.statuses import (
     GRANTED_STATES,
@@ -95,6 +99,8 @@ from ipchain.rights.register_files.xml_records import read_xml_sheets
 _MAX_TRIAL_ROWS: Final = 20_000
 """A larger register is refused at once, without a trial import to find further issues."""
 
+_INVENTED_OFFICE: Final = re.compile(r"Q[M-Y]|[A-Z]\d")
+"""Such an office has no register of its own, so it takes the records of any."""
 _RIGHT_DATES: Final = DATE_FIELDS[:5]
 _LICENCE_DATES: Final = DATE_FIELDS[5:]
 _UNITS: Final = "day|month|year"
@@ -145,7 +151,8 @@ def read_register(
             return _note_garbled_names(read_plain_table(files, hints, law, today, office), hints)
 
         notes: list[str] = []
-        survey = _survey_files(files, hints, office, today, notes, is_before_0_4=is_before_0_4)
+        unread: list[Skipped] = []
+        survey = _survey_files(files, hints, office, today, notes, unread, is_before_0_4=is_before_0_4)
         may_be_plain = not (hints.columns or hints.old_reading or is_before_0_4)
         if may_be_plain and all(map(has_plain_header, survey.sheets)):
             return _note_garbled_names(read_plain_table(files, hints, law, today, office), hints)
@@ -154,7 +161,9 @@ def read_register(
             if sum(len(sheet.rows) for sheet in survey.sheets) <= _MAX_TRIAL_ROWS:
                 _add_trial_issues(survey, files, law, today, office)
             raise UnresolvedImportIssues(survey)
-        return _note_garbled_names(_read_records(survey, law, today, office, shared_with, notes), hints)
+        is_old_run = is_before_0_4 or hints.old_reading
+        reading = _read_records(survey, law, today, office, shared_with, notes, unread, is_old_run=is_old_run)
+        return _note_garbled_names(reading, hints)
     finally:
         if was_collecting:
             gc.enable()
@@ -169,7 +178,7 @@ def _note_garbled_names(reading: ImportResult, hints: Hints) -> ImportResult:
 
 def survey_register(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> ImportSurvey:
     """Find all issues that a mapping of these files should resolve. Raises UnreadableRegister."""
-    survey = _survey_files(files, hints, office, today, [])
+    survey = _survey_files(files, hints, office, today, [], [])
     survey.add_minor_issues()
     _add_trial_issues(survey, files, law, today, office)
     return survey
@@ -181,23 +190,39 @@ def _add_trial_issues(survey: ImportSurvey, files: Sequence[File], law: OfficeLa
     if hints is None:
         return
     with suppress(UnreadableRegister):
-        trial = _survey_files(files, hints, office, today, [])
+        trial = _survey_files(files, hints, office, today, [], [])
         survey.add_issues((*trial.blocking_issues, *trial.minor_issues))
         refined_hints = survey.build_guessed_hints()
         if refined_hints and refined_hints != hints:  # the guessed columns have raised new issues
-            trial = _survey_files(files, refined_hints, office, today, [])
+            trial = _survey_files(files, refined_hints, office, today, [], [])
         if not {"number", "registration_number"}.isdisjoint(trial.field_by_column.values()):
-            survey.add_refusals(_read_records(trial, law, today, office, (), []).refused, trial)
+            survey.add_refusals(_read_records(trial, law, today, office, (), [], []).refused, trial)
 
 
 def _read_records(
-    survey: ImportSurvey, law: OfficeLaw, today: date, office: str, shared_with: Sequence[str], notes: list[str]
+    survey: ImportSurvey,
+    law: OfficeLaw,
+    today: date,
+    office: str,
+    shared_with: Sequence[str],
+    notes: list[str],
+    unread: Sequence[Skipped],
+    *,
+    is_old_run: bool = False,
 ) -> ImportResult:
     hints = survey.hints
     stateless_statuses = [word for word, state in hints.statuses if state == NO_STATE]
-    joiner = SheetJoiner(survey.sheets, office, hints.kind, stateless_statuses)
+    joiner = SheetJoiner(survey.sheets, office, hints.kind, stateless_statuses, is_old_run=is_old_run)
     sheets = (*joiner.main_sheets, *joiner.secondary_sheets)
     reader = _RecordReader(sheets, hints, law, today, office)
+
+    outcome_by_id: dict[int, Outcome] = {}
+
+    def set_outcome(record: JoinedRecord, outcome: Outcome) -> None:
+        for part in (record, *record.notices):
+            for row in part.rows:
+                if outcome_by_id.get(id(row)) != "imported":  # records with one number may share a joined row
+                    outcome_by_id[id(row)] = outcome
 
     records = []
     results: list[ParsedRight | InvalidField] = []
@@ -208,6 +233,7 @@ def _read_records(
     for record in joined_records:
         if shared_with and cells.parse_country(record.first_row.fields.get("office", "")) in shared_with:
             _read_owners_only(reader.owners, record, is_foreign=True)
+            set_outcome(record, "other office")
             continue
         records.append(record)
         try:
@@ -228,14 +254,25 @@ def _read_records(
     rights = []
     refused_records = []
     assumptions_by_right = []
+    first_by_name: dict[str, ParsedRight] = {}
     for record, result, assumptions in zip(records, results, assumptions_by_result, strict=True):
         if isinstance(result, InvalidField):
             refused_records.append((record, result))
         elif result.owners in faults_by_owners:
             refused_records.append((record, faults_by_owners[result.owners]))
         else:
-            rights.append(result)
-            assumptions_by_right.append(assumptions)
+            first = first_by_name.setdefault(cells.name_right(result.kind, result.number), result)
+            # Without an office, rights get no names, and may be from several registers.
+            if first is result or not office or is_old_run:
+                rights.append(result)
+                assumptions_by_right.append(assumptions)
+                set_outcome(record, "imported")
+            else:
+                refused_records.append((record, build_used_number_fault(result, result.number, first)))
+    for record, _ in refused_records:
+        set_outcome(record, "refused")
+    find_outcome = partial(joiner.find_outcome, outcome_by_id=outcome_by_id)
+    row_counts, skipped = count_rows(sheets, find_outcome, (*unread, *joiner.unread))
 
     def build_refused_rows() -> Iterator[Fields]:
         builder = RefusedRowBuilder(reader.read, reader.read_date, reader.owners, faults_by_owners, law, today)
@@ -246,6 +283,7 @@ def _read_records(
         notes += sheet.notes if sheet.is_xml else sheet.notes[:5]
     notes += [
         *map(str, survey.minor_issues),
+        *describe_possible_losses(skipped),
         *joiner.notes,
         *assumption_counts,
         *reader.notes,
@@ -263,6 +301,8 @@ def _read_records(
         assumption_counts,
         frozenset(filter(reader.is_stateless, {right.status for right in rights})),
         build_refused_rows=build_refused_rows,
+        row_counts=row_counts,
+        skipped=skipped,
     )
 
 
@@ -281,23 +321,30 @@ def _read_owners_only(reader: OwnerReader, record: JoinedRecord, *, is_foreign: 
 
 
 def _survey_files(
-    files: Sequence[File], hints: Hints, office: str, today: date, notes: list[str], *, is_before_0_4: bool = False
+    files: Sequence[File],
+    hints: Hints,
+    office: str,
+    today: date,
+    notes: list[str],
+    unread: list[Skipped],
+    *,
+    is_before_0_4: bool = False,
 ) -> ImportSurvey:
     """Parse the files into sheets, and find their issues.
 
-    A file that is not a register only adds to `notes`, unless no file is one.
+    A file that is not a register only adds to `unread`, unless no file is one.
     """
-    sheets, header_errors = _read_sheets(files, hints, office, is_before_0_4=is_before_0_4)
+    sheets, header_errors = _read_sheets(files, hints, office, unread, is_before_0_4=is_before_0_4)
     if not sheets and not header_errors:
         raise UnreadableRegister("there is no table and no XML file", "name the files")
-    if not sheets and not header_errors[0].sheet:
-        raise header_errors[0]
-    notes += [f"not read: {error.message}" for error in header_errors[:5]]
+    if not sheets and not header_errors[0][1].sheet:
+        raise header_errors[0][1]
+    unread += [error.skip_file(name) for name, error in header_errors]
 
     numbered = [
         sheet for sheet in sheets if not {"number", "registration_number"}.isdisjoint(sheet.field_by_column.values())
     ]
-    notes += [f"{sheet.name} is not read: it has no number" for sheet in sheets if sheet not in numbered]
+    unread += [item for sheet in sheets if sheet not in numbered for item in skip_table(sheet, "no column of numbers")]
     usable_sheets = numbered or sheets
     if hints.old_reading:
         notes.append(OLD_READING_NOTE)
@@ -310,7 +357,7 @@ def _survey_files(
         return ImportSurvey(usable_sheets, hints, office, today)
 
     # No header was recognised. Survey the first table anyway, and report that as its first issue.
-    error = header_errors[0]
+    _, error = header_errors[0]
     assert error.sheet
     survey = ImportSurvey([error.sheet], hints, office, today)
     survey.blocking_issues.insert(0, ImportIssue(error.message.removeprefix(f"{error.sheet.name}: "), error.remedy))
@@ -373,15 +420,16 @@ def _note_unused_prefixes(sheets: Sequence[RegisterSheet], prefixes: Sequence[st
 
 
 def _read_sheets(
-    files: Sequence[File], hints: Hints, office: str, *, is_before_0_4: bool
-) -> tuple[list[RegisterSheet], list[MissingHeader]]:
-    """Parse all files into sheets. Also return the errors of the files that are not a register."""
+    files: Sequence[File], hints: Hints, office: str, unread: list[Skipped], *, is_before_0_4: bool
+) -> tuple[list[RegisterSheet], list[tuple[str, MissingHeader]]]:
+    """Parse all files into sheets. Also return the files that are not a register, and add unopened ones to `unread`."""
     sheets: list[RegisterSheet] = []
-    header_errors: list[MissingHeader] = []
+    header_errors: list[tuple[str, MissingHeader]] = []
     xml_files: list[File] = []
     json_files: list[File] = []
     size_limit = TableSizeLimit()
-    for name, content in ArchiveUnpacker().unpack_files(files):
+    unpacker = ArchiveUnpacker()
+    for name, content in unpacker.unpack_files(files):
         book = Workbook(name, content, old_reading=hints.old_reading) if isinstance(content, dict) else content
         tables = book.iter_sheets(partial(has_records, hints)) if isinstance(book, Workbook) else ((name, book),)
         for title, table in tables:
@@ -403,7 +451,10 @@ def _read_sheets(
                         row.headings = (book.get_sheet_title(title),)
                 sheets.append(sheet)
             except MissingHeader as error:
-                header_errors.append(error)
+                header_errors.append((title, error))
+        if isinstance(book, Workbook):
+            unread += book.list_hidden_sheets(partial(has_records, hints))
+    unread += unpacker.unread
 
     if xml_files:
         sheets += read_xml_sheets(xml_files, hints, office, header_errors, is_before_0_4=is_before_0_4)
@@ -825,7 +876,7 @@ class _RecordReader:
     def _read_kind(self, fields: Fields) -> Kind:
         """Return the kind of right. Raises InvalidField if it is unknown or unsupported, or the record is foreign."""
         office = cells.parse_country(fields.get("office", ""))
-        if self._office and office not in {"", self._office} and not self._office.startswith("Q"):
+        if self._office and office not in {"", self._office} and not _INVENTED_OFFICE.fullmatch(self._office):
             reason = f"the record is from another register than that of {self._office}"
             remedy = f"give the file to that office too, or set 'ignore: {quote_for_scenario(self._office_column)}'"
             raise InvalidField("office", fields["office"], reason, remedy)
@@ -931,10 +982,10 @@ class _RecordReader:
         for file, part in parts:
             is_licensee_row = _cached_normalise(part.get("role", "")) == "licensee"
             licensees = part.get("owner", "") if is_licensee_row else part.get("licensee")
-            if licensees is None and self._has_licences and _has_licence_details(part):
+            if licensees is None or (licensees and cells.is_placeholder("licensee", licensees)):
+                if not (self._has_licences and _has_licence_details(part)):
+                    continue
                 licensees = ""  # a licence without a licensee, which is refused below
-            if licensees is None or (licensees and cells.is_blank(licensees)):
-                continue
             if not cells.is_licence_in_force(part.get("licence_status", "")):
                 self._note("a licence that has ended is left out")
                 continue
@@ -1044,7 +1095,7 @@ def _collect_single_fields(parts: Sequence[tuple[str, Fields]]) -> tuple[Fields,
                 continue
             if name == "words" and "words_type" in part:
                 words_by_type.setdefault(_cached_normalise(part["words_type"]), set()).add(part[name])
-            elif fields.setdefault(name, part[name]) != part[name] and name != "kind":
+            elif fields.setdefault(name, part[name]) != part[name] and not _is_same_register(name, fields, part):
                 raise _build_conflict_fault(name, (fields[name], part[name]), file)
             file_by_field[name] = file
 
@@ -1054,6 +1105,13 @@ def _collect_single_fields(parts: Sequence[tuple[str, Fields]]) -> tuple[Fields,
             raise _build_conflict_fault("words", sorted(words), file_by_field["words"])
         fields["words"] = words.pop()
     return fields, file_by_field
+
+
+def _is_same_register(name: str, fields: Fields, part: Fields) -> bool:
+    """Return whether two texts of a field are spellings of one kind or one office."""
+    if name == "office":
+        return cells.parse_country(fields[name]).upper() == cells.parse_country(part[name]).upper()
+    return name == "kind"
 
 
 def _build_conflict_fault(name: str, texts: Sequence[str], file: str) -> InvalidField:

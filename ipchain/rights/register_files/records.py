@@ -6,10 +6,10 @@ Files are read into `RegisterSheet`s of `RegisterRow`s of text, guided by the us
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Final, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 from msgspec import Struct
 
@@ -33,6 +33,7 @@ MAX_TOTAL_LINES: Final = 16_000_000
 MAX_SAMPLE_VALUES: Final = 100
 """How many distinct values of a column are kept as samples, to show to the user and to guess the column's field."""
 
+_HIDDEN_PATH: Final = re.compile(r"(?:^|/)(?:\.[^./]|~\$|__MACOSX)")
 _JSON_SUFFIXES: Final = (".json", ".jsonl", ".ndjson")
 DATA_SUFFIXES: Final = (
     ".csv",
@@ -203,6 +204,41 @@ class RegisterRow(Struct, gc=False):
     """The notes on what was assumed about this row before its values were read, such as its kind."""
 
 
+class Skipped(Struct, frozen=True, gc=False):
+    """A row that belongs to no record, or with `row` 0 a file, sheet or list that is not read as a table.
+
+    With `may_hold_data`, a right or a part of one may be lost with it, so a scenario warns.
+    """
+
+    file: str
+    row: int
+    reason: str
+    text: str = ""
+    may_hold_data: bool = True
+
+
+Outcome = Literal["imported", "refused", "repeated", "other office"]
+"""What became of a record, and so of its rows. That of an office which reads the same files is skipped."""
+
+
+class RowCounts(Struct, frozen=True):
+    """The rows of a register by outcome, without headers and empty rows. A record of XML or JSON counts as a row."""
+
+    imported: int = 0
+    refused: int = 0
+    repeated: int = 0
+    skipped: int = 0
+
+    @property
+    def total(self) -> int:
+        """The number of all rows."""
+        return self.imported + self.refused + self.repeated + self.skipped
+
+    def __str__(self) -> str:
+        left_out = f"{self.refused:,} refused, {self.repeated:,} repeated, {self.skipped:,} skipped"
+        return f"Rows: {self.total:,} ({self.imported:,} imported, {left_out})"
+
+
 class RegisterSheet(Struct):
     """The rows of one table, or the records of XML or JSON files. `field_by_column` covers the columns that are read.
 
@@ -238,6 +274,8 @@ class RegisterSheet(Struct):
     is_standard: bool = False
     conflicting_owner_columns: list[str] = []
     """Columns with different owners, whose names do not say whether these are co-owners."""
+    skipped: list[Skipped] = []
+    """What is not among `rows`, such as titles and totals."""
 
     @property
     def is_table(self) -> bool:
@@ -383,6 +421,13 @@ class ImportResult:
     garbled: tuple[GarbledName, ...] = ()
     build_refused_rows: Callable[[], Iterable[Fields]] = field(default=tuple, compare=False, repr=False)
     """Builds the cells of each refused record for a plain table. That reads them again, so it is done on demand."""
+    row_counts: RowCounts = field(default_factory=RowCounts)
+    skipped: tuple[Skipped, ...] = ()
+
+    @property
+    def has_rows_left_out(self) -> bool:
+        """Whether any row, sheet or file is not imported."""
+        return bool(self.skipped or self.refused or self.duplicates)
 
     def is_state_assumed(self, right: ParsedRight) -> bool:
         """Return whether the right's state comes from its dates or from a default, and not from a status word."""
@@ -400,6 +445,15 @@ def build_refusal(origin: RegisterRow | ParsedRight, number: str, fault: Invalid
     """Build the refusal of the record at `origin`."""
     value = fault.value.replace(VALUE_SEPARATOR, "; ")[:200]
     return Refusal(origin.file, origin.row, number, fault.field, value, fault.reason, fault.remedy)
+
+
+def build_used_number_fault(
+    later: RegisterRow | ParsedRight, number: str, first: RegisterRow | ParsedRight
+) -> InvalidField:
+    """Build the fault of a record that would get the name of an earlier one."""
+    file_suffix = f" of {first.file}" if later.file != first.file else ""
+    remedy = "correct one of the two numbers, or if both are one right, keep only the row that counts"
+    return InvalidField("number", number, f"the number is already used in row {first.row}{file_suffix}", remedy)
 
 
 def check_record_size(words: str, parties: Names) -> None:
@@ -423,7 +477,7 @@ def check_record_count(count: int) -> None:
 
 def is_data_file(name: str) -> bool:
     """Return whether a path has the suffix of a register file, and is neither hidden nor a program's lock file."""
-    return name.lower().endswith(DATA_SUFFIXES) and not re.search(r"(?:^|/)(?:\.[^./]|~\$|__MACOSX)", name)
+    return name.lower().endswith(DATA_SUFFIXES) and not _HIDDEN_PATH.search(name)
 
 
 def select_data_files(names: Iterable[str]) -> tuple[str, ...]:
@@ -435,3 +489,14 @@ def select_data_files(names: Iterable[str]) -> tuple[str, ...]:
     non_json = [name for name in candidates if not name.lower().endswith(_JSON_SUFFIXES)]
     is_json_export = all(re.search("(?i)readme|licen[cs]e.txt|json", name) for name in non_json)
     return tuple(candidates if is_json_export else non_json)
+
+
+def list_unread_files(container: str, names: Sequence[str]) -> list[Skipped]:
+    """List the visible files of a folder or archive that `select_data_files` leaves out."""
+    return [
+        Skipped(
+            f"{container}/{name}", 0, "JSON beside tables" if is_data_file(name) else "file type", may_hold_data=False
+        )
+        for name in sorted(set(names).difference(select_data_files(names)))
+        if not name.endswith("/") and not _HIDDEN_PATH.search(name)
+    ]

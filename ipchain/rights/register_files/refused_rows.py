@@ -171,7 +171,7 @@ class RefusedRowBuilder:
         has_dates = not all(cells.is_blank(part.get(field, "")) for field in ("licence_start", "licence_end"))
         names = part.get("licensee", "")
         is_licence = has_dates or cells.parse_yes_or_no(part.get("exclusive", "")) or part.get("licensee") == ""
-        if cells.is_blank(names) and not is_licence:
+        if cells.is_placeholder("licensee", names) and not is_licence:
             return
 
         values: dict[str, object] = {}

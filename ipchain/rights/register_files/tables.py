@@ -21,6 +21,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register_files.cells import (
     UNSAVED_FORMULA,
     is_blank,
+    is_placeholder,
     parse_right_number,
     parse_yes_or_no,
     unescape_entities,
@@ -55,6 +56,7 @@ from ipchain.rights.register_files.records import (
     InvalidField,
     RegisterRow,
     RegisterSheet,
+    Skipped,
     UnreadableRegister,
     check_limit,
     check_record_count,
@@ -95,6 +97,10 @@ class MissingHeader(UnreadableRegister):
     """No row of the file is a register's header. `sheet` is the table read with its first widest row as the header."""
 
     sheet: RegisterSheet | None = None
+
+    def skip_file(self, name: str) -> Skipped:
+        """Return the entry for this file among others that can be read."""
+        return Skipped(name, 0, "no register", self.message.removeprefix(name).lstrip(": "))
 
 
 class TableSizeLimit:
@@ -180,6 +186,7 @@ def read_delimited_sheet(name: str, raw: bytes, hints: Hints, size_limit: TableS
     sheet = _build_sheet(name, table.header, table.rows, hints, find_misaligned_rows(table), size_limit)
     if not hints.old_reading:
         sheet.notes[:0] = islice(_describe_quoted_records(name, table, sheet.field_by_column), 1)
+    sheet.skipped[:0] = skip_title_rows(name, table.title_rows, table.header)
     if encoding and not hints.encoding:
         sheet.notes.append(describe_guessed_encoding(name, encoding))
     return sheet
@@ -253,6 +260,7 @@ def read_workbook_sheet(
         if displayed_rows != body:
             sheet = _build_sheet(name, header, displayed_rows, hints, {})
         sheet.notes[:0] = notes
+    sheet.skipped[:0] = skip_title_rows(name, rows[:header_index], header)
 
     for row in sheet.rows:
         # Results hold only plain strings, so a `Formatted` cell must not reach them.
@@ -486,9 +494,7 @@ def _build_sheet(
 
     for row in rows:
         if is_total_or_remark(row):
-            text = truncate(" ".join(row.cells)[:200].strip())
-            if row is not rows[-1] or not _TOTAL_ROW.fullmatch(normalise_words(text)):
-                sheet.notes.append(f"{name}, row {row.row_number} is not a record: '{text}'")
+            sheet.skipped.append(skip_total_or_remark(name, row, is_last=row is rows[-1]))
             continue
         try:
             sheet.rows.append(
@@ -524,10 +530,34 @@ def is_total_or_remark(row: TableRow) -> bool:
     first, *others = filter(None, row.cells)
     if _TOTAL_ROW.fullmatch(normalise_words(first[:80])):
         return True
-    with suppress(InvalidField):
-        parse_right_number(first)
+    if _is_right_number(first):
         return False
     return not others and len(row.cells) == 1 and (" " in first or not any(map(str.isalnum, first)))
+
+
+def skip_total_or_remark(name: str, row: TableRow, *, is_last: bool) -> Skipped:
+    """Return the entry for such a row. Only a total in the last row is sure to be no part of a record."""
+    text = _join_cells(row)
+    is_total = _TOTAL_ROW.fullmatch(normalise_words(text)) is not None
+    return Skipped(name, row.row_number, "total" if is_total else "remark", text, not (is_total and is_last))
+
+
+def skip_title_rows(name: str, rows: Sequence[TableRow], header: TableRow) -> Iterator[Skipped]:
+    """Yield the entries for the rows above a header. Sorting a sheet with its header leaves records there."""
+    for row in rows:
+        filled_count = len(row.cells) - row.cells.count("")
+        may_be_record = 2 * filled_count > len(header.cells) and any(map(_is_right_number, row.cells))
+        yield Skipped(name, row.row_number, "above the header", _join_cells(row), may_be_record)
+
+
+def _join_cells(row: TableRow) -> str:
+    return " ".join(filter(None, row.cells))[:200]
+
+
+def _is_right_number(text: str) -> bool:
+    with suppress(InvalidField):
+        return bool(parse_right_number(text))
+    return False
 
 
 def _find_date_order(header: Sequence[str]) -> str:
@@ -726,7 +756,7 @@ class _ColumnMapper:
             candidates = [
                 (rank, cells[column])
                 for rank, column in ranked_columns
-                if cells[column] and (field == "words" or not is_blank(cells[column]))
+                if cells[column] and not is_placeholder(field, cells[column])
             ]
             best_texts = list(dict.fromkeys(text for rank, text in candidates if rank == candidates[0][0]))
             if len(best_texts) > 1 and field not in LIST_FIELDS and is_strict:

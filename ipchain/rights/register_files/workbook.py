@@ -11,6 +11,7 @@ import re
 import zipfile
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from datetime import date, time
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
@@ -23,6 +24,7 @@ from ipchain.rights.register_files.records import (
     MAX_REGISTER_BYTES,
     MAX_TOTAL_CELLS,
     MAX_TOTAL_ROWS,
+    Skipped,
     UnreadableRegister,
     check_limit,
 )
@@ -93,10 +95,12 @@ class Workbook:
 
         self._titles: dict[str, str] = {}
         """The title of each visible sheet, by its path."""
+        self._hidden_titles: dict[str, str] = {}
         for tag, attributes in book_elements:
-            if tag == "sheet" and attributes.get("state", "visible") == "visible":
+            if tag == "sheet":
+                titles = self._titles if attributes.get("state", "visible") == "visible" else self._hidden_titles
                 relationship_id = next((value for key, value in attributes.items() if key.endswith(":id")), "")
-                self._titles[path_by_id.get(relationship_id, "")] = attributes.get("name", "")
+                titles[path_by_id.get(relationship_id, "")] = attributes.get("name", "")
 
         check_limit(name, len(self._titles), _MAX_SHEETS, "sheets in one workbook")
         if not all(path.casefold() in self._parts for path in self._titles):
@@ -143,6 +147,19 @@ class Workbook:
         for title, rows in zip(self._titles.values(), rows_by_sheet, strict=True):
             name = f"{self._name}/{truncate(title)}" if len(rows_by_sheet) > 1 else self._name
             yield name, rows
+
+    def list_hidden_sheets(self, has_records: Callable[[Sequence[TableRow]], bool]) -> Iterator[Skipped]:
+        """Yield the hidden sheets that are not empty. Many hold no records, but the choices of a drop-down list."""
+        for index, (path, title) in enumerate(self._hidden_titles.items()):
+            may_hold_data = True
+            with suppress(UnreadableRegister):
+                raw = self._read_part(path)
+                if not _VALUE_END.search(raw):
+                    continue
+                if index < _MAX_SHEETS:
+                    (top_rows,) = self._read_sheets([_truncate_sheet(raw, _TOP_BYTES // len(self._hidden_titles))])
+                    may_hold_data = not top_rows or has_records(top_rows)
+            yield Skipped(f"{self._name}/{truncate(title)}", 0, "hidden sheet", may_hold_data=may_hold_data)
 
     def get_sheet_title(self, sheet: str) -> str:
         """Return the title for a name from `iter_sheets`. A workbook's only sheet is named after the file."""

@@ -31,6 +31,7 @@ from ipchain.rights.register_files.records import (
     InvalidField,
     RegisterRow,
     RegisterSheet,
+    Skipped,
     UnreadableRegister,
     check_limit,
     check_record_count,
@@ -87,7 +88,12 @@ _WORK_PER_RECORD: Final = 20_000
 
 
 def read_xml_sheets(
-    files: Sequence[File], hints: Hints, office: str, others: list[MissingHeader], *, is_before_0_4: bool = False
+    files: Sequence[File],
+    hints: Hints,
+    office: str,
+    others: list[tuple[str, MissingHeader]],
+    *,
+    is_before_0_4: bool = False,
 ) -> list[RegisterSheet]:
     """Read the records of all XML files, and add an error to `others` for each file that has none.
 
@@ -103,7 +109,7 @@ def read_xml_sheets(
         try:
             reader.read(name, raw)
         except MissingHeader as error:
-            others.append(error)
+            others.append((name, error))
     return reader.build_sheets()
 
 
@@ -561,6 +567,11 @@ class XmlReader:
                 if is_older:
                     current_index[key] = earlier_index
                 dropped.add(index if is_older else earlier_index)
+        self._sheet.skipped += [
+            Skipped(row.file, row.row, "deleted or superseded", may_hold_data=False)
+            for index, row in enumerate(rows)
+            if index in dropped
+        ]
         return [row for index, row in enumerate(rows) if index not in dropped]
 
     # ---- once for each path -------------------------------------------------------------------------

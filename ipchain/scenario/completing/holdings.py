@@ -358,7 +358,9 @@ def _read_once(request: _ReadRequest, stored_registers: bytes) -> ParsedRegister
         is_plain=request.is_plain,
         is_before_0_4=bool(request.reader_release),
     )
-    return ParsedRegister(request.reader_release or VERSION, source, result.notes, result.refused, result.imported)
+    return ParsedRegister(
+        request.reader_release or VERSION, source, result.notes, result.refused, result.imported, result.row_counts
+    )
 
 
 def _report_refusals(
@@ -372,18 +374,20 @@ def _report_refusals(
     if len(refusals) > len(details):
         details.append(f"All of them: ipchain import FILE... --office {source.office} --calendar {today} -v")
 
+    counts = [f"{register.row_counts}."] if register.row_counts else []
+
     if refusals and (source.unreadable != SKIP or not register.taken):
         remedy = "correct them"
         if register.taken:
             remedy += f", or import the others with '{source.office}: {{files: [...], unreadable: skip}}'"
-        report.add("E321", position, message, remedy, *details)
+        report.add("E321", position, message, remedy, *details, *counts)
         return
 
     if len(refusals) * 10 > record_count:
-        report.add("W630", position, f"{message}, and are left out", "", *details[:3])
+        report.add("W630", position, f"{message}, and are left out", "", *details[:3], *counts)
     if assumptions := [note for note in register.notes if note != EQUAL_SHARES_NOTE]:
         message = f"the import of the files of {source.office} rests on assumptions"
-        report.add("W630", position, message, "", *(f"{note}." for note in assumptions))
+        report.add("W630", position, message, "", *(f"{note}." for note in assumptions), *counts)
 
 
 def _resolve_references(

@@ -15,15 +15,14 @@ from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.extracts import UNKNOWN_OFFICE
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.register_files.cells import normalise_number_for_name
+from ipchain.rights.register_files.cells import name_right, normalise_number_for_name
 from ipchain.rights.register_files.records import EarlierFiling, Licence, ParsedRight
 from ipchain.scenario.data.offices import Party
 
 
 def name_imported_right(office: str, record: ParsedRight, number: str = "") -> RightId:
     """Return the full name of a right in this office's register, or the name it would have under another `number`."""
-    kind_prefix = "" if record.kind == Kind.TRADE_MARK.value else f"{record.kind}-"
-    return RightId(f"{office}-{kind_prefix}{normalise_number_for_name(number or record.number)}")
+    return RightId(f"{office}-{name_right(record.kind, number or record.number)}")
 
 
 def build_party_resolver(parties: Iterable[Party]) -> Callable[[str], PartyId]:

@@ -15,7 +15,7 @@ import msgspec
 from msgspec import Struct
 
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.register_files.records import STATES, File, Hints, ParsedRight, Refusal
+from ipchain.rights.register_files.records import STATES, File, Hints, ParsedRight, Refusal, RowCounts
 
 _KINDS: Final = frozenset(kind.value for kind in Kind)
 
@@ -43,6 +43,7 @@ class ParsedRegister(Struct, frozen=True):
     notes: tuple[str, ...]
     refused: tuple[Refusal, ...]
     taken: tuple[ParsedRight, ...]
+    row_counts: RowCounts | None = None
 
 
 def identify_source(
