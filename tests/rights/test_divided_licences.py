@@ -513,3 +513,31 @@ def test_an_undated_grant_takes_no_name_from_a_request_that_was_not_examined(ver
     named = step(verb, "GB", f"{terms}, contract: deal")
     refusal = f"received_on: 2028-01-01, {named} => receipt-too-old"
     Story(refusal, step(verb, "GB", terms), named, mode="separate", tail="dated_by: receipt\n")
+
+
+UNEXAMINED = ["received_on: 2028-01-01, {} => receipt-too-old", "{} => not-a-court"]
+
+
+@pytest.mark.parametrize("refusal", UNEXAMINED)
+def test_a_request_that_was_not_examined_makes_no_contract_of_two_undated_sales(refusal):
+    sale = "from: ann, to: bob"
+    Story(
+        refusal.format(step("assign", "GB", sale + (", ordered: yes" if "court" in refusal else ""))),
+        step("assign", "JP", f"{sale}, territory: [JP]"),
+        step("assign", "GB", "from: ann, to: cy, share: 25 %"),
+        step("assign", "EM", sale) + " => not-owner",
+        mode="cross-checked",
+        tail="dated_by: receipt\n",
+    )
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_an_undated_pledge_does_not_rank_from_a_request_that_was_received_too_long_ago(mode):
+    pledge = "from: ann, to: bank, consent: [bob], contract: deal"
+    Story(
+        step("pledge", "EM", "from: ann, to: bob, signed: 2028-11-01"),
+        f"received_on: 2028-12-01, {step('pledge', 'JP', pledge)} => receipt-too-old",
+        step("pledge", "EM", pledge),
+        mode=mode,
+        tail="dated_by: receipt\n",
+    )

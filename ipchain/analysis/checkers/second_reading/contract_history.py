@@ -5,6 +5,7 @@ from copy import deepcopy
 from typing import Final
 
 from ipchain.analysis.checkers.second_reading.contract_records import (
+    REASONS_WITHOUT_CONTRACT,
     Contract,
     ContractHistory,
     Dealing,
@@ -97,7 +98,7 @@ def note_entry(case: EntryContext, *, is_named: bool) -> None:
 def _note_refused_grant(act: acts.License | acts.Pledge, case: EntryContext) -> None:
     if isinstance(act, acts.License) and case.identity.first_reference:
         case.book.refused_licences.add((case.office, case.event.reference))
-    if case.book.has_one_title or case.event.reason == "contract-differs":
+    if case.book.has_one_title or case.event.reason in REASONS_WITHOUT_CONTRACT:
         return
 
     family_name = case.record.name.partition("/")[0]
@@ -111,7 +112,6 @@ def _note_refused_grant(act: acts.License | acts.Pledge, case: EntryContext) -> 
         known_rival_reference=act.knew_of,
         terms=list_terms(act),
         stated_day=case.stated_signing_day,
-        reason=case.event.reason,
         change_count=len(case.book.owner_changes.get(family_name, ())),
     )
     case.book.refused_grant_requests.setdefault(family_name, []).append(grant)

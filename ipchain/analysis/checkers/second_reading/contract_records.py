@@ -1,7 +1,7 @@
 """What the checkers keep about contracts and their recordals. `contracts` has the rules. Days are date ordinals."""
 
 from fractions import Fraction
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -13,6 +13,11 @@ from ipchain.rights.actions import Assign, License, Pay, Pledge
 Dealing = Assign | License | Pledge | Pay
 RequestId = tuple[OfficeId, str]
 """An office, and a request's reference there."""
+
+REASONS_WITHOUT_CONTRACT: Final = frozenset(
+    ("receipt-too-old", "date-impossible", "not-a-court", "unknown-right", "contract-differs")
+)
+"""The refusals of a request that counts for no contract: it was not examined, or it misstates the one that it names."""
 
 
 class TrackedRecordal(NamedTuple):
@@ -73,7 +78,6 @@ class RefusedGrant(NamedTuple):
     known_rival_reference: str
     terms: tuple[object, ...]
     stated_day: int
-    reason: str
     change_count: int
     """How many changes of owner had been requested before it."""
 

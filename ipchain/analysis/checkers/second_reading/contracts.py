@@ -5,7 +5,6 @@ or pledge with the contract's day and no royalty. `contract_history` notes the o
 """
 
 from collections.abc import Sequence
-from typing import Final
 
 from msgspec.structs import replace
 
@@ -44,9 +43,6 @@ from ipchain.rights.actions import Assign, Discharge, EndLicence, License, Pay, 
 from ipchain.rights.clauses import ROYALTY_BY_CONTRACT
 from ipchain.rights.contract_terms import digest_terms
 from ipchain.rights.legal_profile import Term
-
-_FORMAL_REASONS: Final = frozenset(("receipt-too-old", "date-impossible", "not-a-court", "unknown-right"))
-"""The refusals that an office gives before it examines the contract."""
 
 
 def prepare_entry(case: EntryContext) -> None:
@@ -156,7 +152,7 @@ def _find_refiled_grant(act: Dealing, case: EntryContext) -> RefusedGrant | None
         return None
 
     for grant in case.book.refused_grant_requests.get(case.record.name.partition("/")[0], ()):
-        if (grant.office, grant.terms) != (case.office, list_terms(act)) or grant.reason in _FORMAL_REASONS:
+        if (grant.office, grant.terms) != (case.office, list_terms(act)):
             continue
         is_entered = any(_is_request_for(grant, contract) for contract in list_contracts(case))
         if not is_entered and not _has_bought_since(get_grantor(act), grant, case):
@@ -174,11 +170,9 @@ def _is_request_for(grant: RefusedGrant, contract: Contract) -> bool:
 
 def _has_bought_since(grantor: str, grant: RefusedGrant, case: EntryContext) -> bool:
     """Return whether an assignment to the grantor was requested after the first request for this contract."""
-    requests = list_refused_requests(grant.name, {grant.first_request}, case.record, case.book)
-    first = next(request for request in requests if request.reason not in _FORMAL_REASONS)
+    first, *_ = list_refused_requests(grant.name, {grant.first_request}, case.record, case.book)
     later_changes = owner_changes.list_changes(case)[first.change_count :]
-    purchases = (change for change in later_changes if change.act.assignee == grantor and not change.is_award)
-    return any(request.reason not in _FORMAL_REASONS for change in purchases for request in change.requests.values())
+    return any(change.act.assignee == grantor and not change.is_award for change in later_changes)
 
 
 def _select_with_terms(act: Dealing, contracts: Sequence[Contract], case: EntryContext) -> list[Contract]:

@@ -20,7 +20,12 @@ from ipchain.analysis.checkers.second_reading import (
     refusals,
     scope_table,
 )
-from ipchain.analysis.checkers.second_reading.contract_records import ChangeRequest, ContractReading, OwnerChange
+from ipchain.analysis.checkers.second_reading.contract_records import (
+    REASONS_WITHOUT_CONTRACT,
+    ChangeRequest,
+    ContractReading,
+    OwnerChange,
+)
 from ipchain.analysis.checkers.second_reading.dealing_refusals import is_territorial_assignment, list_own_parts
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
 from ipchain.analysis.checkers.second_reading.record import (
@@ -45,7 +50,7 @@ _PASSED_OVER: Final = frozenset(("not-owner", "no-part-here", "goods-outside-rig
 def note_request(act: acts.Assign, case: EntryContext) -> None:
     """Note a request for an assignment, whether or not it was accepted."""
     change = case.reading.change
-    if change is None or case.event.reason in {"contract-differs", "date-impossible"}:
+    if change is None or case.event.reason in REASONS_WITHOUT_CONTRACT:
         return
     case = case.variants[0] if case.variants else replace(case, office=own_titles.find_judging_office(case))
     is_followed = case.record.titles or case.identity != acts.NO_IDENTITY or case.stated_signing_day
