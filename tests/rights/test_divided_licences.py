@@ -541,3 +541,19 @@ def test_an_undated_pledge_does_not_rank_from_a_request_that_was_received_too_lo
         mode=mode,
         tail="dated_by: receipt\n",
     )
+
+
+@pytest.mark.parametrize(
+    ("heads", "territory", "refusal"),
+    [
+        (["territory: [BE, DE], sublicence: yes"], "[DE, JP]", ""),
+        (["territory: [BE], sublicence: yes", "territory: [DE]"], "[BE, DE]", " => beyond-parent-licence"),
+    ],
+)
+def test_a_regional_register_judges_a_sublicence_for_all_its_states_and_no_others(heads, territory, refusal):
+    Story(
+        step("extend", "GB", "to: [DE], route: direct"),
+        *(step("license", "EM", f"from: ann, to: lea, {head}") for head in heads),
+        step("license", "EM", f"from: lea, to: sub, territory: {territory}") + refusal,
+        mode="separate",
+    )
