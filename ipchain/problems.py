@@ -55,7 +55,7 @@ REFUSED_LOAD_CODE: Final = "W632"
 """The code of the warning that an office will refuse a load."""
 
 _NAME_ERROR_CODES: Final = frozenset({"E308", "E401", "E402", "E403", "E404"})
-_WRAPPED_CODES: Final = frozenset({"E320", "E321", "W630"})
+_WRAPPED_CODES: Final = frozenset({"E320", "E321", "W630", "W633"})
 """The problems of register files, whose messages list columns and values."""
 _SHORT_QUOTATION: Final = re.compile(r"(?<!\w)'[^']{1,80}'(?!\w)")
 _AMOUNT: Final = re.compile(r"\d (?:%|/ \w+|(?:[um]?s|min|h|[kMG]i?B)\b)")

@@ -305,7 +305,7 @@ def _find_state(right: ParsedRight, law: OfficeLaw, today: date) -> str:
     """Return the right's state on this day. An expiry date that has passed can override the status in the file."""
     if right.expires and right.expires > today:
         return right.state
-    holding = build_holding(right, RightId(""), PartyId, law.office, ())
+    holding = build_holding(right, RightId(""), PartyId)
     part = build_imported_part(holding, law.office, law.kinds[Kind(right.kind)], today)
     return advance_part(part, today).state.value
 

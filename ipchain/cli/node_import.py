@@ -36,7 +36,7 @@ from ipchain.rights.actions import Holding, Particulars
 from ipchain.rights.law import build_office_laws
 from ipchain.rights.register_files.records import ImportResult
 from ipchain.rights.register_files.row_counts import describe_skipped
-from ipchain.scenario.completing.imported_names import convert_records, name_imported_right
+from ipchain.scenario.completing.imported_names import convert_records, describe_omissions, name_imported_right
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.sentences.reasons import REGISTER_REASONS
 from ipchain.sentences.visible_text import escape_controls
@@ -132,7 +132,10 @@ def _read_rights(
     _check_reading(reading, preview, skips=skips)
 
     records = {name_imported_right(office, record): record for record in reading.imported}
-    holdings, particulars = convert_records(office, records, {}, PartyId, laws, set(registers) - {office})
+    peers = set(registers) - {office}
+    for note in describe_omissions(office, reading.imported, laws, peers):
+        print(escape_controls(f"warning: {note}"), file=sys.stderr)
+    holdings, particulars = convert_records(office, records, {}, PartyId, laws, peers)
     return holdings, {details.right: details for details in particulars}
 
 

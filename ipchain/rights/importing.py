@@ -10,7 +10,7 @@ that is not yet examined. It therefore follows an extended life-cycle table (`la
 Not here: reading an office's files (`ipchain.scenario.holdings`).
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 from fractions import Fraction
 from itertools import chain, repeat
@@ -19,12 +19,13 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.rights import clauses
 from ipchain.rights.actions import HeldLicence, Holding, Import, Particulars
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.items import Interest
-from ipchain.rights.law import KindLaw, get_import_table
+from ipchain.rights.law import KindLaw, OfficeLaw, get_import_table
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.licences import Licence, find_conflicting_licences
+from ipchain.rights.licences import Licence, Regions, find_conflicting_licences
 from ipchain.rights.lifecycle import State
 from ipchain.rights.parts import RegisterPart, complete_imported_part
 from ipchain.rights.right import Designation, EarlierRightClaim, Right
@@ -36,6 +37,8 @@ _KINDS: Final = {kind.value: kind for kind in Kind}
 _STATES: Final = {state.value: state for state in State}
 _NICE_CLASSES: Final = frozenset(range(1, 46))
 _LAST_ORDINAL: Final = LAST_DAY.toordinal()
+_INTERGOVERNMENTAL_OFFICES: Final = frozenset({"AP", "BX", "EA", "EM", "EP", "GC", "IB", "OA", "QZ", "WO"})
+"""The offices of WIPO ST.3 whose rights reach several states."""
 
 
 def import_rights(act: Import, case: RuleContext) -> Refused | AcceptedWithoutRight:
@@ -60,6 +63,8 @@ def import_rights(act: Import, case: RuleContext) -> Refused | AcceptedWithoutRi
             return Refused(reason)
 
         part = build_imported_part(holding, case.office, case.law.kinds[_KINDS[holding.kind]], case.today)
+        if holding.published_on and case.law.has(clauses.IMPORT_AS_STATED):
+            part = replace(part, published_on=date.fromordinal(holding.published_on))
         if existing_right is not None:
             right = _add_part(existing_right, part, case)
         elif particulars:
@@ -85,6 +90,30 @@ def build_imported_part(holding: Holding, office: OfficeId, law: KindLaw, today:
         registered_on=registered_on,
         expires_on=expires_on,
     )
+
+
+def find_covered_parts(
+    territory: Collection[str], offices: Collection[OfficeId], law: OfficeLaw, regions: Regions
+) -> set[OfficeId]:
+    """Find at which of a right's `offices` an imported licence for this territory applies. No territory means all.
+
+    `law` is that of the importing office. A member state stands for a regional part as in `regional_territory`.
+    """
+    if not territory:
+        return set(offices)
+    covered_offices = {office for office in offices if office in territory}
+    if not law.has(clauses.IMPORT_AS_STATED):
+        return covered_offices
+
+    for code in territory:
+        regional_offices = {office for office in offices if code in regions.get(office, ())}
+        covered_offices |= regional_offices & {law.office} if code in offices else regional_offices
+
+    # Such an office has recorded the licence on its own right, and no list of its states contradicts that.
+    has_unlisted_states = law.office in _INTERGOVERNMENTAL_OFFICES and law.office not in regions
+    if has_unlisted_states and not covered_offices:
+        return {law.office}
+    return covered_offices
 
 
 def _check_holding(holding: Holding, existing_right: Right | None, case: RuleContext) -> str:
@@ -125,8 +154,13 @@ def _check_territory_and_licences(holding: Holding, case: RuleContext) -> str:
         return "unknown-office"
     if not all(licence.licensee for licence in holding.licences):
         return "name-missing"
-    if not all(offices.issuperset(licence.territory) for licence in holding.licences):
-        return "territory-outside-right"
+    for licence in holding.licences:
+        if case.law.has(clauses.IMPORT_AS_STATED):
+            is_covered = bool(find_covered_parts(licence.territory, offices, case.law, case.ledger.regions))
+        else:
+            is_covered = offices.issuperset(licence.territory)
+        if not is_covered:
+            return "territory-outside-right"
     return ""
 
 
@@ -211,17 +245,20 @@ def _build_title(owners: tuple[PartyId, ...]) -> Title:
 
 
 def _build_licence(terms: HeldLicence, number: int, holding: Holding, part: RegisterPart, case: RuleContext) -> Licence:
-    territory = terms.territory or (case.office, *holding.territory)
+    offices = (case.office, *holding.territory)
+    territory = tuple(sorted(find_covered_parts(terms.territory, offices, case.law, case.ledger.regions)))
+    named_territory = tuple(sorted(set(terms.territory)))
     return Licence(
         number=number,
         office=case.office,
         licensor=holding.owners[0],
         licensee=terms.licensee,
-        territory=tuple(sorted(set(territory))),
+        territory=territory,
         exclusive=terms.exclusive,
         begins_on=date.fromordinal(terms.begins_on) if terms.begins_on else part.filed_on,
         until=date.fromordinal(terms.until) if terms.until else None,
         may_sublicense=False,
         parent_number=0,
         entry=case.at.entry,
+        contract_territory=() if named_territory == territory else named_territory,
     )

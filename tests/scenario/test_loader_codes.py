@@ -417,6 +417,11 @@ WITH_A_FILE = [
     ("E321", "holdings: {EM: {files: [⟦marks.csv⟧]}}", "Number,Owner,Status\n7,A,??"),
     ("W630", "holdings: {EM: ⟦marks.csv⟧}", "Number,Owner,Status\n7,A,Registered"),
     (
+        "W633",
+        "holdings: {⟦EM⟧: marks.csv}",
+        "Number,Owner,Status,Filed,Expires,Territory\n7,A,Registered,2020-01-01,2030-01-01,NZ",
+    ),
+    (
         "W631",
         "holdings: {EM: marks.csv}\nsteps:\n  - ⟦assign⟧: {right: EM-7, at_office: EM, from: aurora, to: borealis}",
         "Number,Owner,Status,Filed,Expires\n7,A,Registered,2020-01-01,2030-01-01",

@@ -25,7 +25,7 @@ def parse_particulars(
     """
     priorities = []
     basic_marks = []
-    pledges: list[Pledge] = []
+    pledges: dict[tuple[str, Pledge], None] = {}  # equal pledges with two identifiers are two
     fee_due = None
     for _, part in parts:
         try:
@@ -34,12 +34,12 @@ def parse_particulars(
             if "basic_number" in part:
                 basic_marks.append(_parse_earlier_filing(part, "basic", parse_date))
             if "pledgee" in part:
-                pledges += _parse_pledges(part, parse_date)
+                pledges |= {(part.get("identifier", ""), pledge): None for pledge in _parse_pledges(part, parse_date)}
             if "fee_due" in part:
                 fee_due = parse_date("fee_due", part["fee_due"])
         except InvalidField as fault:
             notes[f"left out: {fault.field} '{truncate(fault.value)}': {fault.reason}"] = None
-    return tuple(dict.fromkeys(priorities)), tuple(basic_marks), tuple(dict.fromkeys(pledges)), fee_due
+    return tuple(dict.fromkeys(priorities)), tuple(basic_marks), tuple(pledge for _, pledge in pledges), fee_due
 
 
 def _parse_earlier_filing(part: Fields, prefix: str, parse_date: DateParser) -> EarlierFiling:

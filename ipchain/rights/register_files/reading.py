@@ -610,7 +610,7 @@ class _RecordReader:
         owners, country = self.owners.read([part for _, part in parts], fallback_owners)
         if len(owners) > 1:
             self._note(EQUAL_SHARES_NOTE)
-        licences = tuple(dict.fromkeys(self._read_licences(parts)))
+        licences = tuple(licence for _, licence in dict.fromkeys(self._read_licences(parts)))
         words = cells.parse_text("words", fields.get("words", ""))
         parties = (*owners, *(licence.licensee for licence in licences), *(pledge.pledgee for pledge in pledges))
         check_record_size(words, parties)
@@ -977,8 +977,8 @@ class _RecordReader:
             return class_lists[0]
         return tuple(sorted(set().union(*class_lists)))
 
-    def _read_licences(self, parts: Sequence[tuple[str, Fields]]) -> Iterator[Licence]:
-        """Yield a licence for each licensee whose licence is in force. Raises InvalidField."""
+    def _read_licences(self, parts: Sequence[tuple[str, Fields]]) -> Iterator[tuple[str, Licence]]:
+        """Yield the identifier, if any, and the licence of each licensee, if it is in force. Raises InvalidField."""
         for file, part in parts:
             is_licensee_row = _cached_normalise(part.get("role", "")) == "licensee"
             licensees = part.get("owner", "") if is_licensee_row else part.get("licensee")
@@ -1008,7 +1008,8 @@ class _RecordReader:
             except InvalidField as fault:
                 raise fault.with_field("licence_classes") from None
             for name in filter(str.strip, licensees.split(VALUE_SEPARATOR)):
-                yield Licence(cells.parse_text("licensee", name.strip()), exclusive, start, end, territory, classes)
+                licence = Licence(cells.parse_text("licensee", name.strip()), exclusive, start, end, territory, classes)
+                yield part.get("identifier", ""), licence
 
 
 _cached_normalise: Final = lru_cache(maxsize=256)(normalise_words)

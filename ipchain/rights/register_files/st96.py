@@ -301,6 +301,7 @@ class _Writer:
                 _format_file_reference(extract, number),
                 _leaf("pat:FilingDate", extract.filed_on),
             ),
+            _format_patent_publication(extract, number),
             _leaf("com:IPRightKindCategory", "Patent for invention" if extract.kind == "patent" else "Utility model"),
             _nest("pat:StatusEventDataBag", *self._format_patent_events(extract)),
         )
@@ -331,10 +332,14 @@ class _Writer:
         state_code, _, stage, _ = codes
         renewal_due = _leaf("pat:RenewalDueDate", extract.expiry_date)
         renewal_blocked = _leaf("pat:RenewalBlockedIndicator", _format_boolean(extract.is_last_term))
+        # Offices give the next annual fee as the date of renewal, so only the last one states the expiry.
+        has_last_renewal = extract.is_last_term and extract.phase is Phase.PROTECTED
+        expiry = "" if has_last_renewal else _leaf("com:ExpiryDate", extract.expiry_date)
         for key_event, event_data in (
             ("R00", _nest("pat:PartyChangeEventData/pat:NewPartyBag", self._format_owners("pat:Owner", extract))),
             ("S00", _nest("pat:LicensingInformationEventData/pat:LicenceBag", *self._format_licences("pat", extract))),
             ("U00", _nest("pat:PaymentEventData", renewal_due, renewal_blocked) if extract.last_day else ""),
+            ("H00", _nest("pat:IPRightCessationEventData", expiry)),
         ):
             if event_data:
                 events.append(_format_event((state_code, stage, stage, key_event), self._export_day, event_data))
@@ -381,9 +386,11 @@ class _Writer:
                 _leaf("com:LicenceStatusCategory", "Expired" if ended_on else "Valid"),
                 _nest(f"{prefix}:LicenseeBag", self._format_party(f"{prefix}:Licensee", licence.licensee)),
             )
-        for pledge in (interest for interest in extract.interests if interest.sort == "pledge"):
+        pledges = (interest for interest in extract.interests if interest.sort == "pledge")
+        for position, pledge in enumerate(pledges, 1):
             yield _nest(
                 f"{prefix}:Licence",
+                _leaf("com:LicenceIdentifier", f"pledge-{position}"),
                 _leaf("com:LicenceCategory", "Security interest"),
                 _format_limitation(prefix, pledge.goods),
                 _leaf("com:PeriodLimitationStartDate", pledge.entered_on),
@@ -415,6 +422,18 @@ def _format_publication(prefix: str, extract: RegisterExtract) -> str:
     if not publication_date:
         return ""
     return _nest(f"{prefix}:PublicationBag/{prefix}:Publication", _GAZETTE, publication_date)
+
+
+def _format_patent_publication(extract: RegisterExtract, number: str) -> str:
+    """Format the date of publication. The schema demands a number, and the ledger has only the application's."""
+    if not extract.published_on:
+        return ""
+    return _nest(
+        "pat:PatentPublicationIdentification",
+        _format_office("com:IPOfficeCode", extract.office),
+        _leaf("pat:PublicationNumber", number),
+        _leaf("com:PublicationDate", extract.published_on),
+    )
 
 
 def _find_challenged_status(extract: RegisterExtract) -> tuple[str, date] | None:

@@ -203,6 +203,7 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
         "event": "StatusEventCode/DetailedEventCode",
         "words": "**/InventionTitle",
         "ended": "**/NotInForceDate",
+        "expires": "IPRightCessationEventData/ExpiryDate",
         "fee_due": "**/RenewalDueDate",
         "is_last_term": "**/RenewalBlockedIndicator",
         "share": "**/TransferCategory **/RecordTransferCategory",

@@ -6,10 +6,12 @@ elements identified by their names, like the columns of a table. `xml_rows` inte
 """
 
 import re
+from bisect import bisect_left
 from collections.abc import Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from ipchain.problems import truncate
+from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register_files.columns import CONTEXT_DEPENDENT_NAMES, find_column_meaning
 from ipchain.rights.register_files.headings import XmlHeadings
 from ipchain.rights.register_files.nested import (
@@ -43,6 +45,7 @@ from ipchain.rights.register_files.safe_xml import (
     parse_xml,
     split_xml_documents,
 )
+from ipchain.rights.register_files.statuses import parse_right_kind
 from ipchain.rights.register_files.tables import MissingHeader
 from ipchain.rights.register_files.xml_paths import (
     ELEMENTS_SINCE_0_4,
@@ -158,6 +161,15 @@ class _RecordsFound(Exception):
     """Restarts the parsing of a file without known record elements, once an element that contains a number is found."""
 
 
+class _LooseRecordal(NamedTuple):
+    """A recordal outside any right, the number of the right that it names, and its transaction's index in its file."""
+
+    node: ScopeNode
+    number: str
+    file: str
+    transaction: int
+
+
 class _PathRule:
     """How to treat the elements at one path. It is worked out once, and cached in the parent's `children`.
 
@@ -204,6 +216,7 @@ class XmlReader:
     def __init__(self, hints: Hints, office: str = "", *, is_before_0_4: bool = False) -> None:
         self._user_fields = {normalise_xml_name(name): field for field, name in hints.columns}
         self._hints = hints
+        self._office = office
         self._is_old_reading = hints.old_reading
         self._is_before_0_4 = is_before_0_4 or hints.old_reading
         self._known_paths: set[PathSteps] = set()
@@ -247,9 +260,13 @@ class XmlReader:
 
         # Parties and recordals outside any right, and records that supersede others
         self._first_of_transaction = 0
+        self._transaction_ends: dict[str, list[int]] = {}
+        """For each file, the number of records up to the end of each transaction."""
         self._transaction_nodes: list[ScopeNode] = []
-        self._parties: dict[str, ScopeNode] = {}
-        self._recordals: dict[str, list[ScopeNode]] = {}
+        self._parties: dict[str, dict[str, ScopeNode]] = {}
+        """By key and file, because two offices may use one key."""
+        self._recordals: list[_LooseRecordal] = []
+        self._loose_count = 0
         self._changes: dict[int, str] = {}
         """By row index: `delete`, `update`, or the date of the record's last change."""
 
@@ -259,14 +276,14 @@ class XmlReader:
         self._raw = raw
         self._record_count = 0
         self._notes.current_record = (name, 1)
-        count_before = len(self._parties) + len(self._recordals)
+        count_before = self._loose_count
         try:
             self._parse(raw, self._roots[_is_standard(raw)])
         except _RecordsFound:
             self._plain_records[self._guessed_record_element] = ("right", "")
             self._roots[False].children.clear()
             self._parse(raw, self._roots[False], may_guess=False)
-        if not self._record_count and count_before == len(self._parties) + len(self._recordals):
+        if not self._record_count and count_before == self._loose_count:
             message = f"{name} has no element for a right, such as Trademark or case-file"
             raise MissingHeader(
                 message, "export it as WIPO ST.96 or as 'CSV UTF-8', or set 'columns: {number: ELEMENT}'"
@@ -285,6 +302,7 @@ class XmlReader:
 
         self._guessed_record_element = ""
         self._transaction_nodes = []
+        self._transaction_ends[self._file] = []
         self._tree = XmlTreeBuilder(self._file)
         for document, lines_above in split_xml_documents(raw):
             self._rule_stack[:] = [root]
@@ -301,22 +319,21 @@ class XmlReader:
         if self._changes:
             sheet.rows = self._drop_superseded(sheet.rows)
 
-        for row in sheet.rows:
+        recordals_by_row = self._match_recordals() if self._recordals else {}
+        for index, row in enumerate(sheet.rows):
             self._notes.current_record = (row.file, row.row)
             habits = self._row_builder.get_conventions(row.fields)
-            if self._recordals:
-                recordals = self._recordals.pop(row.fields.get("number", ""), None)
-                if recordals:
-                    row.subrecords += tuple(self._row_builder.list_interests(recordals, habits))
+            if index in recordals_by_row:
+                row.subrecords += tuple(self._row_builder.list_interests(recordals_by_row[index], habits))
             for part in row.subrecords:
                 if "key" in part and part["key"] in self._parties:
-                    for owner in self._row_builder.list_owners([self._parties[part["key"]]], habits):
+                    party_by_file = self._parties[part["key"]]
+                    party = party_by_file.get(row.file) or next(reversed(party_by_file.values()))
+                    for owner in self._row_builder.list_owners([party], habits):
                         part.update(owner, role=part["role"])
                 elif "key" in part:
                     self._notes.add("an owner is named by the office's key; add the files of applicants for the names")
             self._row_builder.check_transfer(row.subrecords)
-        for number in self._recordals:
-            self._notes.add_not_understood(f"entries on '{truncate(number)}', which is not in the files")
 
         if self._has_states and "status" not in sheet.field_by_column.values():
             sheet.field_by_column["its dates and attributes"] = "status"
@@ -329,6 +346,34 @@ class XmlReader:
         sheet.unused_columns = [path for path in sheet.unused_columns if path not in sheet.field_by_column]
         sheet.notes = self._notes.format_lines()
         return [sheet] if self._numbered_count or sheet.rows else []
+
+    def _match_recordals(self) -> dict[int, list[ScopeNode]]:
+        """Give each recordal outside a right to the index of its row. Offices and kinds of right may share a number.
+
+        Its right is in its own transaction, else in its own file, else in any file.
+        """
+        rows = self._sheet.rows
+        indexes_by_key: dict[tuple[str, bool, str, int], list[int]] = {}
+        for index, row in enumerate(rows):
+            kind = parse_right_kind(row.fields.get("kind", ""))
+            if kind in {Kind.PATENT, Kind.UTILITY_MODEL}:
+                continue
+            transaction = bisect_left(self._transaction_ends[row.file], row.row)
+            for place in ((row.file, transaction), (row.file, -1), ("", -1)):
+                indexes_by_key.setdefault((row.fields.get("number", ""), kind is Kind.DESIGN, *place), []).append(index)
+
+        recordals_by_row: dict[int, list[ScopeNode]] = {}
+        for node, number, file, transaction in self._recordals:
+            places = ((file, transaction), (file, -1), ("", -1))
+            keys = ((number, node.element_name == "designrecord", *place) for place in places)
+            indexes = next(filter(None, map(indexes_by_key.get, keys)), [])
+            if not indexes:
+                self._notes.add_not_understood(f"entries on '{truncate(number)}', which is not in the files")
+            elif len({rows[index].fields.get("office", self._office) for index in indexes}) > 1:
+                self._notes.add_not_understood(f"entries on '{truncate(number)}', a number that several offices have")
+            else:
+                recordals_by_row.setdefault(indexes[0], []).append(node)
+        return recordals_by_row
 
     # ---- for each element ---------------------------------------------------------------------------
 
@@ -528,18 +573,22 @@ class XmlReader:
         parties = [node for node in self._transaction_nodes if node.scope != "recordal"]
         for party in parties:
             if read_party_name(party, habits) and "key" in party.fields:
-                self._parties[party.fields["key"]] = party
+                self._parties.setdefault(party.fields["key"], {})[self._file] = party
+                self._loose_count += 1
         if only_row and not any("owner" in part for part in only_row.subrecords):
             only_row.subrecords = (*self._row_builder.list_owners(parties, habits), *only_row.subrecords)
         elif not only_row and any("key" not in party.fields for party in parties):
             self._notes.add_not_understood("a party beside the rights, without a key")
 
         default_number = only_row.fields.get("number", "") if only_row else ""
+        ends = self._transaction_ends[self._file]
         for node in self._transaction_nodes:
             if node.scope == "recordal":
                 for number in (node.fields.get("of") or default_number).split(VALUE_SEPARATOR):
-                    self._recordals.setdefault(number, []).append(node)
+                    self._recordals.append(_LooseRecordal(node, number, self._file, len(ends)))
+                    self._loose_count += 1
 
+        ends.append(self._record_count)
         self._transaction_nodes = []
         self._first_of_transaction = len(rows)
 

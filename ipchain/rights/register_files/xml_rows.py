@@ -158,7 +158,8 @@ class XmlRowBuilder:
 
         if "ended" in fields or "status_date" in fields:
             state = state or parse_status(status)
-            if state == "expired" and "expires" in fields:
+            has_run_out = state == "ceased" and fields.get("expires", "9") <= fields.get("ended", "")
+            if (state == "expired" and "expires" in fields) or (has_run_out and right.scope == "ST.96 patent"):
                 fields.pop("ended", None)
             elif state in {"withdrawn", "refused", "cancelled", "surrendered"} and "status_date" in fields:
                 fields.setdefault("ended", fields["status_date"])
@@ -191,6 +192,8 @@ class XmlRowBuilder:
             if "fee_due" in details:
                 field = "expires" if _is_true(details, "is_last_term") else "fee_due"
                 fields[field] = details["fee_due"]
+            if "expires" in details and not self._is_old_reading:
+                fields["expires"] = details["expires"]
             right.children += event.list_children("priority")
 
             if details.get("share") == "Partial":

@@ -30,6 +30,7 @@ BEARS_ON_RESULT: Final[Mapping[str, bool]] = {
     "W630": True,
     "W631": True,
     "W632": True,
+    "W633": True,
     "W640": True,
     "W641": True,
     "W642": True,

@@ -32,6 +32,7 @@ from ipchain.rights.register_files.records import (
 from ipchain.scenario.completing.imported_names import (
     build_party_resolver,
     convert_records,
+    describe_omissions,
     name_imported_right,
 )
 from ipchain.scenario.data.mapping_file import with_mapping
@@ -106,6 +107,9 @@ def with_holdings(
         peers = set(offices_by_ledger.get(source.ledger, laws)) - {source.office}
         outside_offices = set(laws) - peers - {source.office}
         _warn_of_parts_on_other_ledgers(source, register, outside_offices, section, report)
+        if omissions := describe_omissions(source.office, register.taken, laws, peers):
+            message = f"the ledger cannot take all that the files of {source.office} state"
+            report.add("W633", section.locate_key(source.office), message, "", *(f"{note}." for note in omissions))
         holdings = _convert_records(source, records, spellings, resolve_party, laws, peers)
 
         referenced = [holding for holding in holdings.rights if holding.right in offices_by_right]

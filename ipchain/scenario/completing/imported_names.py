@@ -7,16 +7,22 @@ the name that the file gives it, unless the scenario has a party of that name.
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date
 
+from msgspec.structs import replace
+
 from ipchain.foundation.names import OfficeId, PartyId, RightId
+from ipchain.foundation.suggestions import format_short_list
+from ipchain.problems import truncate
 from ipchain.rights import clauses
 from ipchain.rights.actions import HeldLicence, HeldPledge, Holding, Particulars
 from ipchain.rights.calendar import day_after
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.extracts import UNKNOWN_OFFICE
+from ipchain.rights.importing import find_covered_parts
 from ipchain.rights.law import OfficeLaw
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.register_files.cells import name_right, normalise_number_for_name
-from ipchain.rights.register_files.records import EarlierFiling, Licence, ParsedRight
+from ipchain.rights.legal_profile import Kind, collect_regions
+from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.rights.register_files.cells import name_right
+from ipchain.rights.register_files.records import EarlierFiling, ParsedRight
 from ipchain.scenario.data.offices import Party
 
 
@@ -48,38 +54,100 @@ def convert_records(
     peers: Collection[OfficeId],
 ) -> tuple[tuple[Holding, ...], tuple[Particulars, ...]]:
     """Convert an office's records into the rights and particulars that it enters. `peers` share its ledger."""
-    peers_by_kind = {kind.value: {peer for peer in peers if kind in laws[peer].kinds} for kind in Kind}
-    rights = tuple(
-        build_holding(record, name, resolve_party, office, peers_by_kind[record.kind])
-        for name, record in records.items()
-    )
+    fitted_records = dict(zip(records, _fit_to_ledger(office, records.values(), laws, peers), strict=True))
+    rights = tuple(build_holding(record, name, resolve_party) for name, record in fitted_records.items())
     if not laws[office].has(clauses.PARTICULARS):
         return rights, ()
 
-    particulars = (
-        build_particulars(records[holding.right], holding, resolve_party, office, spellings) for holding in rights
-    )
+    particulars = (build_particulars(record, name, resolve_party, spellings) for name, record in fitted_records.items())
     return rights, tuple(filter(None, particulars))
 
 
-def build_holding(
-    record: ParsedRight,
-    right: RightId,
-    resolve_party: Callable[[str], PartyId],
-    office: str,
-    peers: Collection[OfficeId],
-) -> Holding:
-    """Build the right as its office enters it. Its territory and licences are restricted to `office` and `peers`."""
-    territory = tuple(OfficeId(code) for code in record.territory if code in peers)
+def describe_omissions(
+    office: OfficeId, records: Collection[ParsedRight], laws: Mapping[OfficeId, OfficeLaw], peers: Collection[OfficeId]
+) -> list[str]:
+    """Describe what the records state and `convert_records` cannot enter: one note for each cause."""
+    examples_by_cause: dict[str, list[str]] = {}
+    for record, fitted in zip(records, _fit_to_ledger(office, records, laws, peers), strict=True):
+        for cause, value in _list_omissions(record, fitted, laws[office]):
+            examples_by_cause.setdefault(cause, []).append(f"{name_imported_right(office, record)} ({value})")
+    return [f"not entered: {cause}: {format_short_list(examples)}" for cause, examples in examples_by_cause.items()]
+
+
+def _list_omissions(record: ParsedRight, fitted: ParsedRight, law: OfficeLaw) -> Iterator[tuple[str, str]]:
+    """Yield the cause and the value of everything that the ledger will lack."""
+    if offices := [code for code in record.territory if code not in (law.office, *fitted.territory)]:
+        yield "a part at an office that keeps no such register on this ledger", " ".join(offices)
+    for licence in record.licences:
+        if licence not in fitted.licences:
+            value = f"{truncate(licence.licensee)}, {' '.join(licence.territory)}"
+            yield "a licence, as far as the right does not reach its territory on this ledger", value
+    for claim in record.priorities:
+        if claim not in fitted.priorities:
+            yield "a priority claim other than the earliest dated one up to the filing", truncate(claim.number)
+    for mark in record.basic_marks:
+        if mark not in fitted.basic_marks:
+            yield "a basic mark other than a trade mark's first at another office", truncate(mark.number)
+
+    if record.fee_due and record.fee_due != record.expires:
+        yield "a fee date, because fees follow from the law", str(record.fee_due)
+    if record.registered and PHASE[State(record.state)] is Phase.PENDING:
+        yield "the date of registration of a pending application", str(record.registered)
+
+    if record.published and record.state != State.PUBLISHED.value and not law.has(clauses.IMPORT_AS_STATED):
+        yield f"under the law {law.profile.edition}, the date of publication", str(record.published)
+    has_licensed_classes = any(licence.classes for licence in fitted.licences)
+    has_particulars = fitted.priorities or fitted.basic_marks or fitted.pledges or has_licensed_classes
+    if has_particulars and not law.has(clauses.PARTICULARS):
+        yield f"under the law {law.profile.edition}, the particulars", "priority, basic mark, pledges, licensed classes"
+
+
+def _fit_to_ledger(
+    office: OfficeId, records: Iterable[ParsedRight], laws: Mapping[OfficeId, OfficeLaw], peers: Collection[OfficeId]
+) -> Iterator[ParsedRight]:
+    """Yield each record with only the territory, licences and earlier filings that the ledger can take."""
+    law = laws[office]
+    regions = collect_regions(known_law.profile for known_law in laws.values())
+    peers_by_kind = {kind.value: {peer for peer in peers if kind in laws[peer].kinds} for kind in Kind}
+    for record in records:
+        if not (record.territory or record.licences or record.priorities or record.basic_marks):
+            yield record
+            continue
+
+        territory = tuple(OfficeId(code) for code in record.territory if code in peers_by_kind[record.kind])
+        licences = []
+        for licence in record.licences:
+            covered_offices = find_covered_parts(licence.territory, (office, *territory), law, regions)
+            if covered_offices and law.has(clauses.IMPORT_AS_STATED):
+                licences.append(licence)
+            elif covered_offices:
+                codes = tuple(code for code in licence.territory if code in covered_offices)
+                licences.append(replace(licence, territory=codes))
+
+        filed_on = _to_ordinal(record.filed or record.registered)
+        claims = [claim for claim in record.priorities if 0 < _to_ordinal(claim.filed) <= filed_on]
+        claims.sort(key=lambda claim: _to_ordinal(claim.filed))
+        marks = [mark for mark in record.basic_marks if mark.office != office and record.kind == Kind.TRADE_MARK.value]
+        yield replace(
+            record,
+            territory=territory,
+            licences=tuple(licences),
+            priorities=tuple(claims[:1]),
+            basic_marks=tuple(marks[:1]),
+        )
+
+
+def build_holding(record: ParsedRight, right: RightId, resolve_party: Callable[[str], PartyId]) -> Holding:
+    """Build the right as its office enters it."""
     owners = tuple(dict.fromkeys(map(resolve_party, record.owners)))
 
     licences = []
-    for licence, covered_offices in _select_licences(record, (office, *territory)):
+    for licence in record.licences:
         licensee = resolve_party(licence.licensee)
         start = _to_ordinal(licence.start)
         # A file gives the last day of a licence, and the ledger stores the first day without it.
         end = _to_ordinal(licence.end and day_after(licence.end))
-        licences.append(HeldLicence(licensee, licence.exclusive, start, end, covered_offices))
+        licences.append(HeldLicence(licensee, licence.exclusive, start, end, tuple(map(OfficeId, licence.territory))))
 
     return Holding(
         right,
@@ -93,65 +161,53 @@ def build_holding(
         _to_ordinal(record.published),
         _to_ordinal(record.registered),
         _to_ordinal(record.expires),
-        territory,
+        tuple(map(OfficeId, record.territory)),
         tuple(licences),
     )
 
 
 def build_particulars(
     record: ParsedRight,
-    holding: Holding,
+    right: RightId,
     resolve_party: Callable[[str], PartyId],
-    office: str,
     spellings: Mapping[RightId, RightId],
 ) -> Particulars | None:
-    """Collect a right's priority claim, basic mark, pledges and licensed classes. None if it has none of them.
-
-    Of several priority claims, the earliest counts.
-    """
+    """Collect a right's priority claim, basic mark, pledges and licensed classes. None if it has none of them."""
     if not (record.priorities or record.basic_marks or record.pledges or record.licences):
         return None
 
-    valid_claims = (claim for claim in record.priorities if 0 < _to_ordinal(claim.filed) <= holding.filed_on)
-    priority = min(valid_claims, key=lambda claim: _to_ordinal(claim.filed), default=None)
+    priority = next(iter(record.priorities), None)
     priority_day = _to_ordinal(priority.filed) if priority else 0
 
-    basic_mark = None
-    if record.kind == "trade-mark":
-        basic_mark = next((mark for mark in record.basic_marks if mark.office != office), None)
+    basic_mark = next(iter(record.basic_marks), None)
     office_of_origin = (basic_mark.office or UNKNOWN_OFFICE) if basic_mark else ""
 
     pledges = tuple(
         HeldPledge(resolve_party(pledge.pledgee), _to_ordinal(pledge.entered), pledge.classes)
         for pledge in record.pledges
     )
-    licensed_classes = tuple(licence.classes for licence, _ in _select_licences(record, (office, *holding.territory)))
+    licensed_classes = tuple(licence.classes for licence in record.licences)
 
     particulars = Particulars(
-        holding.right,
-        _name_earlier_filing(priority, spellings),
+        right,
+        _name_earlier_filing(priority, record, spellings),
         priority_day,
-        _name_earlier_filing(basic_mark, spellings),
+        _name_earlier_filing(basic_mark, record, spellings),
         office_of_origin,
         pledges,
         licensed_classes if any(licensed_classes) else (),
     )
-    return None if particulars == Particulars(holding.right) else particulars
+    return None if particulars == Particulars(right) else particulars
 
 
-def _name_earlier_filing(filing: EarlierFiling | None, spellings: Mapping[RightId, RightId]) -> RightId:
-    full_name = RightId(
-        f"{filing.office or UNKNOWN_OFFICE}-{normalise_number_for_name(filing.number)}" if filing else ""
-    )
+def _name_earlier_filing(
+    filing: EarlierFiling | None, record: ParsedRight, spellings: Mapping[RightId, RightId]
+) -> RightId:
+    """Name an earlier filing as a right of the record's kind, because a mark and a patent may share a number."""
+    if filing is None:
+        return RightId("")
+    full_name = name_imported_right(filing.office or UNKNOWN_OFFICE, replace(record, number=filing.number))
     return spellings.get(full_name, full_name)
-
-
-def _select_licences(record: ParsedRight, offices: Collection[str]) -> Iterator[tuple[Licence, tuple[OfficeId, ...]]]:
-    """Yield the licences that cover any of these offices or name no territory, each with the offices that it covers."""
-    for licence in record.licences:
-        covered_offices = tuple(OfficeId(code) for code in licence.territory if code in offices)
-        if covered_offices or not licence.territory:
-            yield licence, covered_offices
 
 
 def _to_ordinal(day: date | None) -> int:

@@ -112,7 +112,7 @@ def _goods(one, item):
 
 
 def _as_read(taken, law, on):
-    holding = build_holding(taken, "", str, law.office, ())
+    holding = build_holding(taken, "", str)
     return {
         "kind": taken.kind,
         "state": advance_part(

@@ -10,6 +10,7 @@ from ipchain.analysis.checkers.second_reading.licences import LicenceScope
 from ipchain.analysis.checkers.second_reading.record import EntryContext
 from ipchain.foundation.names import OfficeId
 from ipchain.rights.actions import License
+from ipchain.rights.clauses import IMPORT_AS_STATED
 
 
 def list_regional_offices(state: OfficeId, case: EntryContext, live_offices: Collection[OfficeId]) -> set[OfficeId]:
@@ -40,6 +41,15 @@ def find_covered_offices(act: License, case: EntryContext, live_offices: Collect
             offices = regional_offices & held_offices
         covered_offices |= offices
     return frozenset(covered_offices)
+
+
+def find_imported_offices(codes: Collection[OfficeId], case: EntryContext, parts: set[OfficeId]) -> frozenset[OfficeId]:
+    """Find the parts that an imported licence covers. If its codes reach none, that is the importing office's."""
+    offices = parts.intersection(codes)
+    if case.book.has_clause(IMPORT_AS_STATED):
+        for code in codes:
+            offices |= list_regional_offices(code, case, {case.office} if code in parts else parts)
+    return frozenset(offices or {case.office})
 
 
 def _find_regions_of_other_divisions(state: OfficeId, case: EntryContext) -> set[OfficeId]:
