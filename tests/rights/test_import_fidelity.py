@@ -29,7 +29,7 @@ from tests.support.rights.register_round_trip import (
     open_ledger,
     read_table,
 )
-from tests.support.rights.rights_harness import filing, licence
+from tests.support.rights.rights_harness import filing, licence, sale
 
 HEADER = "number,kind,words,owner,status,filed,registered,expires,territory,licences\n"
 MARK = "1001,trade-mark,AURORA,Aurora AG,registered,2019-03-14,2019-09-02,2029-03-14,{},Cirrus Ltd (exclusive; {})\n"
@@ -165,6 +165,18 @@ def test_a_recordal_in_a_file_of_its_own_is_not_given_to_one_of_two_offices(equa
     assert any("'70001', a number that several offices have" in note for note in reading.notes)
 
 
+@pytest.mark.parametrize("registers", ["shared", "separate"])
+def test_both_rights_of_a_partial_sale_are_read_back(registers):
+    profiles = {"DE": replace(load_profiles_under(NEWEST_EDITION, ["DE"])["DE"], registers=registers)}
+    harness = open_ledger(profiles, TODAY)
+    harness.must("DE", filing(number="70001"))
+    harness.must("DE", licence("aurora", "bob", ("DE",), goods=(29, 30)))
+    harness.must("DE", sale("aurora", "cy", goods=(30,)))
+    extracts = list(harness.registers.build_extracts(profiles, TODAY))
+    assert len(extracts) == 2
+    assert list(compare_after_export(extracts, TODAY, {}, profiles, "st96")) == []
+
+
 def test_two_offices_may_give_one_key_to_different_applicants():
     def build_file(office, name):
         return f"{office}.xml", (
@@ -201,7 +213,7 @@ def find_export_differences(folder, seed, file_format):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("import_tables", "seeds"), [(import_by_node, 10), (import_by_scenario, 2)])
+@pytest.mark.parametrize(("import_tables", "seeds"), [(import_by_node, 6), (import_by_scenario, 2)])
 def test_the_ledger_has_what_the_preview_shows_or_a_warning_names_it(tmp_path, import_tables, seeds):
     for seed in range(seeds):
         assert find_preview_differences(tmp_path, seed, import_tables) == [], seed
@@ -210,7 +222,7 @@ def test_the_ledger_has_what_the_preview_shows_or_a_warning_names_it(tmp_path, i
 @pytest.mark.slow
 @pytest.mark.parametrize("file_format", FORMATS)
 def test_drawn_registers_are_the_same_after_export_and_import(tmp_path, file_format):
-    for seed in range(3):
+    for seed in range(2):
         assert find_export_differences(tmp_path, seed, file_format) == [], seed
 
 

@@ -130,12 +130,22 @@ def find_export_losses(extract: RegisterExtract, names: Mapping[str, str]) -> se
 
 
 def assign_export_numbers(rights: Sequence[RegisterExtract]) -> Iterator[str]:
-    """Yield the number of each right in one file. A name that would collide with another number gets a suffix."""
-    used_keys = {normalise_number_for_name(extract.number) for extract in rights if extract.number}
+    """Yield a distinct number for each right in one file. A name that would collide with another number gets a suffix.
+
+    A right whose number an earlier one has, as a division in an own register does, is given its name too.
+    """
+    unassigned_keys = {normalise_number_for_name(extract.number) for extract in rights if extract.number}
+    used_keys = set(unassigned_keys)
     for extract in rights:
-        number = extract.number or extract.right
+        key = normalise_number_for_name(extract.number)
+        if extract.number and key in unassigned_keys:
+            unassigned_keys.remove(key)
+            yield extract.number
+            continue
+
+        number: str = extract.right
         suffix = 1
-        while not extract.number and normalise_number_for_name(number) in used_keys:
+        while normalise_number_for_name(number) in used_keys:
             suffix += 1
             number = f"{extract.right}.{suffix}"
         used_keys.add(normalise_number_for_name(number))
@@ -414,7 +424,7 @@ def _format_boolean(value: object) -> str:
 
 
 def _format_file_reference(extract: RegisterExtract, number: str) -> str:
-    return _leaf("com:ApplicantFileReference", extract.right if extract.number else number)
+    return _leaf("com:ApplicantFileReference", extract.right if number == extract.number else number)
 
 
 def _format_publication(prefix: str, extract: RegisterExtract) -> str:
