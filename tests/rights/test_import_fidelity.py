@@ -165,7 +165,7 @@ def test_a_recordal_in_a_file_of_its_own_is_not_given_to_one_of_two_offices(equa
     assert any("'70001', a number that several offices have" in note for note in reading.notes)
 
 
-@pytest.mark.parametrize("registers", ["shared", "separate"])
+@pytest.mark.parametrize("registers", ["one-title", "separate"])
 def test_both_rights_of_a_partial_sale_are_read_back(registers):
     profiles = {"DE": replace(load_profiles_under(NEWEST_EDITION, ["DE"])["DE"], registers=registers)}
     harness = open_ledger(profiles, TODAY)
