@@ -66,17 +66,23 @@ def convert_records(
 def describe_omissions(
     office: OfficeId, records: Collection[ParsedRight], laws: Mapping[OfficeId, OfficeLaw], peers: Collection[OfficeId]
 ) -> list[str]:
-    """Describe what the records state and `convert_records` cannot enter: one note for each cause."""
+    """Describe what the records state and `convert_records` cannot enter: one note for each cause.
+
+    Parts at offices on other ledgers are left to the scenario's own warning.
+    """
+    outside_offices = laws.keys() - set(peers)
     examples_by_cause: dict[str, list[str]] = {}
     for record, fitted in zip(records, _fit_to_ledger(office, records, laws, peers), strict=True):
-        for cause, value in _list_omissions(record, fitted, laws[office]):
+        for cause, value in _list_omissions(record, fitted, laws[office], outside_offices):
             examples_by_cause.setdefault(cause, []).append(f"{name_imported_right(office, record)} ({value})")
     return [f"not entered: {cause}: {format_short_list(examples)}" for cause, examples in examples_by_cause.items()]
 
 
-def _list_omissions(record: ParsedRight, fitted: ParsedRight, law: OfficeLaw) -> Iterator[tuple[str, str]]:
+def _list_omissions(
+    record: ParsedRight, fitted: ParsedRight, law: OfficeLaw, outside_offices: Collection[str]
+) -> Iterator[tuple[str, str]]:
     """Yield the cause and the value of everything that the ledger will lack."""
-    if offices := [code for code in record.territory if code not in (law.office, *fitted.territory)]:
+    if offices := [code for code in record.territory if code not in fitted.territory and code not in outside_offices]:
         yield "a part at an office that keeps no such register on this ledger", " ".join(offices)
     for licence in record.licences:
         if licence not in fitted.licences:
