@@ -18,6 +18,7 @@ from tests.support.rights.divided_stories import (
     Story,
     name,
     sell,
+    sell_and_buy_back,
     step,
 )
 
@@ -394,3 +395,21 @@ def test_a_further_recordal_of_a_sale_back_does_not_undo_a_later_sale(classes, m
     )
     contracts = {act.reference: act.contract for act in story.registers.list_family_dealings("nova")}
     assert contracts["s5"] == contracts["s3"] != contracts["s1"]
+
+
+@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("sold_office", ["GB", "EM"])
+@pytest.mark.parametrize("is_stated_abroad", [False, True])
+def test_notice_of_a_pledge_counts_whichever_division_has_the_request(mode, sold_office, is_stated_abroad):
+    older = "from: ann, to: bank, signed: 2028-12-01"
+    newer = "from: ann, to: lea, signed: 2028-12-20"
+    story = Story(
+        *sell_and_buy_back(f"territory: [{sold_office}]", [sold_office]),
+        step("pledge", "GB", older),
+        step("pledge", "GB" if is_stated_abroad else "EM", f"{newer}, notice_of: s3"),
+        *([step("pledge", "EM", newer)] if is_stated_abroad else ()),
+        step("pledge", "EM", older),
+        mode=mode,
+    )
+    interests = story.registers.build_view("nova/2" if sold_office == "EM" else "nova", story.today).interests
+    assert [(interest.holder, rank) for interest, rank in interests] == [("bank", 1), ("lea", 2)]

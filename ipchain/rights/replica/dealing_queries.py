@@ -44,12 +44,14 @@ class DealingQueries:
         split = next((index for index, act in enumerate(inherited, 1) if act.divided_right == name), 0)
         return inherited[:split] + self.list_dealings(name)
 
-    def list_inherited_pledges(self, right: Right) -> list[RecordedAct]:
-        """List the requests for pledges from before a division was split off. Their days and notices still rank."""
-        if not right.divided_from or not right.items.interests or not self._store.law.has(clauses.RESOLVED_SCOPE):
+    def list_related_pledges(self, right: Right) -> list[RecordedAct]:
+        """List the requests in other divisions about this one's pledges. Their days and notices rank here too."""
+        if not right.items.interests or not self._store.law.has(clauses.RESOLVED_SCOPE):
             return []
-        acts = self.list_lineage_dealings(right.id)
-        return [act for act in acts if isinstance(act.action, Pledge) and act.action.right != right.id]
+        pledges = (act for act in self.list_lineage_dealings(right.id) if isinstance(act.action, Pledge))
+        contracts = {act.contract_key for act in pledges}
+        acts = self.list_family_dealings(right.id)
+        return [act for act in acts if act.contract_key in contracts and act.action.right != right.id]
 
     def correct_dealings(self, name: RightId) -> CorrectedDealings:
         """Return the right's dealings as they stand after the corrections of its owners."""
