@@ -28,7 +28,9 @@ def derive_class_losses(right: Right, find_right: RightLookup) -> Right:
     international = right.international
     cancelled_days: dict[int, date] = {}
     fallen_days: dict[int, date] = {}
-    if international is not None and international.basic_mark_office != INTERNATIONAL_BUREAU:
+    filing_at_wipo = right.find_designation(INTERNATIONAL_BUREAU)
+    is_filed_anew = filing_at_wipo is not None and not filing_at_wipo.inherits  # a part there is an earlier filing's
+    if international is not None and international.basic_mark_office != INTERNATIONAL_BUREAU and not is_filed_anew:
         cancelled_days = _map_losses_at(INTERNATIONAL_BUREAU, right)
     if international is not None and (fallen_classes := right.list_classes_lost_with_basic_mark()):
         basic_days = _map_losses_at(international.basic_mark_office, find_basic_right(right, find_right) or right)

@@ -153,3 +153,38 @@ def test_wipos_sale_of_a_division_that_a_designated_office_made_settles_no_title
         mode=mode,
         head=HEAD.replace("route: direct", "route: madrid"),
     )
+
+
+_SALE_OF_CLASS = "from: ann, to: bob, part_of: [25], contract: deal"
+_SOLD_AND_EXTENDED = (step("assign", "GB", _SALE_OF_CLASS), step("extend", "GB", "to: [CH], route: madrid", "nova/2"))
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+@pytest.mark.parametrize("recordal", [step("record", "IB"), step("assign", "IB", _SALE_OF_CLASS)])
+def test_wipo_records_a_sale_whose_division_has_been_extended_since(mode, recordal):
+    story = Story(*_SOLD_AND_EXTENDED, recordal, mode=mode, head=HEAD.replace("route: direct", "route: madrid"))
+    assert (story.map_owners("CH"), story.map_owners("JP")) == ({25: "bob"}, {9: "ann", 25: "bob"})
+
+
+def test_wipo_corrects_no_division_that_it_has_not_split_off():
+    Story(
+        *_SOLD_AND_EXTENDED,
+        step("assign", "IB", _SALE_OF_CLASS, "nova/2"),
+        step("correct", "IB", "owner: dan", "nova/2") + " => no-part-here",
+        mode="separate",
+        head=HEAD.replace("route: direct", "route: madrid"),
+    )
+
+
+def test_one_record_enters_a_resale_for_the_parts_that_have_just_joined_its_division():
+    story = Story(
+        *(
+            step("assign", "GB", f"from: {sale}")
+            for sale in ("ann, to: bob, part_of: [9, 25]", "bob, to: cy, part_of: [9]")
+        ),
+        step("extend", "GB", "to: [CH], route: madrid", "nova/2"),
+        step("record", "IB", right="nova/2"),
+        mode="separate",
+        head=HEAD.replace("route: direct", "route: madrid").replace("[9, 25]", "[9, 25, 42]"),
+    )
+    assert story.map_owners("JP") == {9: "cy", 25: "bob", 42: "ann"}

@@ -190,3 +190,15 @@ def test_an_international_registration_without_a_class_is_neither_extended_nor_r
         step("renew", "IB") + " => life-cycle",
         mode=mode,
     )
+
+
+@pytest.mark.parametrize("offices", ["[CH, IB]", "[IB, CH]"])
+def test_a_new_international_registration_keeps_a_class_that_an_earlier_filing_at_wipo_lost(offices):
+    story = Story(
+        step("extend", "GB", "to: [IB], route: direct"),
+        step("surrender", "IB", "part_of: [9]"),
+        step("assign", "GB", "from: ann, to: bob, part_of: [25]"),
+        step("extend", "GB", f"to: {offices}, route: madrid"),
+        step("use", "CH"),
+    )
+    assert story.map_owners("CH") == {9: "ann"}

@@ -130,6 +130,8 @@ class OwnerChange(Struct, eq=False):
     closed_at: set[OfficeId] = set()
     """The registers in which a later decision, order or filing has left it no claim."""
     divisions: list[str] = []
+    divisions_at_wipo: set[str] = set()
+    """Those into which WIPO's own register has split a part."""
     is_coverage_known: bool = True
     """False if it was unknown at some office whether the right was still live."""
     is_uncertain: bool = False

@@ -139,11 +139,11 @@ def _correct_buyer(sale: Deal, buyer: str, record: RightState) -> Deal:
 
 
 def _is_in_own_register(record: RightState, case: EntryContext) -> bool:
-    """Return whether this office has the right. WIPO has not, if only a designated office has split it off."""
+    """Return whether this office has the right. WIPO has not, if only another office has split it off."""
     if case.office != WIPO or not record.parent_name:
         return case.office in record.titles
     changes = case.book.owner_changes.get(record.name.partition("/")[0], ())
-    return any(record.name in change.divisions and WIPO in change.recorded_at for change in changes)
+    return any(record.name in change.divisions_at_wipo for change in changes)
 
 
 def _is_own_entry(owner_entry: OwnerEntry, case: EntryContext) -> bool:

@@ -268,8 +268,12 @@ def _split_own_parts(
             _join_division(division, split, kept_offices)
             if record.assigned_basic_part is not None and record.basis_office in offices:
                 periods.relink_international_registration(record)
-            return
-    change.divisions.append(split.name)
+            break
+    else:
+        name = split.name
+        change.divisions.append(name)
+    if WIPO in kept_offices:
+        change.divisions_at_wipo.add(name)
 
 
 def _join_division(division: RightState, split: RightState, offices: frozenset[OfficeId]) -> None:
@@ -438,6 +442,7 @@ def _build_requests(change: OwnerChange, family: list[RightState], case: EntryCo
         if scope.is_held is None:
             return None
         sales = _cut_sale(act, scope.cells, table, case) if scope.is_held else []
+        sales.sort(key=lambda sale: sale.right not in change.divisions)  # before the other parts join them
     elif scope_table.is_table_known(case) and case.office == WIPO:
         name = _find_awarded_division(change, family, case)
         if not name:
@@ -497,7 +502,9 @@ def _build_request(act: acts.Assign, case: EntryContext) -> EntryContext | None:
     record = book.records[act.right]
     if record is case.record:
         state = case.state_before
-        live_offices = case.live_offices & {*record.parts, WIPO}  # an earlier change may have split parts off
+        # An earlier change may have split parts off, or added some.
+        live_parts = (office for office in record.parts.keys() - {WIPO} if book.is_live_on(record, office, case.day))
+        live_offices = case.live_offices.union(live_parts) & {*record.parts, WIPO}
     else:
         liveness = {office: book.is_live_on(record, office, case.day) for office in record.parts}
         inferred_state = book.infer_state(record, case.office, case.day)
