@@ -557,3 +557,14 @@ def test_a_regional_register_judges_a_sublicence_for_all_its_states_and_no_other
         step("license", "EM", f"from: lea, to: sub, territory: {territory}") + refusal,
         mode="separate",
     )
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_a_sublicence_for_a_surrendered_class_is_not_refused_for_want_of_title(mode):
+    Story(
+        *sell_and_buy_back("part_of: [25], territory: [GB]", ["GB"]),
+        step("license", "GB", "from: ann, to: lea, territory: [GB], sublicence: yes"),
+        step("surrender", "GB", "by: ann, part_of: [25], consent: [lea]"),
+        step("license", "GB", "from: lea, to: sub, territory: [GB], part_of: [9, 25]") + " => goods-outside-right",
+        mode=mode,
+    )
