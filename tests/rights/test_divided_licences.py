@@ -568,3 +568,11 @@ def test_a_sublicence_for_a_surrendered_class_is_not_refused_for_want_of_title(m
         step("license", "GB", "from: lea, to: sub, territory: [GB], part_of: [9, 25]") + " => goods-outside-right",
         mode=mode,
     )
+
+
+def test_a_licensee_deposits_no_proof_of_use_of_a_secret():
+    Story(
+        step("register", "DE", "kind: secret, owner: ann", "recipe"),
+        step("license", "DE", "from: ann, to: lea, territory: [DE]", "recipe"),
+        step("deposit", "DE", "by: lea, kind: proof-of-use, withheld: 1", "recipe") + " => not-owner",
+    )
