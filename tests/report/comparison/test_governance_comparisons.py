@@ -102,7 +102,7 @@ def test_a_single_run_shows_the_power_before_and_after(tmp_path, text, rows):
     folder = tmp_path / "runs/case-1"
     assert rows in " ".join((folder / "summary.md").read_text().replace("|", "").split())
     page = (folder / "report.html").read_text()
-    assert ", before amendments</h4>" in page
+    assert ", at the start</h4>" in page
     assert ", at the end</h4>" in page
 
 
