@@ -43,12 +43,12 @@ _UNPACK_REMEDY: Final = "unpack it, and name the files"
 
 
 class ArchiveUnpacker:
-    """Unpacks the files of one register, within one limit for all."""
+    """Unpacks the files of one register, within one limit for all. Adds those that it leaves out to `unread`."""
 
-    def __init__(self) -> None:
+    def __init__(self, unread: list[Skipped]) -> None:
         self._total_bytes = 0
         self._total_files = 0
-        self.unread: list[Skipped] = []
+        self._unread = unread
 
     def unpack_files(self, files: Iterable[File], depth: int = 0) -> Iterator[tuple[str, bytes | dict[str, bytes]]]:
         """Yield each plain file with its bytes, and each Excel workbook with its parts by name."""
@@ -90,7 +90,7 @@ class ArchiveUnpacker:
                 wanted_names = {part for part in names if part.endswith((".xml", ".rels"))}
             else:
                 wanted_names = set(select_data_files(names))
-                self.unread += list_unread_files(name, names)
+                self._unread += list_unread_files(name, names)
             members = [
                 (member.filename, self._read_member(name, archive, member))
                 for member in sorted(archive.infolist(), key=lambda member: member.filename)

@@ -12,7 +12,7 @@ its registration and its renewal. Each may repeat only part of the data.
 """
 
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from datetime import date
 from functools import lru_cache
 from itertools import pairwise
@@ -69,6 +69,13 @@ class JoinedRecord(Struct, gc=False):
     notices: "tuple[JoinedRecord, ...]" = ()
     """Further notices about this right. They are kept only if nothing shows which notice is the newest."""
 
+    def set_outcome(self, outcome: Outcome) -> None:
+        """Give the outcome to all rows of the record and of its notices."""
+        for part in (self, *self.notices):
+            for row in part.rows:
+                if row.outcome != "imported":  # records with one number may share a joined row
+                    row.outcome = outcome
+
 
 class SheetJoiner:
     """Joins the sheets of one register, at least one of which must have a column of numbers.
@@ -99,9 +106,6 @@ class SheetJoiner:
         ]
         self.notes: list[str] = []
         self._is_old_run = is_old_run
-        self._repeated_row_ids: set[int] = set()
-        self._main_row_by_id: dict[int, RegisterRow] = {}
-        """For the `id` of each joined row, the row that it was joined to."""
         self.duplicates: list[DuplicateRecord] = []
         self._has_check_digits = any(
             _CHECK_DIGIT.fullmatch(row.fields.get("number", ""))
@@ -152,15 +156,6 @@ class SheetJoiner:
         self.duplicates.sort(key=lambda repeat: (repeat.file, repeat.row))
         return (record for record in records if record.rows)
 
-    def find_outcome(self, row: RegisterRow, outcome_by_id: Mapping[int, Outcome]) -> Outcome | None:
-        """Return what became of a row, given the outcome of each row of a record by its `id`. None if it is in none."""
-        if id(row) in outcome_by_id:
-            return outcome_by_id[id(row)]
-        if id(row) in self._repeated_row_ids:
-            return "repeated"
-        main_row = self._main_row_by_id.get(id(row))
-        return self.find_outcome(main_row, outcome_by_id) if main_row else None
-
     def _start_records(
         self,
         sheet: RegisterSheet,
@@ -175,7 +170,7 @@ class SheetJoiner:
         for row in sheet.rows:
             if record_above and id(row) in co_owner_row_ids and len(record_above.first_row.subrecords) <= MAX_PARTIES:
                 record_above.first_row.subrecords += ({"owner": join_row_owners(row), "is_below": ""},)
-                self._main_row_by_id[id(row)] = record_above.first_row
+                row.joined_to = record_above.first_row
                 if "words" not in row.fields:
                     continue
 
@@ -346,13 +341,12 @@ class SheetJoiner:
                 previous_key = None
                 continue
 
-            is_about_right = _count_essentials(row.fields) > 1  # else a status may be that of an event or a party
             for name in sorted(overruled_fields & row.fields.keys()):
-                is_lost = name != "office" and _has_value(row, name) and (is_about_right or name not in main_row.fields)
+                is_lost = name != "office" and _has_value(row, name)
                 if is_lost and name not in first_overruled and not _have_same_value(row, main_row, name):
                     first_overruled[name] = f"{sheet.name}, row {row.row}: {name} '{truncate(row.fields[name])}'"
                 del row.fields[name]
-            self._main_row_by_id[id(row)] = main_row
+            row.joined_to = main_row
             if join_key == previous_key:
                 blocks_by_key[join_key][-1].append(row)
             else:
@@ -434,7 +428,7 @@ class SheetJoiner:
 
     def _drop_duplicate(self, record: JoinedRecord, repeated_row: int) -> None:
         self.duplicates.append(DuplicateRecord(record.first_row.file, record.first_row.row, repeated_row))
-        self._repeated_row_ids.update(map(id, record.rows))
+        record.set_outcome("repeated")
         record.rows = []
 
 

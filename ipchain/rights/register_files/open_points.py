@@ -34,6 +34,7 @@ from ipchain.rights.register_files.records import (
     Names,
     Refusal,
     RegisterSheet,
+    Skipped,
     UnreadableRegister,
 )
 from ipchain.rights.register_files.statuses import NOT_IN_FORCE, is_dead_status, is_live_status
@@ -61,6 +62,9 @@ class ImportSurvey(ColumnOverview):
         super().__init__(sheets, hints, office, today)
         self.likely_owners: dict[str, Names] = {}
         """The likely owners for each ambiguous text. It is filled once the records have been read."""
+        self.notes: Sequence[str] = ()
+        self.unread: Sequence[Skipped] = ()
+        """The files and tables that are not among the sheets."""
         self._refused_statuses: list[str] = []
 
         issues = [*find_misnamed_columns(self), *find_missing_fields(self)]

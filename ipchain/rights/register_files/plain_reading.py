@@ -55,7 +55,6 @@ from ipchain.rights.register_files.records import (
     ImportResult,
     InvalidField,
     Names,
-    Outcome,
     ParsedRight,
     Refusal,
     RegisterRow,
@@ -80,6 +79,7 @@ from ipchain.rights.register_files.tables import (
     require_supported_kind,
     skip_title_rows,
     skip_total_or_remark,
+    skip_unheaded_cells,
 )
 from ipchain.rights.register_files.workbook import Workbook
 
@@ -108,7 +108,6 @@ def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today:
     check_record_count(row_count)
 
     rights: dict[str, ParsedRight] = {}
-    outcome_by_id: dict[int, Outcome] = {}
     refusals: list[Refusal] = []
     refused_rows: list[Fields] = []
     duplicates = []
@@ -122,25 +121,25 @@ def read_plain_table(files: Sequence[File], hints: Hints, law: OfficeLaw, today:
             except InvalidField as fault:
                 refusals.append(build_refusal(row, row.fields.get("number", "").removeprefix(TEXT_MARK), fault))
                 refused_rows.append(reader.copy_refused_row(row, fault))
-                outcome_by_id[id(row)] = "refused"
+                row.outcome = "refused"
                 continue
 
             first = rights.setdefault(cells.name_right(right.kind, right.number), right)
             if first is right:
                 assumptions_by_right.append(tuple(reader.notes))
-                outcome_by_id[id(row)] = "imported"
+                row.outcome = "imported"
             elif replace(right, file=first.file, row=first.row) == first:
                 duplicates.append(DuplicateRecord(row.file, row.row, first.row))
-                outcome_by_id[id(row)] = "repeated"
+                row.outcome = "repeated"
             else:
                 repetition = _build_repetition_fault(right, first)
                 refusals.append(build_refusal(right, right.number, repetition))
                 refused_rows.append(reader.copy_refused_row(row, repetition))
-                outcome_by_id[id(row)] = "refused"
+                row.outcome = "refused"
 
     imported = tuple(rights.values())
     assumption_counts = count_assumptions(assumptions_by_right)
-    row_counts, skipped = count_rows(sheets, lambda row: outcome_by_id[id(row)], unread)
+    row_counts, skipped = count_rows(sheets, unread)
     notes += [*describe_possible_losses(skipped), *assumption_counts, *describe_contradictions(imported, law, today)]
     usages = tuple(ColumnUsage(sheet.name, sheet.field_by_column, tuple(sheet.unused_columns)) for sheet in sheets)
     return ImportResult(
@@ -179,8 +178,7 @@ def _find_header(rows: Sequence[TableRow]) -> TableRow | None:
 def _read_sheets(files: Sequence[File], hints: Hints, unread: list[Skipped]) -> Iterator[RegisterSheet]:
     """Yield the text files and worksheets that have the header of a plain table, and add the others to `unread`."""
     size_limit = TableSizeLimit()
-    unpacker = ArchiveUnpacker()
-    for name, content in unpacker.unpack_files(files):
+    for name, content in ArchiveUnpacker(unread).unpack_files(files):
         if isinstance(content, dict):
             book = Workbook(name, content, old_reading=False)
             tables: Iterator[tuple[str, bytes | Sequence[TableRow]]] = book.iter_sheets(_has_header)
@@ -200,7 +198,6 @@ def _read_sheets(files: Sequence[File], hints: Hints, unread: list[Skipped]) -> 
                 unread.append(Skipped(title, 0, "no plain table"))
             else:
                 yield sheet
-    unread += unpacker.unread
 
 
 def _has_header(rows: Sequence[TableRow]) -> bool:
@@ -268,6 +265,7 @@ def _build_sheet(name: str, header: TableRow, rows: Sequence[TableRow], hints: H
     field_by_column = _map_headings(name, header, hints)
     unused_columns = [heading for heading in header.cells if heading and heading not in field_by_column]
     sheet = RegisterSheet(name, field_by_column, unused_columns, [])
+    sheet.skipped += skip_unheaded_cells(name, header, rows)
 
     columns = [
         (field_by_column[heading], index) for index, heading in enumerate(header.cells) if heading in field_by_column

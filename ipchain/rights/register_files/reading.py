@@ -55,7 +55,6 @@ from ipchain.rights.register_files.records import (
     InvalidField,
     Licence,
     Names,
-    Outcome,
     ParsedRight,
     RegisterRow,
     RegisterSheet,
@@ -150,9 +149,7 @@ def read_register(
         if is_plain:
             return _note_garbled_names(read_plain_table(files, hints, law, today, office), hints)
 
-        notes: list[str] = []
-        unread: list[Skipped] = []
-        survey = _survey_files(files, hints, office, today, notes, unread, is_before_0_4=is_before_0_4)
+        survey = _survey_files(files, hints, office, today, is_before_0_4=is_before_0_4)
         may_be_plain = not (hints.columns or hints.old_reading or is_before_0_4)
         if may_be_plain and all(map(has_plain_header, survey.sheets)):
             return _note_garbled_names(read_plain_table(files, hints, law, today, office), hints)
@@ -161,8 +158,7 @@ def read_register(
             if sum(len(sheet.rows) for sheet in survey.sheets) <= _MAX_TRIAL_ROWS:
                 _add_trial_issues(survey, files, law, today, office)
             raise UnresolvedImportIssues(survey)
-        is_old_run = is_before_0_4 or hints.old_reading
-        reading = _read_records(survey, law, today, office, shared_with, notes, unread, is_old_run=is_old_run)
+        reading = _read_records(survey, law, today, office, shared_with, is_old_run=is_before_0_4 or hints.old_reading)
         return _note_garbled_names(reading, hints)
     finally:
         if was_collecting:
@@ -178,7 +174,7 @@ def _note_garbled_names(reading: ImportResult, hints: Hints) -> ImportResult:
 
 def survey_register(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> ImportSurvey:
     """Find all issues that a mapping of these files should resolve. Raises UnreadableRegister."""
-    survey = _survey_files(files, hints, office, today, [], [])
+    survey = _survey_files(files, hints, office, today)
     survey.add_minor_issues()
     _add_trial_issues(survey, files, law, today, office)
     return survey
@@ -190,13 +186,13 @@ def _add_trial_issues(survey: ImportSurvey, files: Sequence[File], law: OfficeLa
     if hints is None:
         return
     with suppress(UnreadableRegister):
-        trial = _survey_files(files, hints, office, today, [], [])
+        trial = _survey_files(files, hints, office, today)
         survey.add_issues((*trial.blocking_issues, *trial.minor_issues))
         refined_hints = survey.build_guessed_hints()
         if refined_hints and refined_hints != hints:  # the guessed columns have raised new issues
-            trial = _survey_files(files, refined_hints, office, today, [], [])
+            trial = _survey_files(files, refined_hints, office, today)
         if not {"number", "registration_number"}.isdisjoint(trial.field_by_column.values()):
-            survey.add_refusals(_read_records(trial, law, today, office, (), [], []).refused, trial)
+            survey.add_refusals(_read_records(trial, law, today, office, ()).refused, trial)
 
 
 def _read_records(
@@ -205,8 +201,6 @@ def _read_records(
     today: date,
     office: str,
     shared_with: Sequence[str],
-    notes: list[str],
-    unread: Sequence[Skipped],
     *,
     is_old_run: bool = False,
 ) -> ImportResult:
@@ -215,14 +209,6 @@ def _read_records(
     joiner = SheetJoiner(survey.sheets, office, hints.kind, stateless_statuses, is_old_run=is_old_run)
     sheets = (*joiner.main_sheets, *joiner.secondary_sheets)
     reader = _RecordReader(sheets, hints, law, today, office)
-
-    outcome_by_id: dict[int, Outcome] = {}
-
-    def set_outcome(record: JoinedRecord, outcome: Outcome) -> None:
-        for part in (record, *record.notices):
-            for row in part.rows:
-                if outcome_by_id.get(id(row)) != "imported":  # records with one number may share a joined row
-                    outcome_by_id[id(row)] = outcome
 
     records = []
     results: list[ParsedRight | InvalidField] = []
@@ -233,7 +219,7 @@ def _read_records(
     for record in joined_records:
         if shared_with and cells.parse_country(record.first_row.fields.get("office", "")) in shared_with:
             _read_owners_only(reader.owners, record, is_foreign=True)
-            set_outcome(record, "other office")
+            record.set_outcome("other office")
             continue
         records.append(record)
         try:
@@ -266,19 +252,19 @@ def _read_records(
             if first is result or not office or is_old_run:
                 rights.append(result)
                 assumptions_by_right.append(assumptions)
-                set_outcome(record, "imported")
+                record.set_outcome("imported")
             else:
                 refused_records.append((record, build_used_number_fault(result, result.number, first)))
     for record, _ in refused_records:
-        set_outcome(record, "refused")
-    find_outcome = partial(joiner.find_outcome, outcome_by_id=outcome_by_id)
-    row_counts, skipped = count_rows(sheets, find_outcome, (*unread, *joiner.unread))
+        record.set_outcome("refused")
+    row_counts, skipped = count_rows(sheets, (*survey.unread, *joiner.unread))
 
     def build_refused_rows() -> Iterator[Fields]:
         builder = RefusedRowBuilder(reader.read, reader.read_date, reader.owners, faults_by_owners, law, today)
         return (builder.build_row(record, fault) for record, fault in refused_records)
 
     assumption_counts = count_assumptions(assumptions_by_right)
+    notes = list(survey.notes)
     for sheet in sheets:
         notes += sheet.notes if sheet.is_xml else sheet.notes[:5]
     notes += [
@@ -321,19 +307,14 @@ def _read_owners_only(reader: OwnerReader, record: JoinedRecord, *, is_foreign: 
 
 
 def _survey_files(
-    files: Sequence[File],
-    hints: Hints,
-    office: str,
-    today: date,
-    notes: list[str],
-    unread: list[Skipped],
-    *,
-    is_before_0_4: bool = False,
+    files: Sequence[File], hints: Hints, office: str, today: date, *, is_before_0_4: bool = False
 ) -> ImportSurvey:
     """Parse the files into sheets, and find their issues.
 
-    A file that is not a register only adds to `unread`, unless no file is one.
+    A file that is not a register is skipped, unless no file is one.
     """
+    notes: list[str] = []
+    unread: list[Skipped] = []
     sheets, header_errors = _read_sheets(files, hints, office, unread, is_before_0_4=is_before_0_4)
     if not sheets and not header_errors:
         raise UnreadableRegister("there is no table and no XML file", "name the files")
@@ -354,7 +335,9 @@ def _survey_files(
         notes += apply_headings(usable_sheets, hints)
         notes += dict.fromkeys(_assign_kinds(usable_sheets, hints, office))
     if sheets:
-        return ImportSurvey(usable_sheets, hints, office, today)
+        survey = ImportSurvey(usable_sheets, hints, office, today)
+        survey.notes, survey.unread = notes, unread
+        return survey
 
     # No header was recognised. Survey the first table anyway, and report that as its first issue.
     _, error = header_errors[0]
@@ -428,8 +411,7 @@ def _read_sheets(
     xml_files: list[File] = []
     json_files: list[File] = []
     size_limit = TableSizeLimit()
-    unpacker = ArchiveUnpacker()
-    for name, content in unpacker.unpack_files(files):
+    for name, content in ArchiveUnpacker(unread).unpack_files(files):
         book = Workbook(name, content, old_reading=hints.old_reading) if isinstance(content, dict) else content
         tables = book.iter_sheets(partial(has_records, hints)) if isinstance(book, Workbook) else ((name, book),)
         for title, table in tables:
@@ -454,7 +436,6 @@ def _read_sheets(
                 header_errors.append((title, error))
         if isinstance(book, Workbook):
             unread += book.list_hidden_sheets(partial(has_records, hints))
-    unread += unpacker.unread
 
     if xml_files:
         sheets += read_xml_sheets(xml_files, hints, office, header_errors, is_before_0_4=is_before_0_4)
@@ -587,6 +568,9 @@ class _RecordReader:
         registration = read_registration_number(main_row.fields)
         if cells.is_spreadsheet_damage(registration):
             self._note(DAMAGED_REGISTRATION_NOTE)
+        for further in filter(None, (read_registration_number(row.fields) for row in record.rows[1:])):
+            if cells.normalise_number_for_name(further) != cells.normalise_number_for_name(registration):
+                self._note("a registration number that is not in the right's first row is left out")
 
         status = fields.get("status", "")
         state = self._determine_state(fields, main_row.fields, kind, dates, registered, registration)

@@ -186,6 +186,10 @@ class Hints:
     """`REFUSE` or `TAKE`, for a record whose owners are ambiguous."""
 
 
+Outcome = Literal["imported", "refused", "repeated", "other office"]
+"""What became of a record, and so of its rows. That of an office which reads the same files is skipped."""
+
+
 class RegisterRow(Struct, gc=False):
     """One row of a table, or one record of an XML file with its parties, classes and licences in `subrecords`.
 
@@ -202,10 +206,13 @@ class RegisterRow(Struct, gc=False):
     """The names of the worksheet, lists or sections that contain the record, the outermost first."""
     assumptions: tuple[str, ...] = ()
     """The notes on what was assumed about this row before its values were read, such as its kind."""
+    outcome: Outcome | None = None
+    joined_to: "RegisterRow | None" = None
+    """The first row of the right that this row adds to. Without an outcome of its own, it shares that row's."""
 
 
 class Skipped(Struct, frozen=True, gc=False):
-    """A row that belongs to no record, or with `row` 0 a file, sheet or list that is not read as a table.
+    """A row that belongs to no record, or with `row` 0 a file, sheet, list or column that is not read.
 
     With `may_hold_data`, a right or a part of one may be lost with it, so a scenario warns.
     """
@@ -215,10 +222,6 @@ class Skipped(Struct, frozen=True, gc=False):
     reason: str
     text: str = ""
     may_hold_data: bool = True
-
-
-Outcome = Literal["imported", "refused", "repeated", "other office"]
-"""What became of a record, and so of its rows. That of an office which reads the same files is skipped."""
 
 
 class RowCounts(Struct, frozen=True):

@@ -4,26 +4,24 @@ The counts start from the rows of the sheets, not from the records, so a row tha
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import truncate
-from ipchain.rights.register_files.records import Outcome, RegisterRow, RegisterSheet, RowCounts, Skipped
+from ipchain.rights.register_files.records import RegisterSheet, RowCounts, Skipped
 
 _MAX_LISTED: Final = 10
 
 
-def count_rows(
-    sheets: Iterable[RegisterSheet], find_outcome: Callable[[RegisterRow], Outcome | None], unread: Iterable[Skipped]
-) -> tuple[RowCounts, tuple[Skipped, ...]]:
+def count_rows(sheets: Iterable[RegisterSheet], unread: Iterable[Skipped]) -> tuple[RowCounts, tuple[Skipped, ...]]:
     """Count the rows by outcome, and list all that is skipped: `unread`, and each row without another outcome."""
     counts: Counter[str] = Counter()
     skipped = list(unread)
     for sheet in sheets:
         skipped += sheet.skipped
         for row in sheet.rows:
-            outcome = find_outcome(row)
+            outcome = row.outcome or (row.joined_to.outcome if row.joined_to else None)
             if outcome is None:
                 skipped.append(Skipped(row.file, row.row, "no matching record", row.fields.get("number", "")))
             elif outcome == "other office":

@@ -7,7 +7,7 @@ read as version 0.2 read it, so that old runs can be reproduced.
 import json
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import combinations, compress, islice, zip_longest
@@ -492,6 +492,8 @@ def _build_sheet(
         sheet.multi_valued_columns = columns.find_varying_headings(rows)
         row_errors = row_errors | columns.find_rows_of_second_table(rows)
 
+    aligned_rows = [row for row in rows if row.row_number not in row_errors]
+    sheet.skipped += skip_unheaded_cells(name, header, aligned_rows, columns.used_columns)
     for row in rows:
         if is_total_or_remark(row):
             sheet.skipped.append(skip_total_or_remark(name, row, is_last=row is rows[-1]))
@@ -548,6 +550,29 @@ def skip_title_rows(name: str, rows: Sequence[TableRow], header: TableRow) -> It
         filled_count = len(row.cells) - row.cells.count("")
         may_be_record = 2 * filled_count > len(header.cells) and any(map(_is_right_number, row.cells))
         yield Skipped(name, row.row_number, "above the header", _join_cells(row), may_be_record)
+
+
+def skip_unheaded_cells(
+    name: str, header: TableRow, rows: Sequence[TableRow], used_columns: Collection[int] = ()
+) -> Iterator[Skipped]:
+    """Yield an entry for each column that has values but no heading. Before the first heading, it is an index."""
+    gaps = [column for column, heading in enumerate(header.cells) if not heading and column not in used_columns]
+    rows_by_column: dict[int, list[TableRow]] = {}
+    for row in rows:
+        columns = [
+            column
+            for column in (*gaps, *range(len(header.cells), len(row.cells)))
+            if not is_blank(row.get_cell(column))
+        ]
+        if columns and not is_total_or_remark(row):
+            for column in columns:
+                rows_by_column.setdefault(column, []).append(row)
+
+    for column, (first, *others) in sorted(rows_by_column.items()):
+        text = f"row {first.row_number} '{truncate(first.cells[column])}'"
+        if others:
+            text += f" and {len(others):,} more below it"
+        yield Skipped(name, 0, "no heading", text, may_hold_data=any(header.cells[:column]))
 
 
 def _join_cells(row: TableRow) -> str:
@@ -676,9 +701,14 @@ class _ColumnMapper:
             fields[f"{self._header[min(flag_columns)]} to {self._header[max(flag_columns)]}"] = "classes"
         return fields
 
+    @property
+    def used_columns(self) -> set[int]:
+        """The columns that are read."""
+        return {*self._meanings, *self._class_by_flag_column}
+
     def list_unused_headings(self) -> list[str]:
         """List the headings of the columns that are not read."""
-        used_columns = self._meanings | self._class_by_flag_column
+        used_columns = self.used_columns
         return [heading for column, heading in enumerate(self._header) if heading and column not in used_columns]
 
     def find_conflicting_owners(self) -> list[str]:

@@ -98,6 +98,25 @@ def test_a_status_that_the_main_table_overrules_is_noted():
     assert notes == ("b.csv, row 2: status 'Pending' is left out, as a.csv decides this field",)
 
 
+@pytest.mark.parametrize(
+    ("second", "cell"),
+    [
+        ("Application number,Status\n1001,Cancelled\n", "status 'Cancelled'"),
+        ("Application number,Licensee,Expiry date\n1001,Cirrus Ltd,2021-01-31\n", "expires '2021-01-31'"),
+    ],
+)
+def test_an_overruled_cell_is_noted_whatever_else_its_row_holds(second, cell):
+    notes = read_marks({"a.csv": as_csv(HEADER, AURORA), "b.csv": second}).notes
+    assert f"b.csv, row 2: {cell} is left out, as a.csv decides this field" in notes
+
+
+@pytest.mark.parametrize(("number", "is_noted"), [("502", True), ("00501", False), ("", False)])
+def test_another_registration_number_in_a_further_row_is_noted(number, is_noted):
+    result = read_marks(as_csv((*HEADER, "Registration number", "Class"), (*AURORA, "501", 9), (*AURORA, number, 35)))
+    assert [(right.registration_number, right.classes) for right in result.imported] == [("501", (9, 35))]
+    assert any("registration number" in note for note in result.notes) == is_noted
+
+
 @pytest.mark.parametrize(("rows", "may_hold_data"), [((HEADER, CIRRUS), True), ((("Yes",), ("No",)), False)])
 def test_a_hidden_sheet_is_named_and_is_a_doubt_if_it_has_records(rows, may_hold_data):
     result = read_marks({"b.xlsx": as_workbook({"Marks": (HEADER, AURORA), "2020": rows}, hidden=["2020"])})
@@ -212,6 +231,30 @@ def test_a_short_name_is_no_placeholder_and_a_licence_needs_a_licensee():
     parties = [(right.owners, [licence.licensee for licence in right.licences]) for right in result.imported]
     assert parties == [(("Aurora AG", "Nat"), ["NAT"]), (("Aurora AG",), [])]
     assert [(refusal.row, refusal.why) for refusal in result.refused] == [(4, "the licence names no licensee")]
+
+
+@pytest.mark.parametrize("is_plain", [False, True])
+@pytest.mark.parametrize("form", [as_csv, lambda *rows: as_workbook({"Marks": rows})], ids=["csv", "xlsx"])
+def test_cells_without_a_heading_are_named_and_an_index_is_no_doubt(form, is_plain):
+    content = form(
+        ("", "number", "owner", "", "status", ""),
+        ("0", "1001", "Aurora AG", "n/a", "filed", "35"),
+        ("1", "1002", "Aurora AG", "Cirrus Ltd", "filed", "42"),
+        ("", "", "", "Total", "", "2"),
+    )
+    raw = content if isinstance(content, bytes) else content.encode()
+    result = reading.read_register([("a", raw)], Hints(), LAW, TODAY, office="DE", is_plain=is_plain)
+    assert [(item.text, item.may_hold_data) for item in result.skipped if item.reason == "no heading"] == [
+        ("row 2 '0' and 1 more below it", False),
+        ("row 3 'Cirrus Ltd'", True),
+        ("row 2 '35' and 1 more below it", True),
+    ]
+    assert result.row_counts == RowCounts(imported=2, skipped=1)
+
+
+def test_a_cell_beyond_the_last_heading_of_a_sheet_is_named():
+    result = read_marks({"a.xlsx": as_workbook({"Marks": (HEADER, (*AURORA, "", "sold"))})})
+    assert result.notes == ("skipped (no heading): a.xlsx (row 2 'sold')",)
 
 
 # ---- output -------------------------------------------------------------------------------------------
