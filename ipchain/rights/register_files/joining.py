@@ -104,7 +104,6 @@ class SheetJoiner:
         self.unread = [
             item for sheet in sheets if id(sheet) not in used_ids for item in skip_table(sheet, "no column to add")
         ]
-        self.notes: list[str] = []
         self._is_old_run = is_old_run
         self.duplicates: list[DuplicateRecord] = []
         self._has_check_digits = any(
@@ -329,7 +328,7 @@ class SheetJoiner:
         # A block is a run of consecutive rows with one number.
         blocks_by_key: dict[RightKey, list[list[RegisterRow]]] = {}
         own_rows: list[RegisterRow] = []
-        first_overruled: dict[str, str] = {}  # a note for each field
+        first_overruled: dict[tuple[str, bool], str] = {}  # by field, and whether the value may matter
         previous_key = None
         for row in sheet.rows:
             join_key = self._build_join_key(row, number_field, common_fields)
@@ -341,10 +340,13 @@ class SheetJoiner:
                 previous_key = None
                 continue
 
+            # Beside a class, or alone, a status or date is usually that of the class or of an event.
+            may_matter = _count_essentials(row.fields) > 1 or "licensee" in row.fields
             for name in sorted(overruled_fields & row.fields.keys()):
+                cell_kind = (name, may_matter or name not in main_row.fields)
                 is_lost = name != "office" and _has_value(row, name)
-                if is_lost and name not in first_overruled and not _have_same_value(row, main_row, name):
-                    first_overruled[name] = f"{sheet.name}, row {row.row}: {name} '{truncate(row.fields[name])}'"
+                if is_lost and cell_kind not in first_overruled and not _have_same_value(row, main_row, name):
+                    first_overruled[cell_kind] = f"row {row.row} {name} '{truncate(row.fields[name])}'"
                 del row.fields[name]
             row.joined_to = main_row
             if join_key == previous_key:
@@ -363,7 +365,8 @@ class SheetJoiner:
                 _attach_blocks(by_key[key], blocks, is_in_same_order=is_in_same_order, is_shared=is_shared)
 
         main_name = self.main_sheets[0].name
-        self.notes += [f"{cell} is left out, as {main_name} decides this field" for cell in first_overruled.values()]
+        for (_, may_matter), cell in first_overruled.items():
+            self.unread.append(Skipped(sheet.name, 0, "overruled", f"{cell}, by {main_name}", may_matter))
         for row in own_rows:
             if _count_essentials(row.fields) < 3:
                 reason = f"{main_name} has no such right, and this row does not give its words, owner and status"

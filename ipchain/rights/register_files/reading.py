@@ -270,7 +270,6 @@ def _read_records(
     notes += [
         *map(str, survey.minor_issues),
         *describe_possible_losses(skipped),
-        *joiner.notes,
         *assumption_counts,
         *reader.notes,
         *describe_contradictions(rights, law, today),

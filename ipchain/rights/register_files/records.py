@@ -212,7 +212,7 @@ class RegisterRow(Struct, gc=False):
 
 
 class Skipped(Struct, frozen=True, gc=False):
-    """A row that belongs to no record, or with `row` 0 a file, sheet, list or column that is not read.
+    """A row that belongs to no record, or with `row` 0 a file, sheet, list, column or cell that is not read.
 
     With `may_hold_data`, a right or a part of one may be lost with it, so a scenario warns.
     """

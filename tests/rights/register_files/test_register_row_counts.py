@@ -92,22 +92,20 @@ def test_a_joined_row_that_may_be_another_right_is_refused(second, reason):
     assert result.row_counts == RowCounts(imported=1, refused=1)
 
 
-def test_a_status_that_the_main_table_overrules_is_noted():
-    second = as_csv(APPLICATIONS, ("1001", "Aurora", "Aurora AG", "Pending"))
-    notes = read_marks({"a.csv": as_csv(HEADER, AURORA), "b.csv": second}).notes
-    assert notes == ("b.csv, row 2: status 'Pending' is left out, as a.csv decides this field",)
-
-
 @pytest.mark.parametrize(
-    ("second", "cell"),
+    ("second", "cell", "is_doubt"),
     [
-        ("Application number,Status\n1001,Cancelled\n", "status 'Cancelled'"),
-        ("Application number,Licensee,Expiry date\n1001,Cirrus Ltd,2021-01-31\n", "expires '2021-01-31'"),
+        (as_csv(APPLICATIONS, ("1001", "Aurora", "Aurora AG", "Pending")), "status 'Pending'", True),
+        ("Application number,Licensee,Expiry date\n1001,Cirrus Ltd,2021-01-31\n", "expires '2021-01-31'", True),
+        ("Application number,Status\n1001,Cancelled\n", "status 'Cancelled'", False),
+        ("Application number,Class,Status\n1001,9,Active\n", "status 'Active'", False),
     ],
 )
-def test_an_overruled_cell_is_noted_whatever_else_its_row_holds(second, cell):
-    notes = read_marks({"a.csv": as_csv(HEADER, AURORA), "b.csv": second}).notes
-    assert f"b.csv, row 2: {cell} is left out, as a.csv decides this field" in notes
+def test_a_value_that_the_main_table_overrules_is_named(second, cell, is_doubt):
+    result = read_marks({"a.csv": as_csv(HEADER, AURORA), "b.csv": second})
+    assert list_skipped(result) == [("b.csv", 0, "overruled", is_doubt)]
+    assert result.skipped[0].text == f"row 2 {cell}, by a.csv"
+    assert (f"skipped (overruled): b.csv (row 2 {cell}, by a.csv)" in result.notes) == is_doubt
 
 
 @pytest.mark.parametrize(("number", "is_noted"), [("502", True), ("00501", False), ("", False)])
