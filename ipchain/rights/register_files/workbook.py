@@ -119,7 +119,7 @@ class Workbook:
         self._formats = {} if old_reading else self._read_number_formats()
 
     def iter_sheets(self, has_records: Callable[[Sequence[TableRow]], bool]) -> Iterator[tuple[str, list[TableRow]]]:
-        """Yield the name and the non-empty rows of each visible sheet.
+        """Yield the name and the non-empty rows of each visible sheet, but of empty sheets only if all are.
 
         A long sheet is read in full only if `has_records` accepts its top section.
         """
@@ -146,7 +146,8 @@ class Workbook:
 
         for title, rows in zip(self._titles.values(), rows_by_sheet, strict=True):
             name = f"{self._name}/{truncate(title)}" if len(rows_by_sheet) > 1 else self._name
-            yield name, rows
+            if rows or not any(rows_by_sheet):
+                yield name, rows
 
     def list_hidden_sheets(self, has_records: Callable[[Sequence[TableRow]], bool]) -> Iterator[Skipped]:
         """Yield the hidden sheets that are not empty. Many hold no records, but the choices of a drop-down list."""

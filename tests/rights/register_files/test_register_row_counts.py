@@ -122,6 +122,11 @@ def test_a_hidden_sheet_is_named_and_is_a_doubt_if_it_has_records(rows, may_hold
     assert ("skipped (hidden sheet): b.xlsx/2020" in result.notes) == may_hold_data
 
 
+def test_an_empty_sheet_beside_a_table_is_no_doubt():
+    result = read_marks({"b.xlsx": as_workbook({"Marks": (HEADER, AURORA), "Sheet2": ()})})
+    assert (result.notes, result.skipped) == ((), ())
+
+
 def test_a_title_and_a_last_total_are_no_doubt_but_a_record_above_the_header_and_a_remark_are():
     result = read_marks(as_csv(("Our marks",), CIRRUS, HEADER, AURORA, ("see the file",), ("Total", "2")))
     assert [item[1:] for item in list_skipped(result)] == [
