@@ -202,3 +202,22 @@ def test_a_new_international_registration_keeps_a_class_that_an_earlier_filing_a
         step("use", "CH"),
     )
     assert story.map_owners("CH") == {9: "ann"}
+
+
+@pytest.mark.parametrize(
+    "ending",
+    [step("decide", "GB", "upheld: yes"), step("surrender", "IB"), step("surrender", "IB", "part_of: [9, 25]")],
+    ids=["central attack", "renunciation", "cancellation"],
+)
+def test_a_backdated_end_of_the_international_registration_precedes_an_expiry_that_an_entry_has_shown(ending):
+    Story(
+        step("extend", "GB", "to: [IB, CH], route: madrid"),
+        step("challenge", "GB", "by: bob, ground: invalidity"),
+        "jump: 2900 days",
+        step("renew", "GB"),
+        "jump: 938 days",
+        step("use", "CH") + " => life-cycle",
+        f"received_on: 2039-07-01, {ending}",
+        step("use", "CH") + " => life-cycle",
+        tail="dated_by: receipt\n",
+    )

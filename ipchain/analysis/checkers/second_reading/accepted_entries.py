@@ -29,7 +29,13 @@ from ipchain.analysis.checkers.second_reading import (
 )
 from ipchain.analysis.checkers.second_reading.duties import as_renewal
 from ipchain.analysis.checkers.second_reading.owner_changes import is_within
-from ipchain.analysis.checkers.second_reading.record import LIVE_STATES, UNSEEN, WIPO, EntryContext
+from ipchain.analysis.checkers.second_reading.record import (
+    ENDED_BY_ENTRY_STATES,
+    LIVE_STATES,
+    UNSEEN,
+    WIPO,
+    EntryContext,
+)
 from ipchain.analysis.checkers.second_reading.shares import are_same_owners, find_owners_after_sale
 from ipchain.analysis.checkers.second_reading.territory import (
     build_licence_scope,
@@ -52,6 +58,7 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
         family.has_duties |= bool(getattr(act, "duties", ()))
     family.is_renewed |= isinstance(as_renewal(act), acts.Renew) and bool(family.designated_offices)
     family.is_restored |= isinstance(act, acts.Restore) and case.state_before not in LIVE_STATES
+    family.has_backdated_end |= case.is_backdated and event.status_after in ENDED_BY_ENTRY_STATES
     family.has_awaited_entries |= bool(getattr(act, "awaits", ()))
 
     is_opposition = isinstance(act, acts.Oppose) or (isinstance(act, acts.Challenge) and act.ground == "opposition")
