@@ -257,7 +257,7 @@ def _read_records(
                 refused_records.append((record, build_used_number_fault(result, result.number, first)))
     for record, _ in refused_records:
         record.set_outcome("refused")
-    row_counts, skipped = count_rows(sheets, (*survey.unread, *joiner.unread))
+    row_counts, skipped = count_rows(sheets, (*survey.unread, *joiner.unread, *_name_other_classes(records, results)))
 
     def build_refused_rows() -> Iterator[Fields]:
         builder = RefusedRowBuilder(reader.read, reader.read_date, reader.owners, faults_by_owners, law, today)
@@ -273,6 +273,7 @@ def _read_records(
         *assumption_counts,
         *reader.notes,
         *describe_contradictions(rights, law, today),
+        *(() if office else _describe_mixed_offices(records)),
     ]
     files = tuple(
         ColumnUsage(sheet.name, sheet.field_by_column, tuple(dict.fromkeys(sheet.unused_columns))) for sheet in sheets
@@ -289,6 +290,25 @@ def _read_records(
         row_counts=row_counts,
         skipped=skipped,
     )
+
+
+def _name_other_classes(
+    records: Sequence[JoinedRecord], results: Sequence[ParsedRight | InvalidField]
+) -> Iterator[Skipped]:
+    """Name the first cell with classes of another system than Nice, which the ledger has no field for."""
+    for record, result in zip(records, results, strict=True):
+        row = record.first_row
+        if isinstance(result, ParsedRight) and not result.classes and "classes" in row.fields:
+            cell = f"row {row.row} classes '{truncate(row.fields['classes'])}'"
+            yield Skipped(row.file, 0, "no Nice class", cell, may_hold_data=False)
+            return
+
+
+def _describe_mixed_offices(records: Sequence[JoinedRecord]) -> Iterator[str]:
+    """A register, and so a plain table, is one office's, and does not say whose."""
+    offices = sorted({cells.parse_country(record.first_row.fields.get("office", "")) for record in records} - {""})
+    if len(offices) > 1:
+        yield f"the records are of several offices ({format_short_list(offices)}); import each with --office"
 
 
 def _read_owners_only(reader: OwnerReader, record: JoinedRecord, *, is_foreign: bool) -> None:

@@ -405,3 +405,18 @@ def test_the_generated_registers_reveal_a_planted_bug(monkeypatch, owner, name, 
     monkeypatch.setattr(owner, name, bug)
     with pytest.raises(AssertionError):
         test_every_row_of_a_generated_register_has_the_outcome_that_the_generator_knows()
+
+
+def test_a_preview_of_several_offices_says_so_and_names_the_classes_that_are_not_kept():
+    table = as_csv(
+        ("Office", "Number", "Kind", "Owner", "Status", "Classes"),
+        ("DE", "1001", "trade mark", "Aurora AG", "Registered", "9"),
+        ("FR", "1001", "design", "Aurora AG", "Registered", "09-01"),
+    )
+
+    result = read_marks({"rights.csv": table}, office="")
+
+    assert [(item.reason, item.text, item.may_hold_data) for item in result.skipped] == [
+        ("no Nice class", "row 3 classes '09-01'", False)
+    ]
+    assert any("DE, FR" in note and "--office" in note for note in result.notes)
