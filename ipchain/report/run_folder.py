@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache, reduce
 from itertools import chain
@@ -23,6 +24,7 @@ from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.summary import Summary
 from ipchain.scenario.byzantine_leaders import with_struck_leaders
+from ipchain.scenario.describing.stored_text import repair_stored_text
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.files import NO_CODE, ScenarioText
 from ipchain.scenario.loader import load_as_recorded, load_cell, load_text, to_scenario_text
@@ -89,8 +91,10 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
         stored_registers=files.read_stored_registers() if reads_holdings else b"",
         reader_release=find_reader_release(files),
     )
-    try:
+    with suppress(ScenarioError):
         return load_as_recorded(text)
+    try:
+        return load_as_recorded(replace(text, source=files.read(file, repair_stored_text)))
     except ScenarioError as error:
         message = next(problem.message for problem in error.problems if problem.severity == "error")
         hint = f"; copy that file into {folder / INPUTS}" if "carried" in message else ""

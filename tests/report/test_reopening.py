@@ -6,6 +6,8 @@ import random
 
 import pytest
 
+from ipchain.report import run_folder
+from ipchain.report.result_folder import DamagedRun
 from ipchain.report.run_folder import read_run
 from ipchain.scenario.completing import captions
 from ipchain.scenario.describing import writer
@@ -67,7 +69,8 @@ def run_and_reopen(folder):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_a_run_with_awkward_text_reopens_with_the_same_names(tmp_path, seed):
+def test_a_run_with_awkward_text_reopens_with_the_same_names(tmp_path, monkeypatch, seed):
+    monkeypatch.setattr(run_folder, "repair_stored_text", bytes)  # it would hide a fault of the writer
     draws = random.Random(seed)
     write_scenario(tmp_path, lambda: draw_text(draws))
     written = json.loads((tmp_path / "texts.ipchain.yaml").read_bytes())
@@ -91,10 +94,12 @@ def test_a_run_with_awkward_text_reopens_with_the_same_names(tmp_path, seed):
     ],
     ids=["two-lines", "apostrophe", "long-caption"],
 )
-def test_a_run_reopens_unless_a_planted_bug_stores_its_text_raw(tmp_path, monkeypatch, text, module, guard):
+def test_raw_text_as_earlier_releases_stored_it_opens_only_by_the_repair(tmp_path, monkeypatch, text, module, guard):
     write_scenario(tmp_path, lambda: text)
+    monkeypatch.setattr(module, guard, str)  # the planted bug
     assert run_and_reopen(tmp_path).code == 0
 
-    monkeypatch.setattr(module, guard, str)
+    monkeypatch.setattr(run_folder, "repair_stored_text", bytes)
 
-    assert "cannot be loaded" in " ".join(run_and_reopen(tmp_path).err.split())
+    with pytest.raises(DamagedRun, match="cannot be loaded"):
+        read_run(tmp_path / "runs/latest")
