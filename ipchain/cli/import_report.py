@@ -347,6 +347,8 @@ def _describe_right(right: ParsedRight, state: str, office: str) -> str:
 
     dates = {"filed": right.filed, "registered": right.registered, "expires": right.expires, "fee due": right.fee_due}
     details += [f"{label} {day}" for label, day in dates.items() if day]
+    if right.state_since not in {None, *dates.values()}:
+        details.append(f"{right.state} since {right.state_since}")
     if right.territory:
         details.append(f"also at {' '.join(right.territory)}")
     details += [f"licensed to {truncate(licence.licensee)}" for licence in right.licences]

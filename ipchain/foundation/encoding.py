@@ -83,12 +83,14 @@ def decode(raw: bytes, kind: type[Value], encoding: Callable[[Any], bytes] = _EN
     return value
 
 
-def decode_by_verb(verb: str, raw: bytes, kinds: Mapping[str, type[Value]]) -> Value:
+def decode_by_verb(
+    verb: str, raw: bytes, kinds: Mapping[str, type[Value]], encoding: Callable[[Any], bytes] = encode_trimmed
+) -> Value:
     """Decode the bytes as the type that belongs to this verb. Raises EncodingError."""
     kind = kinds.get(verb)
     if kind is None:
         raise EncodingError(f"no such verb: {verb}")
-    return decode(raw, kind, encode_trimmed)
+    return decode(raw, kind, encoding)
 
 
 def size_bytes(message: Any) -> int:

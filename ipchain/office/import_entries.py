@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from ipchain.foundation.encoding import size_bytes
 from ipchain.foundation.names import RightId
-from ipchain.rights.actions import Holding, Import, Particulars
+from ipchain.rights.actions import Holding, Import, Particulars, request_bytes
 
 ENTRY_BYTES: Final = 16 * 1024
 MAX_IN_FLIGHT_BYTES: Final = 128 * 1024
@@ -35,7 +35,7 @@ def pack_entries(
     start = 0
     entry_bytes = _ENVELOPE_BYTES
     for index, holding in enumerate(rights):
-        holding_bytes = size_bytes(holding)
+        holding_bytes = request_bytes(holding)
         if holding.right in particulars:
             holding_bytes += size_bytes(particulars[holding.right])
 

@@ -26,8 +26,8 @@ from ipchain.rights.items import Interest
 from ipchain.rights.law import KindLaw, OfficeLaw, get_import_table
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence, Regions, find_conflicting_licences
-from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import RegisterPart, complete_imported_part
+from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.rights.parts import RegisterPart, StatusChange, advance_part, complete_imported_part, get_protected_state
 from ipchain.rights.right import Designation, EarlierRightClaim, Right
 from ipchain.rights.routes import link_to_basic_mark
 from ipchain.rights.ruling import AcceptedWithoutRight, Refused, RuleContext
@@ -62,9 +62,10 @@ def import_rights(act: Import, case: RuleContext) -> Refused | AcceptedWithoutRi
         if reason:
             return Refused(reason)
 
-        part = build_imported_part(holding, case.office, case.law.kinds[_KINDS[holding.kind]], case.today)
-        if holding.published_on and case.law.has(clauses.IMPORT_AS_STATED):
-            part = replace(part, published_on=date.fromordinal(holding.published_on))
+        law = case.law.kinds[_KINDS[holding.kind]]
+        part = build_imported_part(holding, case.office, law, case.today)
+        if case.law.has(clauses.IMPORT_AS_STATED):
+            part = _add_stated_dates(part, holding, law, case.today)
         if existing_right is not None:
             right = _add_part(existing_right, part, case)
         elif particulars:
@@ -90,6 +91,55 @@ def build_imported_part(holding: Holding, office: OfficeId, law: KindLaw, today:
         registered_on=registered_on,
         expires_on=expires_on,
     )
+
+
+def _add_stated_dates(part: RegisterPart, holding: Holding, law: KindLaw, today: date) -> RegisterPart:
+    """Add the date of publication, and the status history up to the day on which the right entered its state."""
+    state_since = min(date.fromordinal(holding.state_since), today) if holding.state_since else None
+    if _has_run_out(holding, state_since or today):
+        # Its grace period and longest term decide whether it can be restored.
+        in_force = replace(holding, state=get_protected_state(part.cycle).value)
+        part = _end_after_term(build_imported_part(in_force, part.office, law, today), part.state, state_since, today)
+    elif part.state is State.CEASED and holding.state_since == holding.expires_on > 0:
+        part = replace(part, expires_on=None)  # the day of an early end, and not that of a term
+    elif state_since:
+        part = _date_state(part, state_since)
+    return replace(part, published_on=date.fromordinal(holding.published_on) if holding.published_on else None)
+
+
+def _has_run_out(holding: Holding, ended_by: date) -> bool:
+    """Return whether a right ended with its term. A patent ceases for other causes too, so only its dates can tell."""
+    if not 0 < holding.expires_on <= ended_by.toordinal():
+        return False
+    state = _STATES[holding.state]
+    return state is State.EXPIRED or (state is State.CEASED and holding.state_since > holding.expires_on)
+
+
+def _end_after_term(part: RegisterPart, state: State, since: date | None, today: date) -> RegisterPart:
+    """End a part that was not renewed: on the stated day, or else after its grace period, but today at the latest."""
+    since = since or min(part.grace_until or part.expires_on or today, today)
+    stays = (stay for stay in advance_part(part, since).status_history if PHASE[stay.state] is not Phase.ENDED)
+    return replace(part, state=state, status_history=(*stays, StatusChange(state, since)))
+
+
+def _date_state(part: RegisterPart, since: date) -> RegisterPart:
+    """Let the state of a newly imported part begin on this day, but not before its filing, publication or grant."""
+    *earlier_stays, stay = part.status_history
+    if part.phase is Phase.ENDED:
+        since = max(since, earlier_stays[-1].since if earlier_stays else part.filed_on)
+        return replace(part, status_history=(*earlier_stays, StatusChange(part.state, since)))
+    if advance_part(part, since).state is not part.state:  # the law has ended that state by then
+        return part
+
+    if part.state is State.PUBLISHED:
+        first_stay = stay
+    elif part.phase is Phase.PENDING:
+        first_stay = StatusChange(State.FILED, part.filed_on)
+    else:
+        first_stay = StatusChange(get_protected_state(part.cycle), stay.since)
+    if since <= first_stay.since:
+        return replace(part, status_history=(StatusChange(part.state, first_stay.since),))
+    return replace(part, status_history=(first_stay, StatusChange(part.state, since)))
 
 
 def find_covered_parts(
@@ -136,7 +186,7 @@ def _check_holding(holding: Holding, existing_right: Right | None, case: RuleCon
     if len(_NICE_CLASSES.intersection(holding.nice_classes)) < len(holding.nice_classes):  # unknown, or named twice
         return "class-unknown"
 
-    days = [holding.filed_on, holding.published_on, holding.registered_on, holding.expires_on]
+    days = [holding.filed_on, holding.published_on, holding.registered_on, holding.expires_on, holding.state_since]
     for licence in holding.licences:
         days += (licence.begins_on, licence.until)
     if min(days) < 0 or max(days) > _LAST_ORDINAL:

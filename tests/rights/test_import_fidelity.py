@@ -1,18 +1,32 @@
 """The ledger gets what the preview shows, and an export reads back as the same register."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from msgspec.structs import replace
 
 from ipchain.cli import node_import
+from ipchain.errors import EncodingError
+from ipchain.foundation.encoding import encode
 from ipchain.rights import importing
-from ipchain.rights.actions import HeldLicence, Holding, Import
+from ipchain.rights.actions import (
+    Challenge,
+    Grant,
+    HeldLicence,
+    Holding,
+    Import,
+    Restore,
+    Surrender,
+    decode_action,
+    encode_action,
+    request_bytes,
+)
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.law import build_office_laws
 from ipchain.rights.register_files import st96, xml_records
 from ipchain.rights.register_files.reading import read_register
 from ipchain.rights.register_files.records import Hints
+from ipchain.rights.status import find_status
 from ipchain.scenario.completing import holdings, imported_names
 from ipchain.scenario.data.law_editions import load_profiles_under
 from tests.campaigns.export_import import simulate
@@ -192,6 +206,111 @@ def test_two_offices_may_give_one_key_to_different_applicants():
     assert [right.owners for right in reading.imported] == [("Ann",)]
 
 
+def file_and_wait(office, kind, until, *acts):
+    """A ledger on the day `until`, with one right that was filed in 2012 and had these acts in 2014."""
+    harness = open_ledger(load_profiles_under(NEWEST_EDITION, [office]), date(2012, 2, 29))
+    harness.must(office, filing("nova", "ann", kind, (9,) * (kind == "trade-mark"), "7"))
+    harness.today = date(2014, 5, 6)
+    for act in acts:
+        harness.must(office, act)
+    harness.today = until
+    return harness
+
+
+def copy_by_st96(harness, office):
+    day, profiles = harness.today, harness.profiles
+    (record,) = read_export(harness.registers.build_extracts(profiles, day), office, profiles, day).imported
+    copy = open_ledger(profiles, day)
+    copy.must(office, Import((imported_names.build_holding(record, "nova", str),)))
+    return copy
+
+
+def list_later_statuses(harness, office):
+    right = harness.registers.right("nova")
+    days = (harness.today + timedelta(days) for days in (0, 200, 4000))
+    return [replace(find_status(right, right.find_part(office, day)), last_day_to_oppose=None) for day in days]
+
+
+@pytest.mark.parametrize(
+    ("office", "kind", "day", "acts", "reason"),
+    [
+        ("EM", "trade-mark", date(2022, 5, 2), (), "nothing-to-restore"),  # in grace
+        ("DE", "trade-mark", date(2023, 6, 1), (), ""),
+        ("DE", "trade-mark", date(2023, 10, 2), (), "restoration-too-late"),
+        ("DE", "design", date(2018, 6, 1), (), ""),
+        ("DE", "patent", date(2015, 6, 1), (Grant("nova"), Surrender("nova", "ann")), "nothing-to-restore"),
+        ("DE", "patent", date(2032, 6, 1), (Grant("nova"),), "nothing-to-restore"),
+    ],
+)
+def test_an_exported_right_has_the_same_later_fate(office, kind, day, acts, reason):
+    original = file_and_wait(office, kind, day, *acts)
+    copy = copy_by_st96(original, office)
+    assert list_later_statuses(copy, office) == list_later_statuses(original, office)
+    assert [ledger.do(office, Restore("nova")).reason for ledger in (original, copy)] == [reason, reason]
+    assert list_later_statuses(copy, office) == list_later_statuses(original, office)
+
+
+def test_a_challenged_mark_keeps_the_day_of_the_challenge_and_is_not_taken_for_opposed():
+    original = file_and_wait("EM", "trade-mark", TODAY.replace(year=2015), Challenge("nova", "cy", "invalidity", ()))
+    (extract,) = copy_by_st96(original, "EM").registers.build_extracts(["EM"], original.today)
+    assert (extract.registered_on, extract.state_since, extract.challenges) == (date(2012, 5, 30), date(2014, 5, 6), ())
+
+
+@pytest.mark.parametrize(("law", "since"), [("2027-05", date(2019, 3, 14)), (NEWEST_EDITION, date(2020, 1, 6))])
+def test_the_date_of_a_status_is_entered_or_a_warning_names_it(tmp_path, law, since):
+    table = b"number,owner,status,filed,state_since\n7,Ann,opposed,2019-03-14,2020-01-06\n"
+    (extract,), warnings = import_by_node(tmp_path, {"EM": table}, law)
+    assert extract.state_since == since
+    assert ("EM-7 (2020-01-06)" in warnings) == (law != NEWEST_EDITION)
+
+
+def test_the_term_of_a_mark_in_grace_ended_before_that_state_began(tmp_path):
+    table = b"number,owner,status,filed,state_since\n7,Ann,in-grace,2016-01-05,2026-01-06\n"
+    (extract,), _ = import_by_node(tmp_path, {"EM": table}, NEWEST_EDITION)
+    assert (extract.state, extract.last_day) == ("in-grace", date(2026, 1, 5))
+
+
+@pytest.mark.parametrize("text", [b"2099-01-01", b"1999-01-01", b"soon"])
+def test_an_impossible_date_of_a_status_is_named_and_the_mark_is_kept(text):
+    harness = file_and_wait("EM", "trade-mark", date(2015, 3, 2))
+    (file,) = st96.export_st96(harness.registers.build_extracts(["EM"], harness.today), harness.today, {}).files
+    content = file.content.replace(b"StatusDate>2012-05-30", b"StatusDate>" + text)
+    law = build_office_laws(harness.profiles)["EM"]
+    reading = read_register([(file.name, content)], Hints(), law, harness.today, office="EM")
+    assert reading.imported[0].state_since is None
+    assert any(note.startswith("left out") for note in reading.notes)
+
+
+def test_an_import_without_the_date_of_a_status_has_its_released_bytes():
+    fields = ("EM-1", "trade-mark", "1", "registered", ("ann",), "M", (9,), 0, 0, 0, 0, (), ())
+    released = encode((85, (fields,)))
+    verb, payload = encode_action(Import((Holding(*fields),)))
+    assert payload == released
+    assert request_bytes(decode_action(verb, released)) == len(encode((85, (fields,), ())))
+    with pytest.raises(EncodingError):
+        decode_action(verb, encode((85, ((*fields, 0),))))
+
+
+@pytest.mark.slow
+def test_an_imported_mark_is_restored_within_a_year_of_the_end_of_its_grace_period(tmp_path):
+    (tmp_path / "marks.csv").write_text("number,owner,status,filed,expires\n7,Ann,expired,2014-12-05,2024-12-05\n")
+    (tmp_path / "x.ipchain.yaml").write_text(
+        """ipchain: 1
+offices: [EM, DE]
+consensus: raft
+calendar: 2026-03-02
+holdings:
+  DE: {files: marks.csv, mapping: plain}
+steps:
+  - restore: {right: DE-7, at_office: DE}
+expect:
+  - at_end: {right: DE-7, status: registered}
+"""
+    )
+    result = command("run", "x.ipchain.yaml", cwd=tmp_path)
+    assert result.code == 0, result
+
+
 # ---- properties ---------------------------------------------------------------------------------
 
 
@@ -293,6 +412,7 @@ def match_by_number_alone(monkeypatch):
     [
         (omit_element("com:ExpiryDate"), "end"),
         (omit_element("com:PublicationDate"), "published"),
+        (omit_element("tmk:MarkCurrentStatusDate"), "since"),
         (omit_element("com:LicenceIdentifier"), "pledges"),
         (match_by_number_alone, "licences"),
     ],

@@ -1,4 +1,4 @@
-"""Parse the priority claims, basic marks, pledges and next fee date of a record.
+"""Parse the priority claims, basic marks, pledges, next fee date and status date of a record.
 
 If one of these cannot be read, the right is imported without it, and a note says so.
 """
@@ -38,8 +38,27 @@ def parse_particulars(
             if "fee_due" in part:
                 fee_due = parse_date("fee_due", part["fee_due"])
         except InvalidField as fault:
-            notes[f"left out: {fault.field} '{truncate(fault.value)}': {fault.reason}"] = None
+            notes[_describe_fault(fault)] = None
     return tuple(dict.fromkeys(priorities)), tuple(basic_marks), tuple(pledge for _, pledge in pledges), fee_due
+
+
+def parse_state_date(
+    text: str, parse_date: DateParser, filed: date | None, today: date, notes: dict[str, None]
+) -> date | None:
+    """Return the day on which a right entered its state, if it is stated and possible."""
+    try:
+        day = parse_date("state_since", text) if text else None
+    except InvalidField as fault:
+        notes[_describe_fault(fault)] = None
+        return None
+    if day and not (filed or day) <= day <= today:
+        notes["left out: the date of a status that is before the filing, or after the day of the import"] = None
+        return None
+    return day
+
+
+def _describe_fault(fault: InvalidField) -> str:
+    return f"left out: {fault.field} '{truncate(fault.value)}': {fault.reason}"
 
 
 def _parse_earlier_filing(part: Fields, prefix: str, parse_date: DateParser) -> EarlierFiling:

@@ -355,6 +355,7 @@ class _RowReader:
             basic_marks=parse_filings("basic_marks", fields.get("basic_marks", ""), self._text_dates.read),
             pledges=pledges,
             fee_due=dates["fee_due"],
+            state_since=dates["state_since"],
         )
 
     def copy_refused_row(self, row: RegisterRow, fault: InvalidField) -> Fields:
@@ -397,7 +398,7 @@ class _RowReader:
         for field in DATE_COLUMNS:
             reader = self._text_dates if _is_original_date(fields, field) else self._dates
             dates[field] = reader.read(field, fields.get(field, ""))
-        for field in ("filed", "registered"):
+        for field in ("filed", "registered", "state_since"):
             check_not_in_future(field, fields.get(field, ""), dates[field], self._today)
 
         filed = dates["filed"]

@@ -32,7 +32,7 @@ _LICENCE_FIELDS: Final = (
 )  # fmt: skip
 _CORRECTING_COLUMNS: Final[Mapping[str, tuple[str, ...]]] = {
     **{column: (column,) for column in ("number", "registration_number", "kind", "words", "status")},
-    **{column: (column,) for column in ("filed", "published", "fee_due", "territory")},
+    **{column: (column,) for column in ("filed", "published", "fee_due", "state_since", "territory")},
     **dict.fromkeys(("owner", "role", "owner_rank", "current", "first_name"), ("owner",)),
     **dict.fromkeys(_LICENCE_FIELDS, ("licences",)),
     "classes": ("classes",),

@@ -19,15 +19,16 @@ from ipchain.rights.register_files.plain_dealings import DEALING_COLUMNS, format
 from ipchain.rights.register_files.plain_refusals import REFUSED_COLUMN
 from ipchain.rights.register_files.records import Fields, ImportResult, InvalidField, ParsedRight
 
-DATE_COLUMNS: Final = ("filed", "published", "registered", "expires", "fee_due")
+_BASIC_DATES: Final = ("filed", "published", "registered", "expires", "fee_due")
+DATE_COLUMNS: Final = (*_BASIC_DATES, "state_since")
 SOURCE_COLUMN: Final = "source"
 """Where a row comes from. It is only for the user, and is not read back."""
 BASIC_COLUMNS: Final = (
-    "number", "registration_number", "kind", "words", "owner", "status", *DATE_COLUMNS, "classes", "country",
+    "number", "registration_number", "kind", "words", "owner", "status", *_BASIC_DATES, "classes", "country",
     "territory", SOURCE_COLUMN,
 )  # fmt: skip
 """The columns that the tables of all releases have."""
-COLUMNS: Final = (*BASIC_COLUMNS, *DEALING_COLUMNS, REFUSED_COLUMN)
+COLUMNS: Final = (*BASIC_COLUMNS, *DEALING_COLUMNS, REFUSED_COLUMN, "state_since")
 
 
 def format_plain_table(reading: ImportResult) -> bytes:

@@ -37,7 +37,7 @@ from ipchain.rights.register_files.nested import is_json, read_nested_sheet, rea
 from ipchain.rights.register_files.open_points import ImportSurvey, UnresolvedImportIssues
 from ipchain.rights.register_files.owner_points import join_row_owners
 from ipchain.rights.register_files.owners import OwnerReader
-from ipchain.rights.register_files.particulars import parse_particulars
+from ipchain.rights.register_files.particulars import parse_particulars, parse_state_date
 from ipchain.rights.register_files.plain_reading import has_plain_header, read_plain_table
 from ipchain.rights.register_files.records import (
     DAMAGED_REGISTRATION_NOTE,
@@ -107,7 +107,7 @@ _LENGTH: Final = re.compile(rf"(\d{{1,4}})(?:\.0)? ?(?:({_UNITS})s?)?", re.IGNOR
 _MUST_AGREE: Final = tuple(
     name
     for name in ParsedRight.__struct_fields__
-    if name not in {"file", "row", "number", "words", "status", "published"}
+    if name not in {"file", "row", "number", "words", "status", "published", "state_since"}
 )
 """The fields in which two notices about one right must not differ."""
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
@@ -606,6 +606,8 @@ class _RecordReader:
 
         parse_date = self._date_readers[main_row.file].read
         priorities, basic_marks, pledges, fee_due = parse_particulars(parts, parse_date, self.notes)
+        state_text = main_row.fields.get("state_since", "")
+        state_since = parse_state_date(state_text, parse_date, filed, self._today, self.notes)
         self._check_dates(fields, filed, registered, expires, [priority.filed for priority in priorities])
         if not expires and PHASE[State(state)] is Phase.PROTECTED:
             self._note(NO_EXPIRY_NOTE)
@@ -624,7 +626,7 @@ class _RecordReader:
         return ParsedRight(
             main_row.file, main_row.row, kind.value, record.number, registration, words, status, state,
             filed, published, registered, expires, owners, country, classes, territory, licences,
-            priorities, basic_marks, pledges, fee_due,
+            priorities, basic_marks, pledges, fee_due, state_since,
         )  # fmt: skip
 
     def _determine_state(

@@ -356,6 +356,7 @@ class ParsedRight(Struct, frozen=True, gc=False):
     basic_marks: tuple[EarlierFiling, ...] = ()
     pledges: tuple[Pledge, ...] = ()
     fee_due: date | None = None
+    state_since: date | None = None
 
 
 class Refusal(Struct, frozen=True):

@@ -42,6 +42,7 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
         "status": "MarkCurrentStatusCode DesignCurrentStatusCategory DesignCurrentStatusCode "
         "DE_ST86Extension/DesignStatus DesignApplicationCurrentStatusCategory DesignApplicationCurrentStatusCode",
         "status_date": "DesignCurrentStatusDate",
+        "state_since": "MarkCurrentStatusDate",
         "filed": "ApplicationDate ApplicationDateTime DesignApplicationDate",
         "published": "ApplicationPublicationDate PublicationDate Publication/PublicationDate",
         "registered": "RegistrationDate",
@@ -60,7 +61,7 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
         "AssignmentBagExt/Assignment",
         "-": "Representative RepresentativeKey NationalRepresentative NationalCorrespondent RecordAttorney Staff "
         "CorrespondenceAddress Designer Seniority ExhibitionPriority Opposition MarkEvent DesignEvent AssociatedMark "
-        "DesignApplicationEvent PreviousRegistration MarkCurrentStatusDate DesignApplicationCurrentStatusDate "
+        "DesignApplicationEvent PreviousRegistration DesignApplicationCurrentStatusDate "
         "RenewalCurrentStatusCode NonUseCancelledIndicator NationalAssignmentTotalQuantity **/DefermentStatus "
         "**/MarkCurrentStatusExternalDescriptionText **/MarkCurrentStatusInternalDescriptionText **/MaintenanceFiling "
         "**/DecisionStatusText Publication/NationalPublication **/MarkImage",

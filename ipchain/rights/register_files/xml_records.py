@@ -79,7 +79,7 @@ _DISPLAYED_FIELDS: Final = {
     "design": "number", "state_code": "status", "category": "exclusive",
     **dict.fromkeys(("name", "last_name", "legal_name", "key"), "owner"),
 }  # fmt: skip
-_ROW_FIELDS: Final = frozenset((*FIELDS, "state", "fee_due", "is_name"))
+_ROW_FIELDS: Final = frozenset((*FIELDS, "state", "state_since", "fee_due", "is_name"))
 _RIGHT_SCOPES: Final = frozenset(scope for scope, _ in RECORD_ELEMENTS.values())
 
 _GUESSED_RANK: Final = 20

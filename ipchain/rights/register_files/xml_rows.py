@@ -17,7 +17,7 @@ from ipchain.problems import truncate
 from ipchain.rights.register_files import xml_codes as codes
 from ipchain.rights.register_files.columns import normalise_words
 from ipchain.rights.register_files.records import VALUE_SEPARATOR, Fields, InvalidField
-from ipchain.rights.register_files.statuses import parse_status
+from ipchain.rights.register_files.statuses import is_ended_state, parse_status
 
 _normalise: Final = lru_cache(maxsize=1024)(normalise_words)
 _SPELLINGS: Final = ("original", "docdba", "docdb")
@@ -160,9 +160,17 @@ class XmlRowBuilder:
             state = state or parse_status(status)
             has_run_out = state == "ceased" and fields.get("expires", "9") <= fields.get("ended", "")
             if (state == "expired" and "expires" in fields) or (has_run_out and right.scope == "ST.96 patent"):
-                fields.pop("ended", None)
+                ended = fields.pop("ended", "")
+                if ended > fields["expires"]:
+                    fields["state_since"] = ended
+                elif state == "ceased":
+                    fields.pop("state_since", None)
             elif state in {"withdrawn", "refused", "cancelled", "surrendered"} and "status_date" in fields:
                 fields.setdefault("ended", fields["status_date"])
+        if "status_date" in fields:
+            fields.setdefault("state_since", fields["status_date"])
+        if "state_since" in fields and "ended" in fields and is_ended_state(state):
+            fields["state_since"] = fields["ended"]  # a register may show an end later than it took effect
 
     def _apply_events(self, right: ScopeNode, events: list[ScopeNode]) -> list[ScopeNode]:
         """Apply the ST.27 legal status events to the right in date order, and return those about licences."""
@@ -178,6 +186,7 @@ class XmlRowBuilder:
                 self._notes.add_not_understood(f"event {truncate(code)}, which counts in some states only")
                 continue
 
+            previous_state = fields.get("state")
             if code.startswith("F"):  # grant
                 fields.setdefault("registered", day)
             if details.get("state_code") == "A" and details.get("stage") in codes.STAGES:
@@ -187,6 +196,8 @@ class XmlRowBuilder:
                 fields["status"] = details["state_code"]
                 fields["state"] = "ceased" if "registered" in fields else "discontinued"
                 fields["ended"] = details.get("ended", day)
+            if fields.get("state") != previous_state:
+                fields["state_since"] = day
             if "words" in details:
                 fields["words"] = details["words"]
             if "fee_due" in details:

@@ -14,7 +14,7 @@ from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import truncate
 from ipchain.rights import clauses
 from ipchain.rights.actions import HeldLicence, HeldPledge, Holding, Particulars
-from ipchain.rights.calendar import day_after
+from ipchain.rights.calendar import day_after, day_before
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.extracts import UNKNOWN_OFFICE
 from ipchain.rights.importing import find_covered_parts
@@ -102,6 +102,9 @@ def _list_omissions(
 
     if record.published and record.state != State.PUBLISHED.value and not law.has(clauses.IMPORT_AS_STATED):
         yield f"under the law {law.profile.edition}, the date of publication", str(record.published)
+    entered_days = {fitted.state_since, fitted.filed, fitted.published, fitted.registered, fitted.expires}
+    if record.state_since not in entered_days:
+        yield f"under the law {law.profile.edition}, the date of a status", str(record.state_since)
     has_licensed_classes = any(licence.classes for licence in fitted.licences)
     has_particulars = fitted.priorities or fitted.basic_marks or fitted.pledges or has_licensed_classes
     if has_particulars and not law.has(clauses.PARTICULARS):
@@ -115,7 +118,9 @@ def _fit_to_ledger(
     law = laws[office]
     regions = collect_regions(known_law.profile for known_law in laws.values())
     peers_by_kind = {kind.value: {peer for peer in peers if kind in laws[peer].kinds} for kind in Kind}
-    for record in records:
+    keeps_state_dates = law.has(clauses.IMPORT_AS_STATED)
+    for stated_record in records:
+        record = stated_record if keeps_state_dates else replace(stated_record, state_since=None)
         if not (record.territory or record.licences or record.priorities or record.basic_marks):
             yield record
             continue
@@ -155,6 +160,10 @@ def build_holding(record: ParsedRight, right: RightId, resolve_party: Callable[[
         end = _to_ordinal(licence.end and day_after(licence.end))
         licences.append(HeldLicence(licensee, licence.exclusive, start, end, tuple(map(OfficeId, licence.territory))))
 
+    expires = record.expires
+    if record.state == State.IN_GRACE.value and record.state_since and not expires:
+        expires = day_before(record.state_since)
+
     return Holding(
         right,
         record.kind,
@@ -166,9 +175,10 @@ def build_holding(record: ParsedRight, right: RightId, resolve_party: Callable[[
         _to_ordinal(record.filed or record.registered),
         _to_ordinal(record.published),
         _to_ordinal(record.registered),
-        _to_ordinal(record.expires),
+        _to_ordinal(expires),
         tuple(map(OfficeId, record.territory)),
         tuple(licences),
+        _to_ordinal(record.state_since),
     )
 
 

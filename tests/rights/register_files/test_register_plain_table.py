@@ -83,7 +83,7 @@ def make_right(rng, index, names):
         classes=make_classes() if kind is Kind.TRADE_MARK else (), territory=make_territory(),
         licences=make_several(make_licence), priorities=make_several(make_filing),
         basic_marks=make_several(make_filing), pledges=make_several(make_pledge),
-        fee_due=make_date(date(2015, 1, 1), 9000),
+        fee_due=make_date(date(2015, 1, 1), 9000), state_since=make_date(date(1990, 1, 1), 9000),
     )  # fmt: skip
 
 

@@ -76,6 +76,7 @@ def _draw_record(draw, office, kind, number):
     published = draw_day(filed, 60 if is_pending else 600) if state == "published" or draw.happens(2, 3) else None
     registered = None if is_pending else draw_day(filed, 600)
     expires = None if is_pending else draw_day(date(2024, 1, 1) if is_ended else TODAY, 700)
+    since = draw_day(max(registered or filed, published or filed), 20) if state not in {"in-force", "expired"} else None
     return ParsedRight(
         "drawn", 0, kind, str(number), "", draw.choose(_MARKS), state, state, filed, published, registered, expires,
         tuple(dict.fromkeys(draw.choose(_TEXTS) for _ in range(draw.choose((1, 1, 2))))), "",
@@ -85,6 +86,7 @@ def _draw_record(draw, office, kind, number):
         # A basic mark on the ledger could end the right, which no preview of one office's files can show.
         draw_some(lambda: draw_filing("JP", office)) if kind == "trade-mark" else (),
         draw_some(lambda: Pledge(draw.choose(_TEXTS), draw_day(filed, 60), draw_classes())) * draw.choose((1, 1, 2)),
+        state_since=None if is_ended else since and min(since, TODAY),
     )  # fmt: skip
 
 
@@ -163,9 +165,12 @@ def compare_with_preview(office, records, extracts, warnings):
             "end": record.expires,
             "pledges": Counter((pledge.pledgee, pledge.entered, pledge.classes) for pledge in record.pledges),
         }
+        if record.state_since:
+            stated["since"] = record.state_since
         entered = describe(extract, {})
         if extract.phase is Phase.ENDED:
             del stated["pledges"]  # an extract has only those in force
+            entered["end"] = extract.last_day or extract.state_since
         yield from (f"{name}: {field}" for field, value in stated.items() if entered[field] != value)
 
         def is_named(value, name=name):
@@ -200,7 +205,6 @@ def describe(extract, names):
     is_mark = extract.kind == "trade-mark"
     grounds = {ground for ground, _ in extract.challenges}
     is_attacked = is_mark and extract.phase is Phase.PROTECTED and grounds & {"invalidity", "non-use"}
-    has_ended_early = extract.phase is Phase.ENDED and not extract.last_day
     return {
         "state": "challenged" if is_attacked else extract.state,
         "words": extract.words,
@@ -209,7 +213,9 @@ def describe(extract, names):
         "filed": extract.filed_on,
         "published": extract.published_on,
         "registered": extract.registered_on,
-        "end": extract.state_since if has_ended_early else extract.last_day,
+        "end": extract.last_day,
+        "last term": extract.is_last_term and extract.phase is Phase.PROTECTED,
+        "since": _find_exported_state_date(extract),
         "licences": Counter(
             (
                 names.get(it.licensee, it.licensee),
@@ -230,6 +236,17 @@ def describe(extract, names):
         "priority": extract.priority and (*_identify(extract.priority), extract.priority.filed_on),
         "basic mark": extract.basic_mark and _identify(extract.basic_mark),
     }
+
+
+def _find_exported_state_date(extract):
+    """A challenge to a mark dates its status. No ST.27 event is written for a patent's return to force."""
+    if extract.state == "in-force":
+        return extract.registered_on
+    if extract.kind == "trade-mark" and extract.phase is Phase.PROTECTED:
+        for ground in ("invalidity", "non-use", "opposition"):
+            if days := [day for pending_ground, day in extract.challenges if pending_ground == ground]:
+                return min(days)
+    return extract.state_since
 
 
 def _identify(filing):
