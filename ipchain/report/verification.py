@@ -66,7 +66,7 @@ ASSUMED_LAW_WARNING: Final = "Its certificates were issued under assumed law."
 _MAX_TEXT_LENGTH: Final = 200
 _MAX_LISTED_ITEMS: Final = 50
 _ALTERED_FILE_REASONS: Final = frozenset({certificate_file.FILE_TRUNCATED, certificate_file.DAMAGED})
-_DATE_FIELD: Final = re.compile(r".*_on|day|until")
+_DATE_FIELD: Final = re.compile(r".*_on|day|until|state_since")
 """Matches the names of the fields of acts that hold a date as its ordinal."""
 
 

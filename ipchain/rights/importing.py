@@ -117,16 +117,18 @@ def _has_run_out(holding: Holding, ended_by: date) -> bool:
 
 def _end_after_term(part: RegisterPart, state: State, since: date | None, today: date) -> RegisterPart:
     """End a part that was not renewed: on the stated day, or else after its grace period, but today at the latest."""
-    since = since or min(part.grace_until or part.expires_on or today, today)
+    if since is None or part.grace_until is None:  # without a grace period, a later day would prolong its effect
+        since = min(part.grace_until or part.expires_on or today, since or today)
     stays = (stay for stay in advance_part(part, since).status_history if PHASE[stay.state] is not Phase.ENDED)
     return replace(part, state=state, status_history=(*stays, StatusChange(state, since)))
 
 
 def _date_state(part: RegisterPart, since: date) -> RegisterPart:
-    """Let the state of a newly imported part begin on this day, but not before its filing, publication or grant."""
+    """Let an imported part's state begin on this day: not before its filing or grant, and no end after its term."""
     *earlier_stays, stay = part.status_history
     if part.phase is Phase.ENDED:
-        since = max(since, earlier_stays[-1].since if earlier_stays else part.filed_on)
+        earliest = earlier_stays[-1].since if earlier_stays else part.filed_on
+        since = max(earliest, min(since, part.expires_on or since))
         return replace(part, status_history=(*earlier_stays, StatusChange(part.state, since)))
     if advance_part(part, since).state is not part.state:  # the law has ended that state by then
         return part

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from ipchain.cli import node_import
 from ipchain.errors import EncodingError
 from ipchain.foundation.encoding import encode
+from ipchain.report import verification
 from ipchain.rights import importing
 from ipchain.rights.actions import (
     Challenge,
@@ -270,6 +271,14 @@ def test_the_term_of_a_mark_in_grace_ended_before_that_state_began(tmp_path):
     assert (extract.state, extract.last_day) == ("in-grace", date(2026, 1, 5))
 
 
+@pytest.mark.parametrize(("kind", "state"), [("trade-mark", "cancelled"), ("patent", "ceased")])
+def test_a_late_date_of_a_status_does_not_prolong_a_right(tmp_path, kind, state):
+    header = "number,kind,owner,status,filed,registered,expires,state_since\n"
+    row = f"7,{kind},Ann,{state},2002-01-07,2004-01-07,2022-01-07,2025-06-02\n"
+    (extract,), _ = import_by_node(tmp_path, {"DE": (header + row).encode()}, NEWEST_EDITION)
+    assert extract.state_since == date(2022, 1, 8)
+
+
 @pytest.mark.parametrize("text", [b"2099-01-01", b"1999-01-01", b"soon"])
 def test_an_impossible_date_of_a_status_is_named_and_the_mark_is_kept(text):
     harness = file_and_wait("EM", "trade-mark", date(2015, 3, 2))
@@ -279,6 +288,11 @@ def test_an_impossible_date_of_a_status_is_named_and_the_mark_is_kept(text):
     reading = read_register([(file.name, content)], Hints(), law, harness.today, office="EM")
     assert reading.imported[0].state_since is None
     assert any(note.startswith("left out") for note in reading.notes)
+
+
+def test_a_certificate_shows_the_date_of_a_status_as_a_date():
+    holding = Holding("EM-1", "design", "1", "filed", ("ann",), "", (), 0, 0, 0, 0, (), (), TODAY.toordinal())
+    assert verification._collect_fields(holding)["state_since"] == TODAY
 
 
 def test_an_import_without_the_date_of_a_status_has_its_released_bytes():
