@@ -26,7 +26,7 @@ from ipchain.rights.items import Interest
 from ipchain.rights.law import KindLaw, OfficeLaw, get_import_table
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence, Regions, find_conflicting_licences
-from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.rights.lifecycle import Phase, State
 from ipchain.rights.parts import RegisterPart, StatusChange, advance_part, complete_imported_part, get_protected_state
 from ipchain.rights.right import Designation, EarlierRightClaim, Right
 from ipchain.rights.routes import link_to_basic_mark
@@ -116,11 +116,15 @@ def _has_run_out(holding: Holding, ended_by: date) -> bool:
 
 
 def _end_after_term(part: RegisterPart, state: State, since: date | None, today: date) -> RegisterPart:
-    """End a part that was not renewed: on the stated day, or else after its grace period, but today at the latest."""
-    if since is None or part.grace_until is None:  # without a grace period, a later day would prolong its effect
-        since = min(part.grace_until or part.expires_on or today, since or today)
-    stays = (stay for stay in advance_part(part, since).status_history if PHASE[stay.state] is not Phase.ENDED)
-    return replace(part, state=state, status_history=(*stays, StatusChange(state, since)))
+    """End a part that was not renewed: on the stated day, or else after its grace period, but today at the latest.
+
+    Its effect ends with its term. A mark or design may have had a grace period under a treaty, but a patent has none.
+    """
+    assert part.expires_on is not None, part
+    if since is None or (state is State.CEASED and part.grace_until is None):
+        since = min(part.grace_until or part.expires_on, since or today)
+    grace_stays = (StatusChange(State.IN_GRACE, part.expires_on),) if part.expires_on < since else ()
+    return replace(part, state=state, status_history=(*part.status_history, *grace_stays, StatusChange(state, since)))
 
 
 def _date_state(part: RegisterPart, since: date) -> RegisterPart:

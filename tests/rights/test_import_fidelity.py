@@ -361,7 +361,15 @@ def test_drawn_registers_are_the_same_after_export_and_import(tmp_path, file_for
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", ["em-licence-for-one-state", "madrid-one-renewal", "partial-assignment", "us-royalty-after-expiry", "tour"]
+    "name",
+    [
+        "em-licence-for-one-state",
+        "hague-never-renewed",
+        "madrid-one-renewal",
+        "partial-assignment",
+        "us-royalty-after-expiry",
+        "tour",
+    ],
 )
 def test_a_sample_of_shipped_registers_is_the_same_after_export_and_import(name):
     registers = simulate(name)
