@@ -216,6 +216,13 @@ def test_a_wrong_override_is_shown_as_it_was_typed(override, code, column, lengt
     assert override.split("\n")[0] in problems[0].text() or code == "W607"
 
 
+def test_a_line_break_in_an_override_is_named_and_the_advice_works():
+    _, (problem,) = parse(whole("seed: 1"), "x", overrides=("title=a\nb",))
+    scenario, _ = parse(whole("seed: 1"), "x", overrides=(r'title="a\nb"',))
+    assert "line break" in problem.message
+    assert scenario.title == "a\nb"
+
+
 def test_load_raises_with_all_problems(folder):
     with pytest.raises(ScenarioError) as wrong:
         load(folder / "base.ipchain.yaml", overrides=("seed=x", "duration=5"))
