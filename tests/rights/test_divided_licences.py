@@ -6,6 +6,7 @@ from ipchain.rights.family import walk_family
 from ipchain.rights.recorded_dealings import build_requested_licence
 from ipchain.scenario.data.law_editions import load_profiles_under
 from tests.support.rights.divided_stories import (
+    HEAD,
     LICENCE,
     MODES,
     OWN_REGISTERS,
@@ -576,3 +577,16 @@ def test_a_licensee_deposits_no_proof_of_use_of_a_secret():
         step("license", "DE", "from: ann, to: lea, territory: [DE]", "recipe"),
         step("deposit", "DE", "by: lea, kind: proof-of-use, withheld: 1", "recipe") + " => not-owner",
     )
+
+
+@pytest.mark.parametrize("sale", ["part_of: [25], territory: [GB, JP]", "territory: [GB, JP]"])
+def test_a_licence_of_a_division_that_wipo_has_yet_to_split_off_reaches_no_other_designation(sale):
+    licence = step("license", "IB", f"from: ann, to: lea, territory: [EM, JP], part_of: [25], {ROYALTY}", "nova/2")
+    story = Story(
+        step("assign", "GB", f"from: ann, to: bob, {sale}"),
+        f"{licence[:-1]}, contract: deal}}",
+        f"{licence[:-1]}, contract: deal}} => already-recorded",
+        mode="separate",
+        head=HEAD.replace("route: direct", "route: madrid"),
+    )
+    assert (story.list_licensed_classes("lea", "JP"), story.list_licensed_classes("lea", "EM")) == ([25], [])
