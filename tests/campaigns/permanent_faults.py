@@ -18,7 +18,7 @@ from unittest.mock import patch
 import ipchain
 from ipchain.consensus.raft import election
 from ipchain.consensus.tolerance import build_unweighted_tolerance
-from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS, SPLIT_BRAIN, is_possible_under
 
 PROTOCOLS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("QM", "QN", "QO", "QP", "QQ", "QR", "QS")
@@ -66,7 +66,10 @@ def draw_consensus(rng, protocol):
 
 def draw_permanent_fault(rng, protocol, office, *, may_be_byzantine):
     if may_be_byzantine and rng.random() < 0.4:
-        behaviours = [name for name in BYZANTINE_BEHAVIOURS if is_possible_under(name, protocol)]
+        # `split-brain` also cuts off honest offices, which is more than one fault.
+        behaviours = [
+            name for name in BYZANTINE_BEHAVIOURS if name != SPLIT_BRAIN and is_possible_under(name, protocol)
+        ]
         return {"byzantine": {"office": office, "behaviour": rng.choice(behaviours)}}
     return rng.choice(
         (

@@ -361,9 +361,11 @@ class TimelineRecorder:
             return
         for fault_id, targets in self._active_targets.items():
             details = self._faults[fault_id].what
-            is_cause = isinstance(details, Byzantine) and event.office in targets and event.how in details.behaviours
+            if not isinstance(details, Byzantine):
+                continue
+            is_cause = event.office in targets and event.how in details.behaviours
             if is_cause and self._is_first_report("attack", fault_id, event.office):
-                clause = self.prefix_ledger_name(ledger, wording.describe_attack(event, self.names))
+                clause = self.prefix_ledger_name(ledger, wording.describe_attack(event, details, self.names))
                 self._note("attack", clause, "doubt", fault_id)
 
     def _note_evidence(self, event: Contradicted | EvidenceHeld, ledger: str) -> None:

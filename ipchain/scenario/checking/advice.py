@@ -66,6 +66,7 @@ def advise_on_scenario(
         vote_advice.advise_on_votes(top, scenario, report)
         vote_advice.warn_of_rival_majorities(top, scenario, report)
         consensus_advice.warn_of_fixed_voting_power(top, scenario, report)
+        consensus_advice.warn_of_idle_side(top, replace(scenario, load=(*scenario.load, *shared_loads)), report)
 
 
 def _warn_of_missing_translation(top: ParsedMapping, report: ProblemReport) -> None:

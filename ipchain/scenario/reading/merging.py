@@ -441,8 +441,8 @@ def _is_complete(node: Node, shape: Shape | None) -> bool:
         if shape is FAULT and type_key != "chaos" and not any(_find_same_key(node, key, shape) for key in _START_KEYS):
             return False
         return details is not None and _is_complete(details, get_group_shape(shape.word(type_key).shape))
-    fields = shape.fields if isinstance(shape, KeyGroup) else ()
-    return all(_find_same_key(node, key.name, shape) for key in fields if key.is_required)
+    required_keys = shape.list_required_keys(node.keys()) if isinstance(shape, KeyGroup) else []
+    return all(_find_same_key(node, key.name, shape) for key in required_keys)
 
 
 def _find_same_key(group: MapNode, key: str, shape: Shape | None) -> Entry | None:

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final, assert_never, get_args
 
 import msgspec
+from msgspec.structs import replace
 
 from ipchain.foundation.vocabulary import to_name
 from ipchain.report.measures import Topic, get_topic_label
@@ -163,9 +164,13 @@ def _describe_shape(shape: Shape) -> Json:
                 ],
             }
         case KeyGroup():
+            # The page always shows a required key, which is wrong beside its substitute.
+            fields = [
+                replace(key, is_required=False) if shape.list_substitutes(key.name) else key for key in shape.fields
+            ]
             return {
                 "is": "group",
-                "keys": _describe_keys(shape.name, shape.fields),
+                "keys": _describe_keys(shape.name, fields),
                 "exclusive": shape.mutually_exclusive,
             }
         case TaggedGroup():

@@ -7,6 +7,10 @@ import pytest
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
+from ipchain.foundation.trace.events import Lied
+from ipchain.scenario.files import CodeAccess
+from ipchain.scenario.loader import load
+from ipchain.simulator.runner import run
 from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
@@ -87,3 +91,15 @@ def test_a_plugins_behaviour_is_not_described_as_the_built_in_one(write_scenario
 
     assert not is_described_as_built_in("plugins: {front-run: {liar: own.py:Silent}}\n")
     assert is_described_as_built_in("")
+
+
+def test_a_plugin_called_split_brain_gets_no_partition_and_no_limits(write_scenario):
+    path = write_scenario(
+        "plugins: {split-brain: {liar: own.py:Silent}}\n"
+        "faults:\n"
+        "  - {at: 0 s, for: 1 s, byzantine: {office: QN, behaviour: split-brain}}\n"
+        "  - {at: 1 s, for: 1 s, byzantine: {office: QN, behaviour: split-brain}}"
+    )
+    result = run(load(path, code=CodeAccess(allows_all=True)))
+    assert [fault.kind for fault in result.scenario.faults] == ["byzantine", "byzantine"]
+    assert all(event.kind for _, event in result.trace.only(Lied)), "only a second copy starts without a message"

@@ -1,0 +1,132 @@
+"""`offices`, `split-brain`, `victim` and `delay` under `byzantine`: the textbook attacks, one line each."""
+
+from pathlib import Path
+
+import pytest
+
+import ipchain
+from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.trace import FaultBegan
+from ipchain.foundation.trace.events import Lied
+from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.driver.random_faults import expand_random_faults
+from ipchain.scenario.loader import parse
+from ipchain.simulator.runner import run
+from tests.support.scenario.applied_edits import load_valid
+from tests.support.wording.sentences import wording
+
+INPUTS = Path(__file__).parent / "inputs" / "attacks"
+MIXED = "{EM: {}, GB: {}, QM: {name: M, near: EM}, QN: {name: N, near: GB}}"
+
+
+def write_attack(
+    details, offices=MIXED, consensus="{protocol: pbft, first_leader: QN}", load="{rate: 2/s, until: 3 s}"
+):
+    return (
+        f"ipchain: 1\ntitle: An attack\nduration: 6 s\noffices: {offices}\nconsensus: {consensus}\nload: {load}\n"
+        f"faults:\n  - {{id: attack, at: 0 s, for: 5 s, byzantine: {{{details}}}}}\n"
+    )
+
+
+def list_problems(text):
+    return parse(text, "story")[1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["one-of-four", "two-of-four", "two-silent-of-four", "censor", "slow-leader"])
+def test_the_expectations_of_a_textbook_experiment_hold(name):
+    path = INPUTS / f"{name}.ipchain.yaml"
+    if "sweep:" in path.read_text():
+        result = ipchain.compare(ipchain.load(path, overrides=["compare.seeds=1"]), jobs=1)
+    else:
+        result = ipchain.run(path)
+    assert result.ok
+
+
+def test_a_number_takes_the_first_leader_and_then_the_invented_validators_by_code():
+    text = write_attack("offices: 3, behaviour: silent", offices="7", consensus="{protocol: pbft, first_leader: QP}")
+    (fault,) = load_valid(text).faults
+    assert fault.target == ("QP", "QM", "QN")
+
+
+@pytest.mark.parametrize(("count", "side"), [(1, ("QN", "QO")), (3, ("QP", "QQ")), (5, ("QR",))])
+def test_a_side_is_half_of_the_honest_validators_or_leaves_the_rest_a_quorum(count, side):
+    scenario = load_valid(write_attack(f"offices: {count}, behaviour: split-brain", offices="7", consensus="pbft"))
+    expanded = expand_random_faults(scenario)
+    attack, partition = expanded.faults
+    assert (partition.id, partition.what.side, partition.what.bridge) == ("attack-sides", side, attack.target)
+    assert expand_random_faults(expanded) == expanded
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("details", "behaviour"),
+    [
+        ("offices: 2, behaviour: split-brain", "split-brain"),
+        ("offices: [QN], behaviour: censor, target: GB", "censor"),
+        ("office: QN, behaviour: just-in-time, delay: 1/3", "just-in-time"),
+        ("office: QN, behaviour: just-in-time, delay: 300 ms", "just-in-time"),
+    ],
+)
+def test_the_resolved_scenario_gives_the_same_trace(details, behaviour):
+    result = run(load_valid(write_attack(details)))
+    assert {event.how for _, event in result.trace.only(Lied)} == {behaviour}
+    assert run(load_valid(dump_resolved_yaml(result.scenario))).digest == result.digest
+
+
+@pytest.mark.slow
+def test_a_share_is_one_of_the_leader_timeout():
+    def find_digest(delay):
+        return run(load_valid(write_attack(f"office: QN, behaviour: just-in-time, delay: {delay}"))).digest
+
+    assert find_digest("25 %") == find_digest("1 s") != find_digest("2 s")
+
+
+@pytest.mark.slow
+def test_the_report_states_the_delay_and_not_the_default(tmp_path):
+    path = tmp_path / "slow.ipchain.yaml"
+    path.write_text(write_attack("office: QN, behaviour: just-in-time, delay: 10 %"))
+    page = ipchain.run(path).report().html
+    assert wording("caption.delays-by-share", share="10 %") in page.replace("\N{NO-BREAK SPACE}", " ")
+    assert wording("behaviours.just-in-time") not in page
+
+
+@pytest.mark.slow
+def test_two_of_four_fork_a_live_run_in_memory():
+    text = write_attack("offices: 2, behaviour: split-brain")
+    result = run(load_valid(text + "expect: [{id: one-ledger, always: agreement}]\n"), transport="memory", speed="max")
+    assert {event.fault for _, event in result.trace.only(FaultBegan)} == {"attack", "attack-sides"}
+    assert next(verdict.finding for verdict in result.verdicts if verdict.id == "one-ledger") is Finding.DOES_NOT_HOLD
+
+
+@pytest.mark.parametrize(
+    ("details", "code", "message"),
+    [
+        ("offices: 3, behaviour: silent", "E302", "the ledger has 2 invented validators"),
+        ("offices: [QM, EM], behaviour: silent", "E605", "EM is a real office"),
+        ("office: QM, offices: 2, behaviour: silent", "E208", "exclude each other"),
+        ("behaviour: silent", "E203", "needs the key 'office'"),
+        ("offices: 2, behaviour: censor, victim: QM", "E302", "QM is Byzantine itself"),
+        ("offices: 2, behaviour: silent, victim: EM", "W621", "only 'censor' uses 'victim'"),
+        ("offices: 2, behaviour: silent, delay: 1 s", "W621", "only 'just-in-time' uses 'delay'"),
+        ("offices: 2, behaviour: equivocate", "W616", "offices: [QM, QN], behaviour: split-brain"),
+    ],
+)
+def test_a_mistake_is_named(details, code, message):
+    (problem,) = list_problems(write_attack(details))
+    assert problem.code == code
+    assert message in problem.text()
+
+
+def test_split_brain_is_refused_on_the_leader_and_in_a_second_fault():
+    on_leader = write_attack("office: leader, behaviour: split-brain", offices="4")
+    second_fault = "  - {at: 1 s, byzantine: {office: QM, behaviour: split-brain}}\n"
+    for text in (on_leader, write_attack("office: QN, behaviour: split-brain") + second_fault):
+        assert [problem.code for problem in list_problems(text)] == ["E209"]
+
+
+def test_a_side_without_a_request_is_warned_of():
+    details = "offices: 2, behaviour: split-brain"
+    (problem,) = list_problems(write_attack(details, load="{rate: 1/s, at_offices: [GB, QM]}"))
+    assert "no request reaches EM" in problem.text()
+    assert not list_problems(write_attack(details, load="{rate: 1/s, at_offices: [EM, QM]}"))
