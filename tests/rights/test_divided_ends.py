@@ -221,3 +221,16 @@ def test_a_backdated_end_of_the_international_registration_precedes_an_expiry_th
         step("use", "CH") + " => life-cycle",
         tail="dated_by: receipt\n",
     )
+
+
+@pytest.mark.parametrize("mode", MODES)
+def test_a_cancellation_at_wipo_does_not_pass_over_a_class_in_another_division(mode):
+    story = Story(
+        step("assign", "IB", "from: ann, to: bob, share: 50 %, part_of: [25], territory: [JP]"),
+        step("surrender", "JP", "by: ann, part_of: [9]"),
+        step("surrender", "IB", "by: ann, part_of: [9, 25]") + " => several-divisions",
+        step("surrender", "IB", "by: ann, part_of: [25], consent: [bob]"),
+        mode=mode,
+        head=HEAD.replace("[JP, EM], route: direct", "[JP], route: madrid"),
+    )
+    assert story.map_owners("JP") == {}
