@@ -6,11 +6,13 @@ import pytest
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
+from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import FaultBegan
 from ipchain.foundation.trace.events import Lied
+from ipchain.scenario.changes import apply_change, parse_change
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.driver.random_faults import expand_random_faults
-from ipchain.scenario.loader import parse
+from ipchain.scenario.loader import parse, reread
 from ipchain.simulator.runner import run
 from tests.support.scenario.applied_edits import load_valid
 from tests.support.wording.sentences import wording
@@ -130,3 +132,16 @@ def test_a_side_without_a_request_is_warned_of():
     (problem,) = list_problems(write_attack(details, load="{rate: 1/s, at_offices: [GB, QM]}"))
     assert "no request reaches EM" in problem.text()
     assert not list_problems(write_attack(details, load="{rate: 1/s, at_offices: [EM, QM]}"))
+
+
+@pytest.mark.parametrize(
+    ("change", "lengths"),
+    [("attack", []), ("faults.attack.byzantine.behaviour=silent", [5]), ("faults.attack.for=1 s", [1, 1])],
+)
+def test_the_partition_follows_its_attack_in_a_counterfactual(change, lengths):
+    text = write_attack("offices: 2, behaviour: split-brain") + "ask: {always: agreement}\n"
+    scenario = expand_random_faults(load_valid(text))
+
+    changed = apply_change(scenario, parse_change(change, scenario, scenario.ask[0], reread))
+
+    assert [fault.for_us for fault in expand_random_faults(changed).faults] == [length * SECOND for length in lengths]

@@ -16,6 +16,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Query, Step, Vote
+from ipchain.scenario.switches import list_written_faults
 from ipchain.simulator.facts.run_facts import RunFacts
 
 _LEDGER_WIDE_VERBS: Final = frozenset({"vote", "withdraw", "refound", "upgrade"})
@@ -28,7 +29,7 @@ def list_candidate_changes(facts: RunFacts, question: Question, scenario: Scenar
 
     `scenario` is the run's scenario after its random faults were drawn.
     """
-    yield from (fault.id for fault in scenario.faults)
+    yield from (fault.id for fault in list_written_faults(scenario))
 
     related_steps = find_related_steps(facts, question)
     related_ids = {step.id for step in related_steps}
