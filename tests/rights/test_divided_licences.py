@@ -590,3 +590,16 @@ def test_a_licence_of_a_division_that_wipo_has_yet_to_split_off_reaches_no_other
         head=HEAD.replace("route: direct", "route: madrid"),
     )
     assert (story.list_licensed_classes("lea", "JP"), story.list_licensed_classes("lea", "EM")) == ([25], [])
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_an_exclusive_licence_of_a_sold_class_does_not_bar_a_licence_of_the_rest(mode):
+    story = Story(
+        step("extend", "GB", "to: [CH], route: direct"),
+        step("license", "CH", "from: ann, to: lea, territory: [CH], part_of: [25], exclusive: true"),
+        step("license", "CH", "from: ann, to: cy, territory: [CH]") + " => exclusive-conflict",
+        step("assign", "CH", "from: ann, to: bob, part_of: [25]"),
+        step("license", "CH", "from: ann, to: dan, territory: [CH]"),
+        mode=mode,
+    )
+    assert (story.list_licensed_classes("lea", "CH"), story.list_licensed_classes("dan", "CH")) == ([25], [9])
