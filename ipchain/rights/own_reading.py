@@ -261,9 +261,11 @@ class _Reader:
         keys = {source.contract_key for source in sources}
         entries = [entry for entry in self._entries if not entry.refusal and not isinstance(entry.action, Correct)]
         own_entries = [entry for entry in entries if entry.contract_key in keys]
-        if not own_entries and self._profile.has(clauses.RESOLVED_SCOPE):
+        is_in_chain = any(entry.owners for entry in own_entries)  # a sale without owners was read, but not entered
+        if not is_in_chain and self._profile.has(clauses.RESOLVED_SCOPE):
             # A register may have come to the same owners by another contract between the same parties.
-            own_entries = [entry for entry in entries if any(_has_same_parties(entry, source) for source in sources)]
+            equal_sales = (entry for entry in entries if any(_has_same_parties(entry, source) for source in sources))
+            own_entries = [sale for sale in equal_sales if sale.owners] or own_entries
         if not own_entries:
             return act
         entry = own_entries[-1]

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.rights.divided_stories import HEAD, OWN_REGISTERS, Story, step
+from tests.support.rights.divided_stories import HEAD, OWN_REGISTERS, Story, name, step
 
 pytestmark = pytest.mark.slow
 
@@ -188,3 +188,16 @@ def test_one_record_enters_a_resale_for_the_parts_that_have_just_joined_its_divi
         head=HEAD.replace("route: direct", "route: madrid").replace("[9, 25]", "[9, 25, 42]"),
     )
     assert story.map_owners("JP") == {9: "cy", 25: "bob", 42: "ann"}
+
+
+@pytest.mark.parametrize(("party", "outcome", "owner"), [("bob", " => owner-not-entered", "cy"), ("cy", "", "lea")])
+def test_a_follower_corrects_its_own_sale_and_not_one_that_it_never_entered(party, outcome, owner):
+    story = Story(
+        step("extend", "GB", "to: [IB], route: direct"),
+        step("assign", "GB", "from: ann, to: bob, contract: one"),
+        step("assign", "IB", "from: ann, to: bob, contract: two"),
+        step("correct", "GB", "owner: cy"),
+        step("correct", "IB", f"owner: lea, in_place_of: {party}") + outcome,
+        mode="cross-checked",
+    )
+    assert name(story.registers.right("nova").get_title_at("IB").list_owners()) == owner
