@@ -164,3 +164,14 @@ def test_a_refused_request_still_covers_its_offices_after_a_narrower_one_is_ente
         mode="cross-checked",
     )
     assert story.map_owners("JP")[25] == "bob"
+
+
+def test_the_administrator_of_a_pledgor_who_has_since_sold_is_no_stranger_to_the_pledge():
+    pledge = "from: ann, to: lea, signed: 2029-01-02, consent: [bank]"
+    Story(
+        step("insolvency", "GB", "of: ann, administrator: bank"),
+        step("pledge", "GB", pledge),
+        step("assign", "GB", "from: ann, to: bob, territory: [GB, JP], consent: [bank, lea]"),
+        step("pledge", "JP", pledge),
+        step("pledge", "GB", "from: bob, to: cy, consent: [bank, lea]") + " => consent-by-stranger",
+    )
