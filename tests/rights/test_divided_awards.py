@@ -48,3 +48,18 @@ def test_an_award_of_all_that_is_left_at_its_office_needs_no_office_to_divide(cl
     )
     assert story.registers.right("nova/2") is None
     assert story.map_owners("JP") == {9: "bob"}
+
+
+def test_a_backdated_award_of_a_class_leaves_out_an_ended_part_if_only_wipo_has_one_left():
+    story = Story(
+        step("extend", "GB", "to: [IB], route: direct"),
+        "jump: 2 years",
+        *(step("surrender", office) for office in ("GB", "JP", "EM")),
+        step("challenge", "IB", "by: bob, ground: title, part_of: [25]"),
+        "jump: 10 days",
+        step("record", "IB", "new_name: Ann Ltd, holder: ann"),
+        "received_on: 2031-01-09, " + step("decide", "IB", "upheld: yes"),
+        step("extend", "IB", "to: [JP]", right="nova/2"),
+        tail="dated_by: receipt\n",
+    )
+    assert story.map_owners("JP") == {25: "bob"}

@@ -146,7 +146,7 @@ def _changes_owners(act: acts.Action, case: EntryContext) -> bool:
 
 def _list_shown_variants(case: EntryContext) -> list[EntryContext]:
     """List the variants that agree with the event's holdings, so that a division gets no part that has ended."""
-    if not case.event.holdings:
+    if not case.book.resolves_scope:  # older editions state no holdings; since then, none means no part but WIPO's
         return []
     record = case.record
     holdings = (holding for holding in case.event.holdings if is_within(holding.right, record.name))
