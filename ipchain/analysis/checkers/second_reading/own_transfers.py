@@ -528,6 +528,10 @@ def _find_division(change: OwnerChange, family: list[RightState], case: EntryCon
     if not any(_list_parts_in_scope((), (), member, case) for member in named_family):
         named_family = family  # this register has not split that division off
 
+    # As in a request, an unstated scope means the office's own part. WIPO's remains when all designations are sold.
+    if not (act.part_of or act.territory) and case.office in named_family[0].parts:
+        return named_family[0]
+
     holders_of_scope = [
         member for member in named_family if _list_parts_in_scope(act.part_of, act.territory, member, case)
     ]
