@@ -234,3 +234,14 @@ def test_a_cancellation_at_wipo_does_not_pass_over_a_class_in_another_division(m
         head=HEAD.replace("[JP, EM], route: direct", "[JP], route: madrid"),
     )
     assert story.map_owners("JP") == {}
+
+
+def test_a_sale_on_a_division_without_territory_is_refused_if_it_reaches_another():
+    Story(
+        "register: {right: luna, kind: trade-mark, at_office: GB, owner: ann, words: LUNA, nice_classes: [9]}",
+        step("extend", "GB", "to: [CH, IB], route: direct", "luna"),
+        "jump: 400 days",
+        step("assign", "GB", "from: ann, to: bob, share: 50 %, territory: [CH]", "luna"),
+        step("surrender", "GB", "by: ann", "luna"),
+        step("assign", "IB", "from: ann, to: cy", "luna") + " => several-divisions",
+    )
