@@ -20,3 +20,18 @@ def test_a_sale_keeps_its_place_in_the_chain_if_only_a_later_entry_covers_the_of
         tail="dated_by: receipt\n",
     )
     assert story.map_owners("CN") == {9: "cy", 25: "cy"}
+
+
+def test_a_repeated_sale_of_a_division_does_not_make_its_contract_one_for_all_classes():
+    sale = "from: ann, to: cy, signed: 2028-10-02"
+    story = Story(
+        step("extend", "GB", "to: [CN], route: direct"),
+        step("assign", "JP", "from: ann, to: bob"),
+        step("assign", "JP", "from: bob, to: ann, part_of: [9]"),
+        step("assign", "GB", sale, right="nova/2"),
+        step("assign", "JP", sale, right="nova/2"),
+        step("assign", "GB", sale, right="nova/2") + " => already-recorded",
+        step("assign", "CN", "from: ann, to: cy") + " => not-owner",
+        mode="cross-checked",
+    )
+    assert story.map_owners("CN") == {9: "ann", 25: "ann"}
