@@ -603,3 +603,19 @@ def test_an_exclusive_licence_of_a_sold_class_does_not_bar_a_licence_of_the_rest
         mode=mode,
     )
     assert (story.list_licensed_classes("lea", "CH"), story.list_licensed_classes("dan", "CH")) == ([25], [9])
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+def test_an_undated_pledge_ranks_from_the_receipt_of_its_first_request_at_another_office(mode):
+    pledge = "from: ann, to: bank, contract: loan"
+    story = Story(
+        step("extend", "GB", "to: [CH], route: direct"),
+        "jump: 400 days",
+        f"received_on: 2030-01-28, {step('pledge', 'GB', pledge)}",
+        step("pledge", "CH", pledge),
+        "jump: 45 days",
+        step("pledge", "CH", "from: ann, to: dan, signed: 2030-02-01"),
+        mode=mode,
+        tail="dated_by: order\n",
+    )
+    assert list_pledge_ranks(story, "CH") == [("dan", 1), ("bank", 2)]
