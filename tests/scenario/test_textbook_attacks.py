@@ -14,6 +14,7 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.loader import parse, reread
 from ipchain.simulator.runner import run
+from tests.campaigns.attack_table import Cell, list_cells, observe_outcome
 from tests.support.scenario.applied_edits import load_valid
 from tests.support.wording.sentences import wording
 
@@ -43,6 +44,20 @@ def test_the_expectations_of_a_textbook_experiment_hold(name):
     else:
         result = ipchain.run(path)
     assert result.ok
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", [4, 6])
+def test_a_sample_of_the_table_of_attacks(size):
+    """Six is the size at which Tendermint's quorum differs from PBFT's. `what-breaks-it` covers seven."""
+    cells = list(list_cells(size))
+    assert {cell: observe_outcome(cell, seed=1) for cell in cells} == {cell: cell.expected for cell in cells}
+
+
+@pytest.mark.slow
+def test_the_table_sees_a_quorum_that_is_too_small(monkeypatch):
+    monkeypatch.setattr("ipchain.consensus.pbft.committee.byzantine_quorum", lambda members: members // 2)
+    assert observe_outcome(Cell("pbft", 4, "split-brain", 1, "works"), seed=1) == "forks"
 
 
 def test_a_number_takes_the_first_leader_and_then_the_invented_validators_by_code():
