@@ -288,7 +288,7 @@ class _Reader:
         if (act.refusal and (key in self._recorded_at or key in self._read_keys)) or self._is_misdirected(act):
             return
         self._read_keys.add(key)
-        if self._is_for_remainder(act):
+        if self._is_for_remainder(place, act):
             return
         if act.refusal == "no-part-here" and act.action.right in self._departures:
             act = replace(act, refusal="not-owner")
@@ -375,7 +375,7 @@ class _Reader:
             return
 
         self._read_keys.add(key)
-        if self._is_for_remainder(act):
+        if self._is_for_remainder(place, act):
             return
         requests = [request for request in self._requests[key] if self._covers(request)]
         request = next((request for request in requests if not request.refusal), act)
@@ -419,13 +419,23 @@ class _Reader:
 
     # ---- local names -----------------------------------------------------------------------------
 
-    def _is_for_remainder(self, act: RecordedAct) -> bool:
+    def _is_for_remainder(self, place: int, act: RecordedAct) -> bool:
         """Return whether an assignment is of what its seller kept after this office's part was sold."""
         action = act.action
         departure = self._departures.get(action.right)
         if departure is None or not isinstance(action, Assign) or action.territory:
             return False
-        return action.right not in self._local_names and act.contract_on >= departure[1]
+        if action.right in self._local_names or act.contract_on < departure[1]:
+            return False
+        return not (act.spans_divisions and action.assignor in self._collect_owners_since(act.contract_on, place))
+
+    def _collect_owners_since(self, day: date, place: int) -> set[str]:
+        """Collect who has had a share here between that day and this place in the ledger, even if unrecorded."""
+        titles = [entry.owners for entry in self._entries if entry.executed_on > day and not entry.refusal]
+        titles += (self._find_owners_at(place, name) for name in self._local_names)
+        purchases = (contract.action for contract in self._unrecorded.values() if not contract.refusal)
+        buyers = {purchase.assignee for purchase in purchases if isinstance(purchase, Assign)}
+        return {party for owners in titles for party, _, _ in owners}.union(buyers)
 
     def _find_holder(self, act: RecordedAct) -> RightId:
         """Find the local right that has an act's goods."""

@@ -11,7 +11,8 @@ from typing import TypeVar
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.actions import Assign, License, Pledge
+from ipchain.rights.across_divisions import list_divided_family
+from ipchain.rights.actions import Action, Assign, License, Pledge
 from ipchain.rights.divisions import get_grantor
 from ipchain.rights.family import RightLookup, is_at, list_family
 from ipchain.rights.holdings import (
@@ -30,8 +31,10 @@ from ipchain.rights.own_divisions import Dealing
 from ipchain.rights.recorded_act import RecordedAct, Transfer
 from ipchain.rights.resolved_scope import (
     cut_sale,
+    has_any_licence,
     is_filed_outside_territory,
     is_licensee,
+    list_grantors_holdings,
     list_named_holdings,
     map_territory,
     resolve_licence,
@@ -66,6 +69,17 @@ def resolve_own_scope(act: Dealing, holdings: Sequence[Holding], case: RuleConte
         return []
     protected_act = replace(act, part_of=tuple(collect_classes(named).intersection(act.part_of)))
     return resolve_scope(protected_act, named, collect_offices(own_holdings).intersection(act.territory), case)
+
+
+def lacks_title_here(act: Action, case: RuleContext) -> bool:
+    """Return whether a divided right has all of a licence's territory, but its licensor nothing in this register."""
+    family = list_divided_family(act.right, case)
+    if not isinstance(act, License) or has_any_licence(act.licensor, family, case.today):
+        return False
+    holdings = list_holdings(family, case.today)
+    own_holdings = list_kept_holdings(holdings, case.office)
+    has_territory = all(map_territory(act, holdings, case).values())
+    return bool(own_holdings) and has_territory and not list_grantors_holdings(act, own_holdings, case)
 
 
 def cut_own_sale(act: Assign, scope: Sequence[Holding], case: RuleContext) -> list[Assign]:

@@ -22,17 +22,21 @@ def counts_entries_as_notice(profile: LegalProfile) -> bool:
 
 
 def add_publication_days(
-    acts: Sequence[RecordedAct], profile: LegalProfile, linked_entries: Collection[Digest]
+    acts: Sequence[RecordedAct],
+    profile: LegalProfile,
+    linked_entries: Collection[Digest],
+    family_acts: Sequence[RecordedAct] = (),
 ) -> Sequence[RecordedAct]:
     """Give each of a right's acts the day of its contract's first accepted entry, if this law treats that as notice.
 
+    That entry may be among `family_acts`, the dealings in all divisions.
     The day of the request never counts, since nobody could read the entry yet.
     """
     is_read_from_whole_ledger = any(act.ledger_order for act in acts)  # `own_reading` has set the days
     if not counts_entries_as_notice(profile) or is_read_from_whole_ledger:
         return acts
     first_days: dict[str | Digest, date] = {}
-    for act in acts:
+    for act in (*family_acts, *acts):
         if not act.refusal and not act.pending_on and act.entry not in linked_entries:
             first_days.setdefault(act.contract or act.entry, act.all_days.ordered_on)
     return [replace(act, published_on=first_days.get(act.contract or act.entry)) for act in acts]

@@ -6,6 +6,7 @@ a claim, as if the office had refused it (`deal_history`).
 
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
+from itertools import chain
 from typing import Final
 
 from msgspec.structs import replace
@@ -86,10 +87,11 @@ def judge_unrecorded(
         elif isinstance(act.action, License) and act.action.sublicence and not act.refusal:
             licensees.add(act.action.licensee)
 
-    judged_acts = []
+    judged_acts: list[RecordedAct] = []
     contracts = sorted(contracts, key=lambda act: (not act.pending_on, act.all_days.received_on, act.ledger_order))
     # The generator is lazy, so that each contract is resolved by the shares that the earlier ones have left.
-    for act in (act for contract in contracts for act in _cut_contract(contract, rights, shares)):
+    slices = (_cut_contract(contract, rights, shares, chain(entries, judged_acts)) for contract in contracts)
+    for act in chain.from_iterable(slices):
         action = act.action
         grantor = get_grantor(action)
         act_shares = list_shares(act)
@@ -118,9 +120,15 @@ def judge_unrecorded(
 
 
 def _cut_contract(
-    act: RecordedAct, rights: Mapping[RightId, Right], shares: Mapping[tuple[RightId, int], Shares]
+    act: RecordedAct,
+    rights: Mapping[RightId, Right],
+    shares: Mapping[tuple[RightId, int], Shares],
+    earlier_acts: Iterable[RecordedAct],
 ) -> list[RecordedAct]:
-    """Cut a contract into a slice for each right that it covers. One whose grantor lacks its classes stays whole."""
+    """Cut a contract into a slice for each right that it covers.
+
+    If its grantor has nothing left, it competes in each right that the grantor's last sale has passed.
+    """
     if not act.spans_divisions:
         return [act]
     action = act.action
@@ -136,7 +144,18 @@ def _cut_contract(
     for name, classes in classes_by_right.items():
         is_whole = not action.part_of and set(classes) >= set(rights[name].nice_classes)
         slices.append(replace(act, action=replace(action, right=name, part_of=() if is_whole else tuple(classes))))
-    return slices or [act]
+    if slices:
+        return slices
+    sold_rights = _list_last_sold_rights(grantor, earlier_acts)
+    return [replace(act, action=replace(action, right=name)) for name in sold_rights] if len(sold_rights) > 1 else [act]
+
+
+def _list_last_sold_rights(seller: PartyId, acts: Iterable[RecordedAct]) -> list[RightId]:
+    sales = [
+        act for act in acts if isinstance(act.action, Assign) and act.action.assignor == seller and not act.refusal
+    ]
+    last_slices = (sale for sale in sales if sale.contract_key == sales[-1].contract_key)
+    return list(dict.fromkeys(RightId(sale.divided_right or sale.action.right) for sale in last_slices))
 
 
 def _get_share(act: RecordedAct) -> Fraction:

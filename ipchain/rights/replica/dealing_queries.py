@@ -76,8 +76,11 @@ class DealingQueries:
         self, acts: Sequence[RecordedAct], right: Right, profile: LegalProfile
     ) -> Sequence[RecordedAct]:
         """Return a right's dealings as this office's law sees them."""
-        linked_entries = self.find_linked_entries((act.action.right for act in acts), profile)
-        acts = merge_requests(add_publication_days(acts, profile, linked_entries), profile.office)
+        is_divided = bool(right.divided_from) or f"{right.id}/2" in self._store.rights
+        family_acts = self.list_family_dealings(right.id) if is_divided and profile.has(clauses.RESOLVED_SCOPE) else []
+        linked_entries = self.find_linked_entries((act.action.right for act in (*family_acts, *acts)), profile)
+        acts = add_publication_days(acts, profile, linked_entries, family_acts)
+        acts = merge_requests(acts, profile.office, family_acts)
         return adopt_shared_recordals(acts, right, profile, linked_entries)
 
     def find_linked_entries(self, names: Iterable[RightId], profile: LegalProfile) -> set[Digest]:
