@@ -6,6 +6,7 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.analysis.metrics.forks import LedgerFork
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import BlockCommitted, FaultBegan, KeyChanged, OfficeStarted, Sent, Trace
 from ipchain.foundation.trace.packed_messages import PackedMessages
@@ -35,6 +36,7 @@ class NodeResult(Struct, frozen=True, kw_only=True):
     blocks_behind: Annotated[int, Meta(description="compared with the longest honest copy")]
     differs: Annotated[bool, Meta(description="an honest copy has another block at one of its heights")]
     is_byzantine: bool
+    branch: Annotated[int, Meta(description="of an honest copy after a fork, from 1; else 0; since version 0.7.0")] = 0
 
 
 def summarise_nodes(run: RunFacts) -> tuple[NodeResult, ...]:
@@ -48,6 +50,7 @@ def _summarise_ledger_nodes(ledger: RunFacts) -> Iterator[NodeResult]:
     longest_height = max(map(len, honest_chains_by_head.values()), default=0)
     message_counts = _count_messages_by_sender(ledger.trace)
     statuses = _follow_keys(ledger).offices
+    branch_numbers = _number_branches(ledger.history.fork)
 
     for office, chain in chains.items():
         key = statuses[office].keys[KeyRole.EVENT]
@@ -63,7 +66,15 @@ def _summarise_ledger_nodes(ledger: RunFacts) -> Iterator[NodeResult]:
             blocks_behind=max(0, longest_height - len(chain)),
             differs=any(_are_in_conflict(chain, other) for other in honest_chains_by_head.values()),
             is_byzantine=office in ledger.byzantine_offices,
+            branch=branch_numbers.get(office, 0),
         )
+
+
+def _number_branches(fork: LedgerFork | None) -> dict[OfficeId, int]:
+    """Give each office the number of its branch, as the report's map does. Empty unless the fork lasts to the end."""
+    if fork is None or len(fork.branches) < 2:
+        return {}
+    return {office: number for number, branch in enumerate(fork.branches, 1) for office in branch.offices}
 
 
 def _get_head(chain: Chain) -> str:

@@ -37,6 +37,11 @@ class Violation(NamedTuple):
     at_us: Micros
     events: Sequence[TimedEvent]
 
+    @property
+    def is_fork(self) -> bool:
+        """Whether the check is one of agreement, and found two blocks at one height."""
+        return _get_sentence_key(self.verdict) == "same-ledger.fork"
+
 
 def list_consensus_violations(result: Result) -> list[Violation]:
     """List the violations that messages can explain, on all ledgers of the run."""

@@ -61,7 +61,8 @@ class _ReplayStopped(Exception):
 def explain_violation(result: Result, check: str = "") -> Diagram | None:
     """Build the diagram of this check's violation, or of the first that messages explain. None if there is none.
 
-    Checks that must hold come first, then the others, then the violations that the scenario expects.
+    Checks that must hold come first, then the others, then the violations that the scenario expects. A fork precedes
+    them all, since it breaks other checks too; if it is expected, it yields only to a check that must hold.
     """
     violations = list_consensus_violations(result)
     if check:
@@ -110,11 +111,13 @@ def _format_title(check: str, selection: DiagramSelection) -> str:
     return diagram_sentence(key, check=check, offices=selection.lagging_offices, height=selection.height)
 
 
-def _rank_violation(violation: Violation) -> tuple[bool, bool, bool, Micros]:
+def _rank_violation(violation: Violation) -> tuple[bool, bool, bool, bool, Micros]:
     is_expected = violation.verdict.finding is Finding.HOLDS
     is_optional = not decides_verdict(violation.verdict.severity)
     is_stall = not violation.events
-    return is_expected, is_optional, is_stall, violation.at_us
+    if violation.is_fork:
+        return False, is_expected, False, is_optional, violation.at_us
+    return is_expected, is_optional, True, is_stall, violation.at_us
 
 
 def _build_diagram(result: Result, violation: Violation) -> Diagram | None:
@@ -125,6 +128,8 @@ def _build_diagram(result: Result, violation: Violation) -> Diagram | None:
     part = violation.ledger_result
     verdict = violation.verdict
     name = find_check_term(verdict.id, result.scenario, built_in=verdict.built_in)
+    if violation.is_fork:
+        name = find_check_term("same-ledger", result.scenario, built_in=True)
     check = f"{part.scenario.ledger}: {name}" if part.scenario.ledger else name
 
     def build_empty_diagram(reason_key: str) -> Diagram:

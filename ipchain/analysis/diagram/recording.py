@@ -24,6 +24,7 @@ from ipchain.foundation.trace import (
     Rejected,
     VoteCast,
 )
+from ipchain.office.adversary.byzantine_office import TWIN_KINDS, Aside
 from ipchain.office.adversary.lies import ByzantineDeviation
 
 MAX_RECORDED: Final = 60_000
@@ -59,7 +60,10 @@ class MessageDelivery:
 
 @dataclass(slots=True, eq=False)
 class SentMessage:
-    """A message that an office sent, or that a Byzantine office withheld."""
+    """A message that an office sent, or that a Byzantine office withheld.
+
+    A twin, the second copy of a Byzantine office, follows the protocol, so its messages have no `lie`.
+    """
 
     position: int
     at_us: Micros
@@ -68,6 +72,7 @@ class SentMessage:
     step: HandledInput
     lie: ByzantineDeviation | None = None
     deliveries: list[MessageDelivery] = field(default_factory=list)
+    is_from_twin: bool = False
 
 
 @dataclass(slots=True, eq=False)
@@ -161,7 +166,11 @@ class MessageRecording:
         self._record_lies(now)
         if not receivers:
             return
-        send = self._send(now, sender, message, self._pending_lies.pop((sender, receivers[0], id(message)), None))
+        content = message.message if type(message) is Aside else message
+        lie = self._pending_lies.pop((sender, receivers[0], id(content)), None)
+        is_from_twin = lie is not None and lie.behaviour in TWIN_KINDS
+        send = self._send(now, sender, content, None if is_from_twin else lie)
+        send.is_from_twin = is_from_twin
         if origin := self._origins.get((sender, id(message))):
             send.step = origin[0]
         for receiver, arrival in zip(receivers, arrivals, strict=True):

@@ -146,7 +146,7 @@ class RowWriter:
         if delays and has_clock:
             self._late_after_us = _LATE_AFTER_MEDIAN_DELAYS * delays[len(delays) // 2]
 
-        self._byzantine = {send.office for send in sends if send.lie}
+        self._byzantine = {send.office for send in sends if send.lie or send.is_from_twin}
         # A forgery can be proved only if no message was dropped from the recording.
         self._genuine_parts = self._index_genuine_parts(sends) if self._byzantine and recording.is_complete else None
 
@@ -179,6 +179,8 @@ class RowWriter:
     def _write_message_rows(self, chosen: SelectedEntry, send: SentMessage) -> Iterator[DraftRow]:
         """Yield the row of a message, and one more for each copy that is read late."""
         text = truncate(self._formatter.format_message(unwrap_message(send.message), send.office), _MAX_TEXT_LENGTH)
+        if send.is_from_twin:
+            text = diagram_sentence("second-copy", message=text)
         row = DraftRow(
             send.position, send.at_us, chosen.rank, {}, text, senders=[send.office], deliveries=list(chosen.deliveries)
         )
@@ -195,7 +197,9 @@ class RowWriter:
             row.marks[copy.receiver] = choose_stronger_mark(mark, row.marks.get(copy.receiver, UP))
 
         row.marks[send.office] = SENDS
-        if send.lie is not None:
+        if send.is_from_twin:
+            row.tone = "lie"
+        elif send.lie is not None:
             row.tone = "lie"
             row.remarks.append(self._describe_lie(send, send.lie))
             row.remarks += self._describe_forgery(send)

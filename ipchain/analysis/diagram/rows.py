@@ -76,6 +76,9 @@ def build_diagram(
     if has_clock:
         drafts, notes = _fit_on_two_screens(drafts, recording, selection, round_word)
 
+    if any(copy.send.is_from_twin for draft in drafts for copy in draft.deliveries):
+        notes.insert(0, diagram_sentence("second-copies"))
+
     lanes = _choose_lanes(drafts, offices, selection.lagging_offices)
     offices_without_lane = len(offices) - len(lanes)
     has_others = offices_without_lane > 0
@@ -146,11 +149,11 @@ def _is_withheld(send: SentMessage) -> bool:
 
 
 def _merge_equal_messages(drafts: Sequence[DraftRow]) -> list[DraftRow]:
-    """Merge each honest message into the first row with the same text."""
+    """Merge each message that no attack altered into the first row with the same text."""
     first_by_key: dict[object, DraftRow] = {}
     for draft in drafts:
-        is_honest_message = draft.senders and not draft.tone
-        first = first_by_key.setdefault(draft.text if is_honest_message else draft, draft)
+        is_unaltered_message = draft.senders and not any(copy.send.lie for copy in draft.deliveries)
+        first = first_by_key.setdefault(draft.text if is_unaltered_message else draft, draft)
         if first is draft:
             continue
         first.rank = min(first.rank, draft.rank)
@@ -214,7 +217,7 @@ def _build_row(
 
     text = draft.text
     if draft.senders:
-        text = f"{' '.join(sorted(draft.senders))} {text}"
+        text = diagram_sentence("sent-by", senders=" ".join(sorted(draft.senders)), message=text)
 
     remarks = list(draft.remarks)
     lost_links = sorted({f"{copy.send.office}>{copy.receiver}" for copy in draft.deliveries if copy.is_lost})

@@ -45,7 +45,7 @@ Entries = Sequence[SentMessage | DiagramEvent]
 CausalPast = dict[OfficeId | None, int]
 """For each office, the last position in the recording on which the violation can depend."""
 
-_MessageKey = tuple[OfficeId, type, bytes]
+_MessageKey = tuple[OfficeId, bool, type, bytes]
 
 
 @dataclass(slots=True, eq=False)
@@ -462,7 +462,7 @@ def _drop_repeats(selected: Sequence[SelectedEntry], past: CausalPast) -> list[S
             remaining.append(chosen)
             continue
 
-        key = (entry.office, type(entry.message), encode(entry.message))
+        key = (entry.office, entry.is_from_twin, type(entry.message), encode(entry.message))
         new_copies = []
         for copy in sorted(chosen.deliveries, key=lambda copy: copy.handled_in is None):
             was_read = was_read_by_office.setdefault(copy.receiver, {})

@@ -21,16 +21,26 @@ class ForkBranch(Struct, frozen=True):
     entries: frozenset[str]
 
 
+class ForkSide(Struct, frozen=True):
+    """One of the blocks at the height of a fork, its batch, and the honest offices that ever committed it."""
+
+    block: str
+    batch: str
+    offices: tuple[OfficeId, ...]
+
+
 class LedgerFork(Struct, frozen=True):
     """A fork: at `at_us`, the two `offices` had different blocks at `height`.
 
-    `branches` are those at the end of the run, the one with the most offices first.
+    `branches` are those at the end of the run, the one with the most offices first. `sides` are in the order of
+    their first commits; an office that replaced its block is on two of them.
     """
 
     at_us: Micros
     height: Height
     offices: tuple[OfficeId, OfficeId]
     branches: tuple[ForkBranch, ...]
+    sides: tuple[ForkSide, ...] = ()
 
 
 HEAD_EVENTS = (BlockCommitted, OfficeStarted, LedgerShown)
@@ -42,6 +52,7 @@ def find_ledger_fork(records: Iterable[tuple[Micros, Event]], honest: Sequence[O
 
     This reads only the trace, so it does not depend on which checks the scenario enables.
     """
+    commits: list[BlockCommitted] = []
     first_commits: dict[Height, BlockCommitted] = {}
     blocks: dict[str, BlockCommitted] = {}
     heads: dict[OfficeId, str] = {}
@@ -53,6 +64,7 @@ def find_ledger_fork(records: Iterable[tuple[Micros, Event]], honest: Sequence[O
             continue
 
         if isinstance(event, BlockCommitted):
+            commits.append(event)
             first_commits.setdefault(event.height, event)
             blocks.setdefault(event.block, event)
             head = event.block
@@ -71,7 +83,19 @@ def find_ledger_fork(records: Iterable[tuple[Micros, Event]], honest: Sequence[O
     if fork is None:
         return None
     ordered_heads = {office: heads[office] for office in honest if office in heads}
-    return LedgerFork(*fork, find_branches(ordered_heads, blocks, skips))
+    return LedgerFork(*fork, find_branches(ordered_heads, blocks, skips), find_sides(commits, fork[1], honest))
+
+
+def find_sides(commits: Iterable[BlockCommitted], height: Height, honest: Sequence[OfficeId]) -> tuple[ForkSide, ...]:
+    """Group the honest offices by the block that they committed at this height."""
+    offices_by_block: dict[tuple[str, str], set[OfficeId]] = {}
+    for commit in commits:
+        if commit.height == height and commit.office in honest:
+            offices_by_block.setdefault((commit.block, commit.batch), set()).add(commit.office)
+    return tuple(
+        ForkSide(block, batch, tuple(office for office in honest if office in offices))
+        for (block, batch), offices in offices_by_block.items()
+    )
 
 
 def find_branches(

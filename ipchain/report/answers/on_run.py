@@ -425,6 +425,9 @@ def answer_always(run: RunFacts, question: Question) -> QuestionReply:
     if verdict.finding is finding_if_violated:
         return QuestionReply(question_text, "no", question_clause("no"), (as_clause(verdict.observed),))
 
+    # The checker follows each copy on its own, so it misses the entries that only another branch has.
+    if guarantee == "nothing-lost" and any(ledger.history.fork for ledger in run.ledgers.values() or (run,)):
+        return QuestionReply(question_text, "unknown", question_clause("open-after-fork"))
     if run.ledgers or run.history.fork:
         return QuestionReply(question_text, "yes", question_clause("yes"))
     ground = faults.describe_durability(run) if guarantee == "nothing-lost" else faults.describe_agreed_ledger(run)

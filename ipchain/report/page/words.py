@@ -59,7 +59,9 @@ class Localizer:
         return sentence.text(self.language)
 
     def label_message(self, kind: str) -> str:
-        """Return the label of a message id, which is the same in every language."""
+        """Return the label of a message id. That of a protocol's message is the same in every language."""
+        if kind == "Aside":  # the trace does not tell what the second copies of Byzantine offices sent each other
+            return self.say("messages.between-copies")
         return label_message_id(kind, self._protocol)
 
     def word(self, kind: str, code: str) -> str:

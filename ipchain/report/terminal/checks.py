@@ -42,7 +42,8 @@ def format_checks_section(run: PrintableRun, *, verbose: int) -> Iterator[Block]
         yield format_held_limit_line(check.describe_subject(run.language), location, run.language)
         yield from format_values(label_values(check.printed_values, run.language))
     yield from format_run_checks(run, verbose=verbose)
-    if run.diagram and (verbose or not run.diagram.is_expected):
+    is_forked = run.summary.answer is not None and run.summary.answer.register == "split"
+    if run.diagram and (verbose or is_forked or not run.diagram.is_expected):
         yield BLANK
         yield from format_diagram(run.diagram, run.language)
 

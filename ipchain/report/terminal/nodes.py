@@ -68,12 +68,12 @@ def _select_nodes(nodes: Sequence[NodeResult], states: Sequence[str]) -> Sequenc
     if len(nodes) <= _MAX_ROWS:
         return range(len(nodes))
 
-    first_indices = {node.ledger: index for index, node in reversed(list(enumerate(nodes)))}
+    first_indices = {(node.ledger, node.branch): index for index, node in reversed(list(enumerate(nodes)))}
 
     def rank(index: int) -> tuple[bool, ...]:
         node = nodes[index]
-        is_first_of_ledger = first_indices[node.ledger] == index
-        return is_first_of_ledger, node.is_byzantine, bool(states[index]), node.differs, node.blocks_behind > 0
+        is_first_of_branch = first_indices[node.ledger, node.branch] == index
+        return is_first_of_branch, node.is_byzantine, bool(states[index]), node.differs, node.blocks_behind > 0
 
     return sorted(sorted(range(len(nodes)), key=rank, reverse=True)[: _MAX_ROWS - 1])
 
@@ -97,7 +97,9 @@ def _format_key(node: NodeResult, language: Language) -> Content:
 def _format_copy(node: NodeResult, state: str, language: Language) -> Content:
     """Give the height and the head, and mark a copy that differs or lags and a node that is not well."""
     marks: list[tuple[str, Tone]] = []
-    if node.differs:
+    if node.branch:
+        marks.append((_say("on-branch", number=node.branch).text(language), "bad"))
+    elif node.differs:
         marks.append((_say("differs").text(language), "bad"))
     elif node.blocks_behind:
         marks.append((_say("behind", count=Count(node.blocks_behind)).text(language), "doubt"))

@@ -22,7 +22,7 @@ from ipchain.report.timeline.model import RowKind, Timeline, TimelineRow
 from ipchain.report.timeline.outcomes import describe_outcome, find_outcome_code, find_outcome_detail
 from ipchain.report.timeline.recorder import TimelineEvent, TimelineRecorder
 from ipchain.report.timeline.resubmissions import list_resubmissions
-from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
+from ipchain.report.timeline.wording import describe_final_copies, describe_fork, describe_ledger, say
 from ipchain.scenario.sections.steps import Jump, Step, Vote, Withdraw
 from ipchain.sentences.clauses import as_clause, as_sentence, format_date, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
@@ -127,8 +127,7 @@ def _merge_traces(run: RunFacts) -> Iterator[tuple[Micros, Event, str]]:
 def _list_forks(ledgers: Mapping[str, RunFacts], recorder: TimelineRecorder) -> Iterator[TimelineEvent]:
     for name, facts in ledgers.items():
         if (split := facts.history.fork) is not None:
-            key = "fork" if len(set(split.offices)) > 1 else "fork-of-one"
-            clause = say(key, offices=facts.names.offices(split.offices), height=Count(split.height))
+            clause = describe_fork(split, facts.names)
             yield TimelineEvent(split.at_us, "fork", recorder.prefix_ledger_name(name, clause), "refused")
 
 

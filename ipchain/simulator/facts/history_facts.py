@@ -1,11 +1,11 @@
 """Derives what became of a ledger's blocks: forks, refoundings and rollbacks."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from functools import cached_property
 
 from ipchain.analysis.checkers.governance.each_ledger import select_ledger_events
 from ipchain.analysis.checkers.governance.held_blocks import BlockTree
-from ipchain.analysis.metrics.forks import HEAD_EVENTS, LedgerFork, find_branches, find_ledger_fork
+from ipchain.analysis.metrics.forks import HEAD_EVENTS, LedgerFork, find_branches, find_ledger_fork, find_sides
 from ipchain.analysis.metrics.replayed_registers import REPLAY_EVENT_TYPES
 from ipchain.analysis.metrics.witness import LedgerHistory
 from ipchain.foundation.names import Height, Micros, OfficeId
@@ -32,7 +32,7 @@ class HistoryFacts:
     def fork(self) -> LedgerFork | None:
         """The fork between honest offices; None if they all held the same ledger, or all rewrote it together."""
         if self._events.select(Refounded):
-            return _find_fork_after_refounding(self.refounding_history, self._events.honest_offices, self.skips)
+            return _find_fork_after_refounding(self.refounding_history, self._events, self.skips)
 
         split = find_ledger_fork(self._events.trace.only(*HEAD_EVENTS, EntrySkipped), self._events.honest_offices)
         is_joint_rewrite = split is not None and len(split.branches) <= 1 and bool(self.rolled_back_entries)
@@ -129,17 +129,21 @@ class HistoryFacts:
         return [record for record in records if getattr(record[1], "office", None) == longest_side.representative]
 
 
-def _find_fork_after_refounding(
-    held_blocks: BlockTree, honest: Sequence[OfficeId], skips: SkippedPositions
-) -> LedgerFork | None:
+def _find_fork_after_refounding(held_blocks: BlockTree, events: TrustedEvents, skips: SkippedPositions) -> LedgerFork | None:
     """Find the fork in a run with refoundings, or None. Offices that stayed on an abandoned ledger are no fork."""
     fork = held_blocks.fork
     if fork is None:
         return None
 
     heads = {}
-    for office in honest:
+    for office in events.honest_offices:
         head = held_blocks.heads.get(office, "")
         if head in held_blocks.blocks:
             heads[office] = head
-    return LedgerFork(fork.at_us, fork.blocks[0].height, fork.offices, find_branches(heads, held_blocks.blocks, skips))
+
+    # An abandoned ledger may have a third block at this height.
+    height = fork.blocks[0].height
+    conflicting_hashes = {commit.block for commit in fork.blocks}
+    commits = (commit for _, commit in events.select(BlockCommitted) if commit.block in conflicting_hashes)
+    sides = find_sides(commits, height, events.honest_offices)
+    return LedgerFork(fork.at_us, height, fork.offices, find_branches(heads, held_blocks.blocks, skips), sides)

@@ -40,7 +40,7 @@ def test_a_diagram_gives_the_direction_of_a_one_way_partition_and_the_office_tha
         (Partition(unheard=LEADER, deaf=("QM",)), ("QM",), "cuts no link"),
         (Partition(groups=(OFFICES[:2], OFFICES[2:])), OFFICES, "(QM QN | QO QP QQ)"),
         (Partition(isolate=("QM", "QN")), ("QM", "QN"), "(QM | QN | QO QP QQ)"),
-        (Partition(bridge=LEADER), ("QO",), "(QM QN | QP QQ); only QO reaches both sides"),
+        (Partition(bridge=LEADER), ("QO",), "(QM QN | QP QQ); only QO can reach both sides"),
         (Partition(is_ring=True), OFFICES, "only its two neighbours"),
         (
             Partition(isolate=LEADER, every_us=2_000_000),
