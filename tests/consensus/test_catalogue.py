@@ -27,12 +27,12 @@ def test_two_quorums_share_an_honest_member_and_one_vote_less_would_not_do():
 @pytest.mark.parametrize(
     ("model", "members", "promise"),
     [
-        ("raft", 1, "raft with 1 office tolerates no crashed office and no dishonest one."),
-        ("raft", 3, "raft with 3 offices tolerates 1 crashed office, but no dishonest one."),
-        ("raft", 5, "raft with 5 offices tolerates 2 crashed offices, but no dishonest one."),
-        ("hub", 3, "hub with 3 offices works as long as the hub, 0, is up, and tolerates no dishonest office."),
-        ("pbft", 6, "pbft with 6 offices tolerates 2 faulty offices, of which 1 may be dishonest."),
-        ("tendermint", 4, "tendermint with 4 offices tolerates 1 dishonest or crashed office."),
+        ("raft", 1, "raft with 1 office tolerates no crashed office and no Byzantine one."),
+        ("raft", 3, "raft with 3 offices tolerates 1 crashed office, but no Byzantine one."),
+        ("raft", 5, "raft with 5 offices tolerates 2 crashed offices, but no Byzantine one."),
+        ("hub", 3, "hub with 3 offices works as long as the hub, 0, is up, and tolerates no Byzantine office."),
+        ("pbft", 6, "pbft with 6 offices tolerates 2 faulty offices, of which 1 may be Byzantine."),
+        ("tendermint", 4, "tendermint with 4 offices tolerates 1 Byzantine or crashed office."),
     ],
 )
 def test_what_a_network_of_a_size_withstands_is_one_sentence(model, members, promise):

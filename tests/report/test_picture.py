@@ -131,7 +131,7 @@ def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_th
 def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the_alarm():
     data = played(LIE)
     shown = view(data)
-    assert {words_at(shown, shown.opening)[office] for office in ("QM", "QN", "QP", "QR")} == {"version 1", "version 2"}
+    assert {words_at(shown, shown.opening)[office] for office in ("QM", "QN", "QP", "QR")} == {"branch 1", "branch 2"}
     assert "absent" in shown.stills[shown.opening].lines
     assert any(data.picture.lacks.values())
     text = render_run_page(data, "en").decode()

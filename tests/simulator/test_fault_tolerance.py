@@ -245,9 +245,9 @@ def test_the_admission_of_a_heavy_office_is_reported_as_a_loss_of_tolerance():
 @pytest.mark.parametrize(
     ("offices", "consensus", "promise"),
     [
-        (HEAVY, WEIGHTED, "tolerates no fault at EM: dishonest or crashed offices may hold at most 4 of 13 votes."),
+        (HEAVY, WEIGHTED, "tolerates no fault at EM: Byzantine or crashed offices may hold at most 4 of 13 votes."),
         ("{EM: {weight: 2}, GB: {weight: 2}, JP: {weight: 2}, US: {}}", WEIGHTED, "which covers any 1 office."),
-        (FOUR, "{model: authority, spacing: 100 %}", "tolerates no crashed office and no dishonest one."),
+        (FOUR, "{model: authority, spacing: 100 %}", "tolerates no crashed office and no Byzantine one."),
     ],
 )
 def test_the_promise_heeds_weights_and_spacing(offices, consensus, promise):
@@ -259,7 +259,7 @@ def test_the_promise_heeds_weights_and_spacing(offices, consensus, promise):
 @pytest.mark.parametrize("model", BFT_MODELS)
 def test_the_caution_blames_no_fork_on_offices_that_are_down(model):
     _, fork_condition = describe_model_caution(model).split("fork")
-    assert "dishonest" in fork_condition
+    assert "Byzantine" in fork_condition
     assert "down" not in fork_condition
 
 

@@ -25,7 +25,7 @@ from ipchain.report.timeline.resubmissions import list_resubmissions
 from ipchain.report.timeline.wording import describe_final_copies, describe_fork, describe_ledger, say
 from ipchain.scenario.sections.steps import Jump, Step, Vote, Withdraw
 from ipchain.sentences.clauses import as_clause, as_sentence, format_date, join_clauses, round_duration
-from ipchain.sentences.sentence import Count, Sentence
+from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.missed_faults import find_faults_without_effect
 from ipchain.simulator.facts.run_facts import RunFacts
 

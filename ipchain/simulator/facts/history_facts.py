@@ -129,7 +129,9 @@ class HistoryFacts:
         return [record for record in records if getattr(record[1], "office", None) == longest_side.representative]
 
 
-def _find_fork_after_refounding(held_blocks: BlockTree, events: TrustedEvents, skips: SkippedPositions) -> LedgerFork | None:
+def _find_fork_after_refounding(
+    held_blocks: BlockTree, events: TrustedEvents, skips: SkippedPositions
+) -> LedgerFork | None:
     """Find the fork in a run with refoundings, or None. Offices that stayed on an abandoned ledger are no fork."""
     fork = held_blocks.fork
     if fork is None:

@@ -61,7 +61,7 @@ def test_who_leads_lies_as_often_as_the_page_says(lasts):
     assert [event.times for _, event in result.trace if type(event) is FaultHit] == [told]
     assert result.finding is strikes.finding is Finding.HOLDS
     assert "W616" not in advice
-    assert f"dishonest actions: {told}".encode() in render_run_page(collect_run_data(result), "en")
+    assert f"Byzantine actions: {told}".encode() in render_run_page(collect_run_data(result), "en")
 
 
 @pytest.mark.parametrize(("liar", "leads"), [("QM", True), ("QP", False)])
