@@ -62,12 +62,12 @@ from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import format_argument, translate
 from ipchain.sentences.translation import translate_text
 
-_SAME_LEDGER: Final = "same-ledger"
+SAME_LEDGER: Final = "same-ledger"
 _STALL: Final = "stall"
 """Not a guarantee, but reported like one: the register had stopped deciding by the end of the run."""
 
 _VIOLATION_KEYS: Final = {
-    _SAME_LEDGER: "compared.split",
+    SAME_LEDGER: "compared.split",
     "nothing-lost": "compared.lost",
     "one-owner": "compared.two-owners",
     "one-title": "compared.two-titles",
@@ -246,7 +246,7 @@ def _count_violations(summary: ComparisonSummary, guarantee: str) -> _Violations
         counts_by_cell = {cell.name: (cell.stalled, cell.runs) for cell in summary.cells}
 
     for check in summary.checks:
-        if _find_guarantee(check) != guarantee:
+        if find_guarantee(check) != guarantee:
             continue
         for result in check.cells:
             # A check of the kind `violates` holds in the runs that violate the guarantee.
@@ -261,7 +261,7 @@ def _count_violations(summary: ComparisonSummary, guarantee: str) -> _Violations
     )
 
 
-def _find_guarantee(check: CheckTold) -> str | None:
+def find_guarantee(check: CheckTold) -> str | None:
     """Find the guarantee that a check tests. Return None if this kind of check tests none."""
     if check.kind not in {*INVARIANT_CHECK_KINDS, "violates"}:
         return None
@@ -277,14 +277,16 @@ def _is_untested_somewhere(check: CheckTold) -> bool:
 
 
 def _classify_register(violations: Sequence[_Violations]) -> RegisterState:
-    if not violations:
-        return "whole"
-    worst_guarantee = violations[0].guarantee
-    if worst_guarantee == _SAME_LEDGER:
+    return classify_violation(violations[0].guarantee) if violations else "whole"
+
+
+def classify_violation(guarantee: str) -> RegisterState:
+    """Return the state of a register that violates this guarantee."""
+    if guarantee == SAME_LEDGER:
         return "split"
-    if worst_guarantee in _LIVENESS_GUARANTEES:
+    if guarantee in _LIVENESS_GUARANTEES:
         return "stalled"
-    return "broken"
+    return "broken" if guarantee in _GUARANTEES_WORST_FIRST else "whole"
 
 
 class _AnswerWriter:
@@ -381,7 +383,7 @@ class _AnswerWriter:
         if self._broken_cells and self._contrasts:
             yield self._say("compared.broken-figures", where=self._describe_cells(self._broken_cells))
 
-        tested_runs = _count_violations(self._summary, _SAME_LEDGER).tested_runs
+        tested_runs = _count_violations(self._summary, SAME_LEDGER).tested_runs
         unchecked_cells = [name for name, cell in self._cells.items() if cell.runs and not tested_runs.get(name)]
         if unchecked_cells:
             yield self._say("compared.unwatched", where=self._describe_cells(unchecked_cells))
@@ -497,7 +499,7 @@ class _AnswerWriter:
     def _list_split_rate_bounds(self) -> Iterator[tuple[float, int]]:
         """Yield (upper bound on the share of runs whose ledger splits, number of runs) for cells without violations."""
         for check in self._summary.checks:
-            if check.kind == "violates" or _find_guarantee(check) != _SAME_LEDGER:
+            if check.kind == "violates" or find_guarantee(check) != SAME_LEDGER:
                 continue
             for result in check.cells:
                 if result.at_most is not None and result.cell not in self._broken_cells:
@@ -580,7 +582,7 @@ class _AnswerWriter:
         """Describe the required checks that failed, except those that are reported as violated guarantees."""
         for check in self._summary.checks:
             is_reported_as_violation = (
-                check.kind in INVARIANT_CHECK_KINDS and _find_guarantee(check) in _GUARANTEES_WORST_FIRST
+                check.kind in INVARIANT_CHECK_KINDS and find_guarantee(check) in _GUARANTEES_WORST_FIRST
             )
             failures = [result for result in check.cells if result.verdict == "does-not-hold" and result.broke]
             if not check.needed or not failures or is_reported_as_violation:

@@ -39,7 +39,7 @@ from ipchain.simulator.comparisons.swept import (
     find_numeric_settings,
     find_plot_settings,
     find_written_settings,
-    name_setting,
+    label_setting,
     parse_setting_numbers,
 )
 
@@ -241,7 +241,7 @@ def _resolve_setting_plot(comparison: Comparison, plot: Plot, name: str) -> Plot
     places = {}
     for cell in cells:
         others = " · ".join(
-            f"{name_setting(other, written_settings)} = {settings[other][cell]}" for other in other_paths
+            f"{label_setting(other, written_settings, settings)} = {settings[other][cell]}" for other in other_paths
         )
         text = "" if shows_variants else settings[path][cell]
         places[cell] = SettingInCell(text=text, number=numbers.get(cell), others=others)

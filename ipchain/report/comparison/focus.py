@@ -21,7 +21,7 @@ from ipchain.simulator.comparisons.swept import (
     Settings,
     find_numeric_settings,
     find_plot_settings,
-    name_setting,
+    label_setting,
     parse_setting_numbers,
 )
 
@@ -148,7 +148,7 @@ class FocusNamer:
             protocol = find_template(self._words.language, "advice", f"name-{text}")
             if protocol and path == "consensus.model":
                 return protocol
-            return f"{name_setting(path, self._summary.written_settings)} = {text}"
+            return f"{label_setting(path, self._summary.written_settings, self._focus.settings)} = {text}"
         if names_axis:
             return self._variants.name_variants(axis, [variant])
         return self._variants.label_variant(axis, variant)

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.report.comparison.data import ComparisonPageData
+from ipchain.report.comparison.ledger_outcomes import describe_ledger_outcomes, explain_ledger_outcomes
 from ipchain.report.comparison.metric_questions import has_numeric_answer
 from ipchain.report.comparison.option_grid import OptionGrid
 from ipchain.report.comparison.short_answers import shorten_answers
@@ -12,8 +13,10 @@ from ipchain.report.document.blocks import ComparisonGrid, GridCell, GridRow
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
 from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
+from ipchain.sentences.translation import translate_text
 
 _MAX_FACTS: Final = 8
+_IS_OUTCOME_OK: Final = {"works": True, "breaks": False, "forks": False}
 
 
 def build_answer_grids(summary: ComparisonSummary, words: Localizer) -> Iterator[ComparisonGrid]:
@@ -56,6 +59,28 @@ def _build_grid(table_id: str, question: QuestionTold, grid: OptionGrid, words: 
     rows = [GridRow(label, list(map(build_field, row))) for label, row in zip(row_labels, grid.rows, strict=True)]
     title = " · ".join(filter(None, (words.said(question.question), answers.heading.capitalize())))
     return ComparisonGrid(table_id, title, headings, rows, words.sentences(*general_notes), footnotes)
+
+
+def build_outcome_grid(summary: ComparisonSummary, words: Localizer) -> ComparisonGrid:
+    """Build the grid of what became of each ledger. The scenario's description says what the faults are."""
+    grid = OptionGrid(summary, words)
+    fields: dict[str | None, GridCell] = {}
+    for cell in summary.cells:
+        if texts := describe_ledger_outcomes(cell, words):
+            worst = next(iter(texts))
+            text = words.say("comparison-view.separator").join(texts.values())
+            fields[cell.name] = GridCell(text, _IS_OUTCOME_OK.get(worst), is_waiting=worst == "stalls")
+
+    not_run = GridCell(words.say("compared.not-run"))
+    rows = [
+        GridRow(label, [fields.get(cell, not_run) for cell in row])
+        for label, row in zip(grid.row_labels, grid.rows, strict=True)
+    ]
+    note = words.sentences(
+        *explain_ledger_outcomes(summary, words), translate_text(summary.description, words.language)
+    )
+    headings = grid.headings or [words.say("ledger-outcome.head")]
+    return ComparisonGrid("ledger-outcomes", words.say("ledger-outcome.title"), headings, rows, note)
 
 
 def describe_case_facts(page_data: ComparisonPageData, words: Localizer) -> str:

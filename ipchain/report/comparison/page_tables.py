@@ -11,6 +11,7 @@ from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.focus import FocusNamer
 from ipchain.report.comparison.leading import mark_lower_bound
+from ipchain.report.comparison.ledger_outcomes import shows_ledger_outcomes
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.metric_questions import build_asked_metric, has_numeric_answer
 from ipchain.report.comparison.outcome_shares import to_compared
@@ -21,7 +22,7 @@ from ipchain.report.comparison.overview import (
     select_page_metrics,
     select_requested_metrics,
 )
-from ipchain.report.comparison.page_answer_grids import build_answer_grids
+from ipchain.report.comparison.page_answer_grids import build_answer_grids, build_outcome_grid
 from ipchain.report.comparison.page_curves import select_drawn_cells
 from ipchain.report.comparison.page_notes import COMMITTED_SHARE, LEADER_TIMEOUT, NoteWriter
 from ipchain.report.comparison.protocol_facts import build_timeout_column, build_tolerance_column
@@ -74,7 +75,15 @@ def is_narrowed(page_data: ComparisonPageData) -> bool:
 
 
 def build_page_tables(page_data: ComparisonPageData, words: Localizer) -> PageTables:
-    """Build the tables."""
+    """Build the tables. If faults are compared, the outcomes lead."""
+    summary = page_data.summary
+    tables = _build_result_tables(page_data, words)
+    if not shows_ledger_outcomes(summary):
+        return tables
+    return tables._replace(first=(build_outcome_grid(summary, words), *tables.first))
+
+
+def _build_result_tables(page_data: ComparisonPageData, words: Localizer) -> PageTables:
     summary = page_data.summary
     title = VariantNamer(summary, words).name_options()
     names = page_figures.build_cell_display_names(summary, words)

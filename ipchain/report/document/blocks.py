@@ -190,12 +190,13 @@ class AmountBar(Struct, frozen=True):
 
 
 class GridCell(Struct, frozen=True):
-    """One result of a candidate. `is_ok` adds a tick or a cross; `link` is a file beside the page."""
+    """One result of a candidate. `is_ok` adds a tick or a cross, `is_waiting` amber; `link` is a file beside it."""
 
     text: str
     is_ok: bool | None = None
     link: str = ""
     bar: AmountBar | None = None
+    is_waiting: bool = False
 
 
 class GridRow(Struct, frozen=True):

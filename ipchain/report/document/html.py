@@ -219,6 +219,8 @@ def _draw_swatch(series: int | None) -> str:
 
 
 def _choose_cell_style(cell: blocks.GridCell) -> str:
+    if cell.is_waiting:
+        return "waits"
     if cell.is_ok is not None:
         return "yes" if cell.is_ok else "no"
     return "" if cell.bar else "neither"

@@ -252,6 +252,26 @@ def name_setting(path: str, written_settings: Mapping[str, str]) -> str:
     return written_settings.get(path) or translate_setting(path, to_name)
 
 
+def label_setting(path: str, written_settings: Mapping[str, str], varied_paths: Iterable[str]) -> str:
+    """Name a varied setting in a label. That of a fault is shortened: `delay`, `lose.share`, `outage.at`.
+
+    The fault keeps its id if the key would not say what it belongs to, or if several faults vary.
+    """
+    name = name_setting(path, written_settings)
+    varied_faults = {other.split(".")[1] for other in varied_paths if other.startswith("faults.")}
+    match name.split("."):
+        case ["faults", _, "byzantine", "office" | "offices" as key] if len(varied_faults) == 1:
+            return f"Byzantine {key}"
+        case ["faults", _, "byzantine", key] if len(varied_faults) == 1:
+            return key
+        case ["faults", _, kind, key] if len(varied_faults) == 1:
+            return f"{kind}.{key}"
+        case ["faults", fault_id, *_] if not fault_id.isdecimal():
+            return name.removeprefix("faults.")
+        case _:
+            return name
+
+
 def _list_key_paths(node: Node) -> Iterator[list[str]]:
     """Yield the keys that lead to each value. A list item is named by its `id`, or else by its index."""
     if isinstance(node, MapNode):
@@ -267,6 +287,7 @@ def _list_key_paths(node: Node) -> Iterator[list[str]]:
 def resolve_cell_filter(scenario: Scenario, text: str) -> str:
     """Turn a label such as `governance.rule = 60 %` into `axis=variant`, if exactly one variant has that value."""
     path, _, value = map(str.strip, translate_setting(text).partition("="))
+    path = _find_labelled_path(scenario, text.partition("=")[0].strip()) or path
     axis, _, key = path.partition(".")
     all_variants = read_stated_settings(scenario)[0].get("variants") if key else None
     variants = all_variants.get(axis) if isinstance(all_variants, dict) else None
@@ -274,6 +295,21 @@ def resolve_cell_filter(scenario: Scenario, text: str) -> str:
         return text
     names = [name for name, data in variants.items() if (path, value) in _flatten(axis, data, joins_lists=True)]
     return f"{axis}={names[0]}" if len(names) == 1 else text
+
+
+def _find_labelled_path(scenario: Scenario, label: str) -> str | None:
+    """Find the varied setting of a fault that has this label, unless the label is the name of an axis."""
+    all_variants = read_stated_settings(scenario)[0].get("variants")
+    if not isinstance(all_variants, dict) or translate_setting(label) in all_variants:
+        return None
+    variants = all_variants.get("faults")
+    if not isinstance(variants, dict):
+        return None
+
+    settings = [dict(_flatten("faults", data, joins_lists=True)) for data in variants.values()]
+    paths = [path for path in dict.fromkeys(chain(*settings)) if len({texts.get(path) for texts in settings}) > 1]
+    written_settings = find_written_settings(scenario)
+    return next((path for path in paths if label_setting(path, written_settings, paths) == label), None)
 
 
 def is_swept(scenario: Scenario, axis: str) -> bool:

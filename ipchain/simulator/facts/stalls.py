@@ -5,6 +5,7 @@ No guarantee catches this without a quorum, because a protocol can then only sta
 
 from collections.abc import Sequence
 
+from ipchain.analysis.metrics.requests import RequestTracker
 from ipchain.analysis.metrics.service import STALL_US
 from ipchain.foundation.names import Micros
 from ipchain.simulator.facts.records import Request
@@ -17,6 +18,19 @@ def has_stalled(run: RunFacts) -> bool:
         return False
     periods = run.faults.ledger_downtime.periods
     return any(until == run.end_us and run.clock.measure(since, until) >= STALL_US for since, until in periods)
+
+
+def has_kept_committing(run: RunFacts) -> bool:
+    """Return whether an honest office committed an entry after the last fault began, and no outage is left open."""
+    if run.faults.ledger_downtime.open_since is not None:
+        return False
+    last_fault_us = max((span.from_us for span in run.faults.spans), default=0)
+    requests = run.result.folds.get_filled(RequestTracker, run.trace.compact)
+    return any(
+        request.first_executed_at is not None and request.decided_at is not None
+        for request in requests
+        if request.submitted_at >= last_fault_us and request.office in run.honest_offices
+    )
 
 
 def list_undecided_requests(run: RunFacts) -> Sequence[Request]:

@@ -273,8 +273,9 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
     assert main(["run", "quorum.ipchain.yaml", "--jobs", "1"]) == 0
     lines = capsys.readouterr().out.splitlines()
     assert (said in lines[-1], lines[-1].split()[0]) == (True, "STALLED")
-    verdicts = dict(line.split() for line in lines if re.fullmatch(r" +\w+ +[A-Z]+", line))
-    assert verdicts == {"minority": "HOLDS", "majority": "STALLED", "passing": "HOLDS"}
+    verdicts = dict(line.split() for line in lines if re.fullmatch(r" +\w+ +[a-z]+", line))
+    works, stalls = wording("ledger-outcome.works"), wording("ledger-outcome.stalls")
+    assert verdicts == {"minority": works, "majority": stalls, "passing": works}
     assert not any("options hold" in line for line in lines)
     assert json.loads((tmp_path / "runs/quorum/summary.json").read_text())["answer"]["register"] == "stalled"
 

@@ -25,8 +25,8 @@ def test_a_cell_in_which_a_guarantee_broke_is_never_plainly_good(text):
     assert summary.list_violated_guarantees(wary) == ()
 
     rows = [line.split() for line in print_comparison(shown(text))]
-    assert ["trusting", "SPLIT"] in rows
-    assert ["wary", "HOLDS"] in rows
+    assert ["trusting", wording("ledger-outcome.forks")] in rows
+    assert ["wary", wording("ledger-outcome.works")] in rows
     label = format_verdict(ComparisonView(shown(text), "en"), Path("runs/x")).text[0]
     assert (label.text.strip(), label.style) == ("SPLIT", "bad")
 

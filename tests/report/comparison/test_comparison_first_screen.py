@@ -198,9 +198,10 @@ def test_notes_mark_the_columns_that_they_affect():
 
 def test_unserved_requests_come_first_and_downtime_gets_a_column_although_it_is_not_listed():
     sheet = build_sheet(STALL)
-    columns = read_columns(sheet.tables[0])
+    table = next(table for table in sheet.tables if table.id == "cells")
+    columns = read_columns(table)
 
-    assert "pending" in sheet.tables[0].footnotes[0]
+    assert "pending" in table.footnotes[0]
     assert columns["Commit latency (p95) ¹"][1].startswith("≥")
     assert float(columns["Committed ¹"][1].removesuffix(" %")) == pytest.approx(75, abs=2)
     assert re.fullmatch(r"≥ 7\.\d+ s", columns["Mean downtime"][1])

@@ -7,6 +7,11 @@ from typing import Final
 from ipchain.report.comparison.answer import describe_few_seeds
 from ipchain.report.comparison.by_office import format_group_title, group_by_metric
 from ipchain.report.comparison.contrasts import find_differing_outcomes
+from ipchain.report.comparison.ledger_outcomes import (
+    describe_ledger_outcomes,
+    explain_ledger_outcomes,
+    shows_ledger_outcomes,
+)
 from ipchain.report.comparison.metric_questions import has_numeric_answer
 from ipchain.report.comparison.overview import (
     select_listed_metrics,
@@ -15,7 +20,7 @@ from ipchain.report.comparison.overview import (
     select_unasked_metrics,
 )
 from ipchain.report.comparison.short_answers import ShortAnswers, shorten_answers
-from ipchain.report.comparison.summary import FigureTold
+from ipchain.report.comparison.summary import FigureTold, LedgerOutcome
 from ipchain.report.comparison.terminal.caveats import Caveats
 from ipchain.report.comparison.terminal.evidence import Evidence
 from ipchain.report.comparison.terminal.main_metric import MainMetricTable
@@ -23,7 +28,7 @@ from ipchain.report.comparison.terminal.other_metrics import OtherMetricsTable
 from ipchain.report.comparison.terminal.series import read_metric, read_question
 from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.document.blocks import Block, Content, HangingLine, StyledText
-from ipchain.report.document.terminal import BLANK
+from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.terminal.checks import VERDICT_TONES
 from ipchain.report.terminal.common_lines import format_heading
@@ -31,6 +36,13 @@ from ipchain.scenario.sections.metric_words import METRICS_OVER_OFFICES
 from ipchain.sentences.translation import translate_text
 
 _MAX_UNASKED_GRIDS: Final = 3
+_OUTCOME_TONES: Final[dict[LedgerOutcome, Tone]] = {
+    "forks": "bad",
+    "breaks": "bad",
+    "stalls": "doubt",
+    "unknown": "faint",
+    "works": "strong",
+}
 _DECIDED_BY_TIMING: Final = frozenset({"outcome", "decision", "always", "noticed"})
 """The kinds of worded question to which another seed may well give another answer."""
 
@@ -60,6 +72,9 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
     caveats = Caveats(view, all_series)
     main_table = MainMetricTable(view, evidence, caveats)
 
+    has_outcomes = shows_ledger_outcomes(summary)
+    if has_outcomes:
+        yield from _format_ledger_outcomes(view)
     for index, question in enumerate(summary.questions):
         if index in asked_series:
             yield from main_table.format(asked_series[index])
@@ -68,7 +83,7 @@ def format_findings(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
                 view.notes.add(words.say("compared.one-seed"))
             yield from _format_worded_answers(view, words.said(question.question), shorten_answers(question, words))
     if not summary.questions:
-        if not main_metrics:
+        if not main_metrics and not has_outcomes:
             yield from _format_verdicts(view)
         yield from _format_differing_outcomes(view)
     for series in main_series:
@@ -129,6 +144,29 @@ def _format_worded_answers(view: ComparisonView, title: str, answers: ShortAnswe
             view.notes.add(note)
     else:
         yield view.build_grid(answers.lines_by_cell, answers.cells_by_note, answers.heading)
+    yield BLANK
+    yield from view.take_notes()
+
+
+def _format_ledger_outcomes(view: ComparisonView) -> Iterator[Block]:
+    """Yield the grid of what became of each ledger, and its legend. A verdict other than HOLDS follows the word."""
+    lines_by_cell: dict[str, list[Content]] = {}
+    for name, cell in view.cells.items():
+        texts = describe_ledger_outcomes(cell, view.words)
+        if not texts:
+            continue
+        lines_by_cell[name] = [StyledText(text, _OUTCOME_TONES[outcome]) for outcome, text in texts.items()]
+        if cell.verdict != "holds":
+            lines_by_cell[name].append(StyledText(VERDICT_LABELS[cell.verdict], VERDICT_TONES[cell.verdict]))
+        if cell.overload:
+            lines_by_cell[name].append(StyledText(view.words.say("comparison.register-overloaded"), "bad"))
+
+    yield format_heading(view.words.say("ledger-outcome.title"))
+    yield view.build_grid(lines_by_cell, {}, marks_problems=False)
+    yield BLANK
+    yield from (
+        HangingLine("  ", StyledText(line, "faint")) for line in explain_ledger_outcomes(view.summary, view.words)
+    )
     yield BLANK
     yield from view.take_notes()
 

@@ -1,0 +1,70 @@
+"""Sums up in one word what became of the ledger in each run of a comparison: it works, stalls, breaks or forks."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from typing import Final, get_args
+
+from ipchain.report.comparison.answer import SAME_LEDGER, classify_violation, find_guarantee
+from ipchain.report.comparison.summary import CellTold, CheckTold, ComparisonSummary, LedgerOutcome
+from ipchain.report.page.words import Localizer
+from ipchain.simulator.comparisons.finished_runs import FinishedRun
+
+_WORST_FIRST: Final[tuple[LedgerOutcome, ...]] = get_args(LedgerOutcome)
+_FAULT_AXES: Final = frozenset({"faults", "chaos"})
+
+
+def count_ledger_outcomes(runs: Iterable[FinishedRun], checks: Sequence[CheckTold]) -> dict[LedgerOutcome, int]:
+    """Count the runs of one cell by their outcome, the worst first."""
+    counts = Counter(_classify_run(run, checks) for run in runs)
+    return {outcome: counts[outcome] for outcome in _WORST_FIRST if counts[outcome]}
+
+
+def _classify_run(run: FinishedRun, checks: Sequence[CheckTold]) -> LedgerOutcome:
+    findings = {finding.id: finding.word for finding in run.findings}
+    states = set()
+    has_agreed = False
+    for check in checks:
+        guarantee = find_guarantee(check)
+        word = findings.get(check.id, "not-tested")
+        if guarantee is None or word == "not-tested" or all(result.cell != run.cell for result in check.cells):
+            continue
+        # A check of the kind `violates` holds in the runs that violate the guarantee.
+        if (word == "holds") == (check.kind == "violates"):
+            states.add(classify_violation(guarantee))
+        elif guarantee == SAME_LEDGER:
+            has_agreed = True
+
+    if "split" in states:
+        return "forks"
+    if "broken" in states:
+        return "breaks"
+    if "stalled" in states or run.stalled:
+        return "stalls"
+    return "works" if has_agreed and run.is_whole and run.kept_committing else "unknown"
+
+
+def shows_ledger_outcomes(summary: ComparisonSummary) -> bool:
+    """Return whether the outcomes lead the results: if faults are compared, or some ledger forked or stalled."""
+    outcomes = {outcome for cell in summary.cells for outcome in cell.ledger_outcomes}
+    if len(summary.cells) < 2 or not outcomes:
+        return False
+    compares_faults = any(axis.key in _FAULT_AXES and len(axis.variants) > 1 for axis in summary.axes)
+    return compares_faults or not outcomes.isdisjoint({"forks", "stalls"})
+
+
+def describe_ledger_outcomes(cell: CellTold, words: Localizer) -> dict[LedgerOutcome, str]:
+    """Name each outcome of a cell, the worst first, with its number of runs unless all planned runs had it."""
+    total = cell.runs + cell.left_over
+    texts = {}
+    for outcome, count in cell.ledger_outcomes.items():
+        word = words.say(f"ledger-outcome.{outcome}")
+        texts[outcome] = (
+            word if count == total else words.say("ledger-outcome.some", word=word, count=count, total=total)
+        )
+    return texts
+
+
+def explain_ledger_outcomes(summary: ComparisonSummary, words: Localizer) -> list[str]:
+    """Explain each word that occurs, the best first."""
+    outcomes = {outcome for cell in summary.cells for outcome in cell.ledger_outcomes}
+    return [words.say(f"ledger-outcome.{outcome}-means") for outcome in reversed(_WORST_FIRST) if outcome in outcomes]
