@@ -1270,3 +1270,85 @@ findings:
         values:
           unanimity_even: {is: 54 %, ask: {metric: success_share at_office QO}, mean: true, between: [45 %, 61 %]}
           edge: {is: 1/32, ask: {metric: power_to_act}}
+
+  - id: what-breaks-it
+    stream: technical-standards
+    claim: "Under the BFT protocols, a fork needs as many Byzantine offices as two quorums share."
+    gist: >-
+      Byzantine offices showed a different ledger to each side of a partition. Among {offices} offices, {few} of them
+      forked Raft, and {shared} forked PBFT, HotStuff and Tendermint. Silence alone stalled a ledger once too few
+      offices were left for a quorum.
+    evidence: >-
+      Among {offices} offices, {shared} with the behaviour split-brain forked PBFT, HotStuff and Tendermint, and
+      {tolerated} did not; {few} forked Raft and authority rotation. The BFT protocols committed nothing with
+      {silent_bft} silent offices, and the others with {silent_majority}. The offices that two quorums share are one
+      more than a BFT protocol tolerates only for some sizes: of {five} offices, PBFT is built to tolerate one, but
+      {survived} did not fork it.
+    limit: >-
+      The behaviour split-brain includes a partition between the honest offices. All offices have equal weight, and the
+      first leader is Byzantine. Other behaviours may fork Raft and authority rotation with fewer offices.
+    decide: "How many colluding offices must the ledger withstand?"
+    in_briefing: false
+    compares:
+      the BFT protocols: [consensus.model]
+      as many Byzantine offices: ["faults.*", "faults.*.what.coalition"]
+    figure:
+      kind: table
+      title: "Byzantine offices needed, of {offices}"
+      columns: [To stall, To fork]
+      rows:
+        - {label: Raft, cells: ["{silent_majority}", "{few}"]}
+        - {label: PBFT, cells: ["{silent_bft}", "{shared}"]}
+    runs:
+      - run: what-breaks-it
+        seeds: 1
+        cases:
+          - {where: {faults: split-brain-3, consensus: pbft}}
+          - {where: {faults: split-brain-3, consensus: hotstuff}}
+          - {where: {faults: split-brain-3, consensus: tendermint}}
+        values:
+          shared: {is: 3, fault: split, pick: offices, count: all}
+          agrees_with_shared: {is: no, ask: {always: agreement}}
+          offices: {is: 7, story: offices, count: all}
+      - run: what-breaks-it
+        seeds: 1
+        cases:
+          - {where: {faults: split-brain-2, consensus: pbft}}
+          - {where: {faults: split-brain-2, consensus: hotstuff}}
+          - {where: {faults: split-brain-2, consensus: tendermint}}
+        values:
+          tolerated: {is: 2, fault: split, pick: offices, count: all}
+          agrees_with_tolerated: {is: yes, ask: {always: agreement}}
+      - run: what-breaks-it
+        seeds: 1
+        cases:
+          - {where: {faults: split-brain-1, consensus: raft}}
+          - {where: {faults: split-brain-1, consensus: authority}}
+        values:
+          few: {is: 1, fault: split, pick: offices, count: all}
+          agrees_with_few: {is: no, ask: {always: agreement}}
+      - run: what-breaks-it
+        seeds: 1
+        cases:
+          - {where: {faults: silent-3, consensus: pbft}}
+          - {where: {faults: silent-3, consensus: hotstuff}}
+          - {where: {faults: silent-3, consensus: tendermint}}
+        values:
+          silent_bft: {is: 3, fault: silence, pick: offices, count: all}
+          entries_bft: {is: 0, ask: {metric: committed_entries}}
+      - run: what-breaks-it
+        seeds: 1
+        cases:
+          - {where: {faults: silent-4, consensus: raft}}
+          - {where: {faults: silent-4, consensus: authority}}
+        values:
+          silent_majority: {is: 4, fault: silence, pick: offices, count: all}
+          entries_majority: {is: 0, ask: {metric: committed_entries}}
+      - run: what-breaks-it
+        set: [offices=5]
+        where: {faults: split-brain-2, consensus: pbft}
+        seeds: 1
+        values:
+          five: {is: 5, story: offices, count: all}
+          survived: {is: 2, fault: split, pick: offices, count: all}
+          agrees_among_five: {is: yes, ask: {always: agreement}}

@@ -54,6 +54,8 @@ def test_a_shipped_scenario_is_valid_and_without_advice(name):
     allowed_codes = {"W601"} if shows_a_limit else set()
     if name in {"comparisons/global-assignment", "comparisons/first-office"}:
         allowed_codes.add("W605")  # their results are whole days and law, which need no intervals over seeds
+    if name == "comparisons/what-breaks-it":
+        allowed_codes.add("W605")  # its results are words
     assert [problem for problem in problems if problem.code not in allowed_codes] == []
     assert scenario.description
     assert len(expected) >= 5

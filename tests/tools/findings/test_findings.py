@@ -366,7 +366,8 @@ def test_every_stream_has_findings_and_they_are_numbered_in_order():
     streams = localize_findings("en").streams
     assert all(stream.findings for stream in streams)
     numbers = [finding.number for stream in streams for finding in stream.findings]
-    assert numbers == [*range(1, 7), 15, *range(7, 13), 14], "13 is the harmonisation table, as in release 0.4.0"
+    # 13 is the harmonisation table, as in release 0.4.0.
+    assert numbers == [*range(1, 7), 15, 7, 8, 9, 16, *range(10, 13), 14]
 
 
 def test_the_manual_has_the_table_first_and_each_claim_with_what_was_varied():

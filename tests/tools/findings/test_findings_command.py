@@ -22,7 +22,9 @@ def test_it_prints_every_finding_beside_what_the_runs_do_not_show(tmp_path, lang
     texts = [text for stream in told.streams for one in stream.findings for text in (one.claim, one.limit)]
     assert done.code == 0
     assert [text for text in (*texts, *told.not_shown) if text not in done.out] == []
-    assert re.findall(r"(?m)^ ?(\d+)\. ", done.out) == list(map(str, (14, *range(1, 7), 15, *range(7, 14))))
+    assert re.findall(r"(?m)^ ?(\d+)\. ", done.out) == list(
+        map(str, (14, *range(1, 7), 15, 7, 8, 9, 16, *range(10, 14)))
+    )
     assert all(cell in done.out for row in told.first_finding.table.rows for cell in row)
     assert list(tmp_path.iterdir()) == []
 

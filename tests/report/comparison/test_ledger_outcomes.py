@@ -1,0 +1,140 @@
+"""A comparison of faults says of each option whether its ledger works, stalls or forks."""
+
+import re
+
+import pytest
+from msgspec.structs import replace
+
+from ipchain.cli.app import main
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.ledger_outcomes import count_ledger_outcomes, describe_ledger_outcomes
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.loader import load, load_all_cells
+from ipchain.simulator.comparisons.comparison import compare
+from ipchain.simulator.comparisons.swept import label_setting, resolve_cell_filter
+from ipchain.simulator.comparisons.workers import WorkerPool
+from tests.support.paths import ROOT
+from tests.support.scenario.applied_edits import load_valid
+from tests.support.wording.sentences import wording
+
+BASE = "ipchain: 1\ntitle: Faults\noffices: 4\nload: {rate: 1/s, until: 3 s}\n"
+# Of seven offices with the quorum q, n - q + 1 silent ones stall the ledger, and 2q - n fork it.
+QUORUMS = {"raft": 4, "authority": 4, "pbft": 5, "hotstuff": 5, "tendermint": 5}
+TEXTBOOK = [
+    *(["stalls" if count > 7 - quorum else "works" for quorum in QUORUMS.values()] for count in (1, 2, 3, 4)),
+    *(["forks" if count >= 2 * quorum - 7 else "works" for quorum in QUORUMS.values()] for count in (1, 2, 3)),
+]
+
+
+def compare_faults(faults, duration, protocol="pbft", seeds="1"):
+    variants = "".join(f"    {name}: [{text}]\n" for name, text in faults.items())
+    text = (
+        f"{BASE}duration: {duration}\nconsensus: {{protocol: {protocol}, first_leader: QM}}\n"
+        f"variants:\n  faults:\n{variants}compare: {{axes: {{faults: [{', '.join(faults)}]}}, seeds: {seeds}}}\n"
+    )
+    return compare(load_valid(text), where=WorkerPool(jobs=1))
+
+
+def list_outcomes(comparison):
+    return {cell.name: cell.ledger_outcomes for cell in summarize_comparison(comparison).cells}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("scenario", "seeds"),
+    [
+        pytest.param("what-breaks-it", "1", id="shipped"),
+        pytest.param(
+            str(ROOT / "tests/scenario/inputs/attacks/what-breaks-it.ipchain.yaml"),
+            "1-2",
+            id="input",
+            marks=pytest.mark.broad,
+        ),
+    ],
+)
+def test_what_breaks_each_protocol_follows_from_its_quorum(scenario, seeds, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    assert main(["run", scenario, "--seeds", seeds, "--jobs", "1"]) == 0
+
+    words = {wording(f"ledger-outcome.{outcome}"): outcome for outcome in ("works", "stalls", "forks")}
+    rows = [line.split()[-5:] for line in capsys.readouterr().out.splitlines()]
+    assert [[words[word] for word in row] for row in rows if row and set(row) <= words.keys()] == TEXTBOOK
+
+    report = tmp_path / "runs/what-breaks-it/report.html"
+    table = re.search(r'<table[^>]* id="ledger-outcomes".*?</table>', report.read_text("utf-8"), re.DOTALL)[0]
+    assert [words[word] for word in re.findall(r"(\w+)</td>", table)] == [word for row in TEXTBOOK for word in row]
+
+
+@pytest.mark.slow
+def test_a_wait_behind_a_bridge_is_no_stall_if_the_rest_commits():
+    attack = "{at: 0 s, byzantine: {offices: 1, behaviour: split-brain}}"
+    bridge = "{at: 0 s, byzantine: {office: QM, behaviour: silent}}, {at: 0 s, partition: {bridge: QM}}"
+    comparison = compare_faults({"harmless": attack, "silent-bridge": bridge}, "40 s")
+
+    assert all(run.requests.pending for run in comparison.runs)
+    assert list_outcomes(comparison) == {"harmless": {"works": 1}, "silent-bridge": {"stalls": 1}}
+
+    bridge = "{at: 0 s, partition: {bridge: QP, side: [QO]}}"
+    comparison = compare_faults({"honest-bridge": bridge, "none": ""}, "40 s", protocol="raft")
+    assert comparison.list_runs("honest-bridge")[0].requests.pending
+    assert list_outcomes(comparison)["honest-bridge"] == {"works": 1}
+
+
+@pytest.mark.slow
+def test_a_ledger_works_only_if_it_was_seen_to_commit_under_its_faults():
+    faults = {
+        "tried": "{at: 1 s, crash: QN}",
+        "after-the-load": "{at: 5 s, crash: QN}",
+        "brief-outage": "{at: 2 s, crash: [QN, QO]}",
+    }
+    comparison = compare_faults(faults, "8 s", seeds="1-2")
+    assert list_outcomes(comparison) == {
+        "tried": {"works": 2},
+        "after-the-load": {"unknown": 2},
+        "brief-outage": {"unknown": 2},
+    }
+
+    summary = summarize_comparison(comparison)
+    first, second = comparison.list_runs("tried")
+
+    def plant(check, word):
+        findings = tuple(replace(found, word=word) if found.id == check else found for found in first.findings)
+        return count_ledger_outcomes([replace(first, findings=findings), second], summary.checks)
+
+    assert plant("same-ledger", "not-tested") == {"unknown": 1, "works": 1}
+    assert plant("one-owner", "does-not-hold") == {"breaks": 1, "works": 1}
+    assert plant("faults-strike", "does-not-hold") == {"works": 2}
+    mixed = replace(summary.cells[0], ledger_outcomes=plant("same-ledger", "does-not-hold"))
+    assert list(describe_ledger_outcomes(mixed, Localizer("en")).values()) == [
+        wording("ledger-outcome.some", word=wording(f"ledger-outcome.{outcome}"), count=1, total=2)
+        for outcome in ("forks", "works")
+    ]
+
+
+@pytest.mark.parametrize(
+    ("path", "other", "label"),
+    [
+        ("faults.attack.byzantine.delay", "network.loss", "delay"),
+        ("faults.attack.byzantine.offices", "offices", "Byzantine offices"),
+        ("faults.attack.byzantine.delay", "faults.outage.at", "attack.byzantine.delay"),
+        ("faults.outage.at", "offices", "outage.at"),
+        ("faults.0.at", "offices", "faults.0.at"),
+        ("network.loss", "faults.outage.at", "network.loss"),
+    ],
+)
+def test_the_setting_of_a_fault_has_a_short_label(path, other, label):
+    assert label_setting(path, {}, [path, other]) == label
+
+
+@pytest.mark.slow
+def test_a_short_label_selects_its_option(tmp_path):
+    path = tmp_path / "slow.ipchain.yaml"
+    path.write_text(
+        f"{BASE}consensus: pbft\n"
+        "faults: [{id: attack, at: 0 s, byzantine: {offices: 1, behaviour: just-in-time}}]\n"
+        "sweep: {faults.attack.byzantine.delay: [1 s, 2 s]}\n"
+    )
+    scenario = load(str(path))
+    variant = dict(load_all_cells(scenario)[1].cell)["faults"]
+    for key in ("delay", "faults.attack.byzantine.delay"):
+        assert resolve_cell_filter(scenario, f"{key} = 2 s") == f"faults={variant}"
