@@ -1,4 +1,4 @@
-"""Sums up in one word what became of the ledger in each run of a comparison: it works, stalls, breaks or forks."""
+"""Sums up in one word what became of the ledger in each run of a comparison, such as works, stalls or forks."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -8,6 +8,7 @@ from ipchain.report.comparison.answer import SAME_LEDGER, classify_violation, fi
 from ipchain.report.comparison.summary import CellTold, CheckTold, ComparisonSummary, LedgerOutcome
 from ipchain.report.page.words import Localizer
 from ipchain.simulator.comparisons.finished_runs import FinishedRun
+from ipchain.simulator.comparisons.run_curves import RunCurves
 
 _WORST_FIRST: Final[tuple[LedgerOutcome, ...]] = get_args(LedgerOutcome)
 _FAULT_AXES: Final = frozenset({"faults", "chaos"})
@@ -40,7 +41,18 @@ def _classify_run(run: FinishedRun, checks: Sequence[CheckTold]) -> LedgerOutcom
         return "breaks"
     if "stalled" in states or run.stalled:
         return "stalls"
-    return "works" if has_agreed and run.is_whole and run.kept_committing else "unknown"
+    if not (has_agreed and run.is_whole and run.kept_committing and run.curves):
+        return "unknown"
+    return "recovers" if _has_waited_out_fault(run.curves) else "works"
+
+
+def _has_waited_out_fault(curves: RunCurves) -> bool:
+    """Return whether one outage lasted from the first half of a fault to its end. A failover ends sooner."""
+    return any(
+        2 * since < fault.since_us + fault.until_us and fault.since_us < fault.until_us <= until
+        for fault in curves.faults
+        for since, until in curves.downtime
+    )
 
 
 def shows_ledger_outcomes(summary: ComparisonSummary) -> bool:

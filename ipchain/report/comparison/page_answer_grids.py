@@ -69,7 +69,7 @@ def build_outcome_grid(summary: ComparisonSummary, words: Localizer) -> Comparis
         if texts := describe_ledger_outcomes(cell, words):
             worst = next(iter(texts))
             text = words.say("comparison-view.separator").join(texts.values())
-            fields[cell.name] = GridCell(text, _IS_OUTCOME_OK.get(worst), is_waiting=worst == "stalls")
+            fields[cell.name] = GridCell(text, _IS_OUTCOME_OK.get(worst), is_waiting=worst in {"stalls", "recovers"})
 
     not_run = GridCell(words.say("compared.not-run"))
     rows = [

@@ -84,12 +84,14 @@ def test_a_wait_behind_a_bridge_is_no_stall_if_the_rest_commits():
 def test_a_ledger_works_only_if_it_was_seen_to_commit_under_its_faults():
     faults = {
         "tried": "{at: 1 s, crash: QN}",
+        "no-quorum-at-first": "{at: 1 s, for: 2 s, pause: [QN, QO]}",
         "after-the-load": "{at: 5 s, crash: QN}",
         "brief-outage": "{at: 2 s, crash: [QN, QO]}",
     }
     comparison = compare_faults(faults, "8 s", seeds="1-2")
     assert list_outcomes(comparison) == {
         "tried": {"works": 2},
+        "no-quorum-at-first": {"recovers": 2},
         "after-the-load": {"unknown": 2},
         "brief-outage": {"unknown": 2},
     }

@@ -41,6 +41,7 @@ _OUTCOME_TONES: Final[dict[LedgerOutcome, Tone]] = {
     "breaks": "bad",
     "stalls": "doubt",
     "unknown": "faint",
+    "recovers": "doubt",
     "works": "strong",
 }
 _DECIDED_BY_TIMING: Final = frozenset({"outcome", "decision", "always", "noticed"})
