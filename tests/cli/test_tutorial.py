@@ -32,16 +32,16 @@ def read_chapter(name):
     return (TUTORIAL / f"{name}.md").read_text(encoding="utf-8")
 
 
-def follow(chapter, folder):
+def follow(chapter, folder, scenario=SCENARIO):
     for _, language, block in FENCE.findall(chapter):
         if language == "yaml":
-            apply_edit(block, folder)
+            apply_edit(block, folder, scenario)
             continue
         for command in parse_commands(language, block):
             check_command(command, folder)
 
 
-def apply_edit(block, folder):
+def apply_edit(block, folder, scenario):
     """Do what the comment in the block's first line tells the reader."""
     instruction, _, lines = block.partition("\n")
     if match := re.fullmatch(r"# Save as (\S+)", instruction):
@@ -50,7 +50,7 @@ def apply_edit(block, folder):
         path.write_text(block, encoding="utf-8")
         return
 
-    path = folder / SCENARIO
+    path = folder / scenario
     path.write_text(edit_scenario(path.read_text(encoding="utf-8"), instruction, lines), encoding="utf-8")
 
 
@@ -138,8 +138,13 @@ def test_the_commands_for_working_groups_work_as_printed(tmp_path):
     assert (tmp_path / "briefing.html").exists()
 
 
+@pytest.mark.slow
+def test_the_page_on_forks_works_as_printed(tmp_path):
+    follow(read_chapter("fork"), tmp_path, "fork.ipchain.yaml")
+
+
 def test_no_chapter_is_left_out():
-    assert {page.stem for page in TUTORIAL.glob("*.md")} - {"index", "working-group"} == set(CHAPTERS)
+    assert {page.stem for page in TUTORIAL.glob("*.md")} - {"index", "working-group", "fork"} == set(CHAPTERS)
 
 
 @pytest.mark.slow
