@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.rights.divided_stories import Story, name, step
+from tests.support.rights.divided_stories import HEAD, Story, name, step
 
 pytestmark = pytest.mark.slow
 
@@ -29,3 +29,26 @@ def test_wipo_records_a_sale_of_its_own_part_after_all_designations_were_sold(bu
     )
     assert name(story.registers.right("nova").get_title_at("IB").list_owners()) == buyer
     assert story.map_owners("FR") == {0: "dan"}
+
+
+@pytest.mark.parametrize(("verb", "details"), [("surrender", "by: ann"), ("freeze", "")])
+def test_a_record_passes_over_a_sale_of_lost_classes_whatever_befalls_the_sellers_rest(verb, details):
+    Story(
+        step("assign", "GB", "from: ann, to: bob, part_of: [25]"),
+        step("assign", "JP", "from: ann, to: cy, part_of: [25]"),
+        step(verb, "JP", details),
+        step("record", "JP", right="nova/3") + " => nothing-to-record",
+        mode="separate",
+    )
+
+
+@pytest.mark.parametrize("scope", ["part_of: [25]", "territory: [JP]"])
+def test_wipo_passes_over_a_sale_of_a_lost_scope_after_the_seller_renounces_its_rest(scope):
+    Story(
+        step("assign", "GB", "from: ann, to: bob, territory: [GB, JP], part_of: [25]"),
+        step("assign", "IB", f"from: ann, to: cy, {scope}"),
+        step("surrender", "IB", "by: ann"),
+        step("record", "IB", right="nova/3") + " => nothing-to-record",
+        mode="separate",
+        head=HEAD.replace("to: [JP, EM], route: direct", "to: [IB, JP, EM], route: madrid"),
+    )
