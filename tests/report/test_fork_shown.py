@@ -7,6 +7,7 @@ import pytest
 import ipchain
 from ipchain.foundation.trace import BlockCommitted
 from ipchain.report.answers.replies import reply_to
+from ipchain.report.data.phase_messages import MessageReader
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.sections.questions import Question
 from ipchain.simulator.explanation import explain_violation
@@ -50,6 +51,9 @@ def check_fork_is_shown(text):
     assert all(batch in conflicts and batch in row.text.en for batch in batches)
     assert "QM (copy 2) " in diagram.text()
     assert "Aside" not in diagram.text()
+    assert "Aside" not in {
+        message.kind for message in MessageReader(facts).read_period(0, facts.end_us, prefers_end=False).messages
+    }
 
     assert reply_to(facts, Question("always", guarantee="nothing-lost")).value == "unknown"
 

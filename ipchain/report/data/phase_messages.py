@@ -72,7 +72,7 @@ class Message(NamedTuple):
 class Period(NamedTuple):
     """The messages sent from `since_us` to `until_us`, both inclusive.
 
-    `messages` lacks heartbeats, and what was still in flight at the end of the run.
+    `messages` lacks what is not drawn, and what was still in flight at the end of the run.
     """
 
     since_us: Micros
@@ -162,7 +162,7 @@ class MessageReader:
         last_arrival_us = until_us
         for now, event in self._iter_records(since_us, until_us):
             if isinstance(event, Sent | Lost):
-                if get_family_id(event.kind) == "heartbeat":
+                if not _is_drawn(event.kind):
                     continue
                 log.observe(now, event)
             if isinstance(event, Sent):
@@ -199,6 +199,11 @@ class MessageReader:
         for start, stop in reversed(segments) if is_backwards else segments:
             records = slice_by_time(self._read_segment(start, stop), since_us, until_us)
             yield from reversed(records) if is_backwards else records
+
+
+def _is_drawn(kind: str) -> bool:
+    """Heartbeats are no phase of a round, nor is what the second copies of Byzantine offices send each other."""
+    return kind != "Aside" and get_family_id(kind) != "heartbeat"
 
 
 def _read_segment(compact_records: Sequence[tuple[Micros, Event]], start: int, stop: int) -> list[_Record]:

@@ -66,6 +66,17 @@ def test_the_page_opens_without_a_word_on_the_console_and_without_a_request(brow
         assert reading.heard == []
 
 
+def test_the_bars_of_a_column_have_one_scale_with_and_without_a_colour(browser, tmp_path):
+    rows = [GridRow(str(series), [GridCell("1", bar=AmountBar(1))], series=series) for series in (0, None)]
+    sheet = SheetPage(
+        header=PageHeader("Tab", "Question?", ["Answer."]), tables=[ComparisonGrid("bars", "Bars", ["Amount"], rows)]
+    )
+    (tmp_path / "bars.html").write_bytes(render_sheet_page(sheet, "en", "en"))
+    with Reading(browser, tmp_path / "bars.html") as reading:
+        coloured, plain = (bar.bounding_box()["width"] for bar in reading.page.locator(".measure svg").all())
+    assert coloured == plain
+
+
 def amounts(page):
     return [
         float(text.split()[-1]) for text in page.locator("#wide tbody td:nth-child(2) .measure").all_text_contents()
