@@ -8,7 +8,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from ipchain.rights.actions import Assign
+from ipchain.rights.actions import Assign, License, Pledge
+from ipchain.rights.divisions import get_grantor
 from ipchain.rights.legal_effect import LegalEffect
 from ipchain.rights.ranking import derive_effect_from_rank
 from ipchain.rights.recorded_act import RecordedAct
@@ -35,6 +36,23 @@ def list_claims_to_division(
         if act.contract_on < dividing_act.executed_on:
             claim = replace(sale, right=division.id, territory=territory)
             yield replace(act, action=claim, refusal="not-owner", owners=division.title.list_owners(), divided_right="")
+
+
+def list_claims_to_sold_parts(
+    division: Right, dividing_act: RecordedAct, later_acts: Iterable[RecordedAct]
+) -> Iterator[RecordedAct]:
+    """Yield as claims the seller's dealings that an office has refused because its part had gone to the division."""
+    dividing_sale = dividing_act.action
+    if not isinstance(dividing_sale, Assign):
+        return
+    for act in later_acts:
+        dealing = act.action
+        if act.refusal != "no-part-here" or act.register not in dividing_sale.territory:
+            continue
+        if not isinstance(dealing, Assign | License | Pledge) or get_grantor(dealing) != dividing_sale.assignor:
+            continue
+        claim = replace(dealing, right=division.id)
+        yield replace(act, action=claim, refusal="not-owner", owners=division.title.list_owners())
 
 
 def drop_resolved_sales(

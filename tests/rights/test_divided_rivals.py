@@ -84,3 +84,16 @@ def test_a_former_owner_with_a_licence_for_another_country_is_refused_for_its_te
         step("license", "GB", "from: ann, to: cy, territory: [GB, EM]") + " => territory-outside-right",
         mode=mode,
     )
+
+
+@pytest.mark.parametrize("mode", ["one-title", "separate"])
+@pytest.mark.parametrize(("verb", "details"), [("assign", ""), ("license", ", territory: [EM]"), ("pledge", "")])
+def test_a_dealing_competes_with_a_later_sale_of_its_country_alone(mode, verb, details):
+    story = Story(
+        "jump: 1 year",
+        step("assign", "EM", f"{NEWER}, territory: [EM], notice_of: s3"),
+        step(verb, "EM", OLDER + details) + " => no-part-here",
+        mode=mode,
+    )
+    assert has_effect(story, "s3", "EM")
+    assert story.map_owners_in_law("EM")[9] == ("cy" if verb == "assign" else "dan")

@@ -8,7 +8,7 @@ from ipchain.rights.actions import OWNER_FIELD, Assign, Extend, Pledge, Record
 from ipchain.rights.contract_requests import merge_requests
 from ipchain.rights.corrected_dealings import CorrectedDealings, apply_corrections
 from ipchain.rights.legal_profile import LegalProfile
-from ipchain.rights.overtaken_sales import drop_resolved_sales, list_claims_to_division
+from ipchain.rights.overtaken_sales import drop_resolved_sales, list_claims_to_division, list_claims_to_sold_parts
 from ipchain.rights.recorded_act import RecordedAct
 from ipchain.rights.recorded_dealings import adopt_shared_recordals
 from ipchain.rights.replica.store import RegisterStore
@@ -118,6 +118,7 @@ class DealingQueries:
         later_acts = parent_acts[division_index + 1 :]
         if self._store.law.has(clauses.RESOLVED_SCOPE):
             later_acts = drop_resolved_sales(later_acts, sale, (sale, *own_acts))
+            acts += list_claims_to_sold_parts(right, sale, later_acts)
         if self._store.law.has(clauses.CLAIM_TO_DIVISION):
             acts += list_claims_to_division(right, sale, later_acts)
         return acts
