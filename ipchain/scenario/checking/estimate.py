@@ -63,6 +63,9 @@ UNIT_COSTS: Final = {
 _COMPARED_RUN_BYTES: Final = 30_000
 """What a comparison stores of a run that gets no folder: its rows in the tables, and in the cache."""
 
+_COMPARED_RUN_US: Final = 100_000
+"""The fixed time of a further run in a comparison, which neither starts the program nor writes a report."""
+
 _HEARTBEATS_PER_BLOCK: Final = 4
 """How many heartbeats are simulated around a block when idle time is skipped."""
 
@@ -93,7 +96,8 @@ def estimate_comparison_cost(
     total = sum_sequential_costs(estimates)
     comparison_bytes = UNIT_COSTS["runs"].disk_bytes + len(estimates) * _COMPARED_RUN_BYTES
     run_folder_bytes = total.disk_bytes if keeps_all_traces else 0
-    return total._replace(disk_bytes=comparison_bytes + run_folder_bytes)
+    saved_us = 0 if keeps_all_traces else (len(estimates) - 1) * (UNIT_COSTS["runs"].time_us - _COMPARED_RUN_US)
+    return total._replace(time_us=total.time_us - saved_us, disk_bytes=comparison_bytes + run_folder_bytes)
 
 
 def estimate_progress(scenario: Scenario, now: Micros) -> float:
