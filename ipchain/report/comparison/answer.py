@@ -533,7 +533,9 @@ class _AnswerWriter:
                 unaffected_runs = {
                     cell: count for cell, count in violation.tested_runs.items() if cell not in self._broken_cells
                 }
-            yield self._locate_problem(self._describe_violation(violation, cells), cells, unaffected_runs)
+            yield self._locate_problem(
+                self._describe_violation(violation, cells), cells, unaffected_runs, skips_broken=True
+            )
             reported_cells.update(cells)
 
     def _describe_violation(self, violation: _Violations, cells: Sequence[str]) -> str:
@@ -576,7 +578,7 @@ class _AnswerWriter:
 
         affected_cells = {*overload_by_cell, *self._broken_cells}
         unaffected_runs = {name: cell.runs for name, cell in self._cells.items() if name not in affected_cells}
-        yield self._locate_problem(problem, overload_by_cell, unaffected_runs)
+        yield self._locate_problem(problem, overload_by_cell, unaffected_runs, skips_broken=True)
 
     def _describe_failed_checks(self) -> Iterator[str]:
         """Describe the required checks that failed, except those that are reported as violated guarantees."""
@@ -602,15 +604,24 @@ class _AnswerWriter:
             return ""
         return self._say("compared.in-runs", runs=describe_run_share(count, total, self._words))
 
-    def _locate_problem(self, problem: str, cells: Collection[str], unaffected_runs: Mapping[str, int]) -> str:
-        """Say in which cells a problem occurred, and in how many runs of the other cells it did not."""
+    def _locate_problem(
+        self, problem: str, cells: Collection[str], unaffected_runs: Mapping[str, int], *, skips_broken: bool = False
+    ) -> str:
+        """Say in which cells a problem occurred, and in how many runs of the other cells it did not.
+
+        With `skips_broken`, those other cells are only the ones without any violation.
+        """
         where = self._describe_cells(cells)
         unaffected_cells = [cell for cell, runs in unaffected_runs.items() if runs]
         if not unaffected_cells:
             return self._say("compared.here", where=where, what=problem)
         elsewhere = self._variants.describe_further_cells(unaffected_cells, cells)
         runs = sum(unaffected_runs.values())
-        return self._say("compared.here-not-there", where=where, what=problem, there=elsewhere, runs=runs)
+        # A count of the cells "without a fork" would be wrong if it left out those that stalled.
+        omits_broken_cells = skips_broken and not self._broken_cells <= set(cells)
+        is_partial_count = omits_broken_cells and not self._variants.have_short_name(unaffected_cells)
+        key = "compared.here-sound-there" if is_partial_count else "compared.here-not-there"
+        return self._say(key, where=where, what=problem, there=elsewhere, runs=runs)
 
     def _describe_missing_results(self) -> Iterator[str]:
         """Describe the runs that never started, and the required checks that were not tested."""

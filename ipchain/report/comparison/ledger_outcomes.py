@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from typing import Final, get_args
 
+from ipchain.foundation.names import Micros
 from ipchain.report.comparison.answer import SAME_LEDGER, classify_violation, find_guarantee
 from ipchain.report.comparison.summary import CellTold, CheckTold, ComparisonSummary, LedgerOutcome
 from ipchain.report.page.words import Localizer
@@ -15,8 +16,8 @@ _FAULT_AXES: Final = frozenset({"faults", "chaos"})
 
 
 def count_ledger_outcomes(runs: Iterable[FinishedRun], checks: Sequence[CheckTold]) -> dict[LedgerOutcome, int]:
-    """Count the runs of one cell by their outcome, the worst first."""
-    counts = Counter(_classify_run(run, checks) for run in runs)
+    """Count the runs of one cell by their outcome, the worst first. Records of older releases have none."""
+    counts = Counter(_classify_run(run, checks) for run in runs if run.kept_committing is not None)
     return {outcome: counts[outcome] for outcome in _WORST_FIRST if counts[outcome]}
 
 
@@ -39,17 +40,17 @@ def _classify_run(run: FinishedRun, checks: Sequence[CheckTold]) -> LedgerOutcom
         return "forks"
     if "broken" in states:
         return "breaks"
-    if "stalled" in states or run.stalled:
+    if "stalled" in states or run.stalled or run.ignored_office:
         return "stalls"
     if not (has_agreed and run.is_whole and run.kept_committing and run.curves):
         return "unknown"
-    return "recovers" if _has_waited_out_fault(run.curves) else "works"
+    return "recovers" if _has_waited_out_fault(run.curves, run.ended_at_us) else "works"
 
 
-def _has_waited_out_fault(curves: RunCurves) -> bool:
-    """Return whether one outage lasted from the first half of a fault to its end. A failover ends sooner."""
+def _has_waited_out_fault(curves: RunCurves, end_us: Micros) -> bool:
+    """Return whether the ledger was down when a fault ended, other than with the run. A failover ends sooner."""
     return any(
-        2 * since < fault.since_us + fault.until_us and fault.since_us < fault.until_us <= until
+        max(since, fault.since_us) < fault.until_us <= until < end_us
         for fault in curves.faults
         for since, until in curves.downtime
     )

@@ -1,6 +1,6 @@
 """Builds the first screen's grids of worded answers, with their grounds as footnotes, and states the facts."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Final
 
 from ipchain.report.comparison.data import ComparisonPageData
@@ -8,7 +8,7 @@ from ipchain.report.comparison.ledger_outcomes import describe_ledger_outcomes, 
 from ipchain.report.comparison.metric_questions import has_numeric_answer
 from ipchain.report.comparison.option_grid import OptionGrid
 from ipchain.report.comparison.short_answers import shorten_answers
-from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold
+from ipchain.report.comparison.summary import CellTold, ComparisonSummary, LedgerOutcome, QuestionTold
 from ipchain.report.document.blocks import ComparisonGrid, GridCell, GridRow
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
@@ -16,7 +16,6 @@ from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 from ipchain.sentences.translation import translate_text
 
 _MAX_FACTS: Final = 8
-_IS_OUTCOME_OK: Final = {"works": True, "breaks": False, "forks": False}
 
 
 def build_answer_grids(summary: ComparisonSummary, words: Localizer) -> Iterator[ComparisonGrid]:
@@ -67,9 +66,7 @@ def build_outcome_grid(summary: ComparisonSummary, words: Localizer) -> Comparis
     fields: dict[str | None, GridCell] = {}
     for cell in summary.cells:
         if texts := describe_ledger_outcomes(cell, words):
-            worst = next(iter(texts))
-            text = words.say("comparison-view.separator").join(texts.values())
-            fields[cell.name] = GridCell(text, _IS_OUTCOME_OK.get(worst), is_waiting=worst in {"stalls", "recovers"})
+            fields[cell.name] = _build_outcome_field(cell, texts, words)
 
     not_run = GridCell(words.say("compared.not-run"))
     rows = [
@@ -81,6 +78,24 @@ def build_outcome_grid(summary: ComparisonSummary, words: Localizer) -> Comparis
     )
     headings = grid.headings or [words.say("ledger-outcome.head")]
     return ComparisonGrid("ledger-outcomes", words.say("ledger-outcome.title"), headings, rows, note)
+
+
+def _build_outcome_field(cell: CellTold, texts: Mapping[LedgerOutcome, str], words: Localizer) -> GridCell:
+    """Build a field that also names a failed or untested expectation and an overload. These never get a tick."""
+    problems = []
+    if cell.verdict != "holds":
+        is_failed = cell.verdict == "does-not-hold"
+        problems.append(words.say("comparison.stamp-failed" if is_failed else "comparison.stamp-untested"))
+    if cell.overload:
+        problems.append(words.say("comparison.register-overloaded"))
+    text = words.say("comparison-view.separator").join((*texts.values(), *problems))
+
+    worst = next(iter(texts))
+    if worst in {"forks", "breaks"} or cell.verdict == "does-not-hold":
+        return GridCell(text, is_ok=False)
+    if worst == "works" and not problems:
+        return GridCell(text, is_ok=True)
+    return GridCell(text, is_waiting=worst != "unknown")
 
 
 def describe_case_facts(page_data: ComparisonPageData, words: Localizer) -> str:

@@ -4,7 +4,7 @@ A cell of a comparison is one combination of variants, and is a row of the grid.
 A new metric needs no code here: its name comes from the sentence catalogue, and its unit decides its format.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final, NamedTuple
 
@@ -68,7 +68,7 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.sentence import format_argument
-from ipchain.simulator.comparisons.swept import name_setting
+from ipchain.simulator.comparisons.swept import label_setting
 
 _NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
     Why.TOO_FEW.value: "comparison.why-too-few",
@@ -128,7 +128,7 @@ def draw_plots(page_data: ComparisonPageData, words: Localizer, *, is_beside_cur
 
     size = NARROW if is_beside_curves else FULL_WIDTH
     for chart_id, plot in plots.items():
-        if chart := _draw_plot(chart_id, plot, page_data.summary, size, words):
+        if chart := _draw_plot(chart_id, plot, page_data, size, words):
             yield chart
             size = FULL_WIDTH
 
@@ -162,8 +162,9 @@ def _find_plotted_metric(name: str, summary: ComparisonSummary, words: Localizer
 
 
 def _draw_plot(
-    chart_id: str, plot: PlotSpec, summary: ComparisonSummary, size: ChartSize, words: Localizer
+    chart_id: str, plot: PlotSpec, page_data: ComparisonPageData, size: ChartSize, words: Localizer
 ) -> ChartBlock | None:
+    summary = page_data.summary
     y = _find_plotted_metric(plot.y, summary, words)
     x = None if plot.setting else _find_plotted_metric(plot.x, summary, words)
     if y is None or (x is None and not plot.setting):
@@ -171,7 +172,7 @@ def _draw_plot(
 
     capitalize = partial(format_argument, spec="capital", language=words.language)
     if x is None:
-        x_axis, x_values = _place_on_setting(summary, plot, words)
+        x_axis, x_values = _place_on_setting(summary, plot, page_data.focus.settings if page_data.focus else (), words)
     else:
         x_axis, x_values = ScatterAxis(capitalize(x.name), x.unit), x.values
     lines = _collect_plot_lines(summary, plot, x_values, y.values, words)
@@ -206,7 +207,7 @@ def collect_leading_estimates(metric: FigureTold) -> dict[str, ValueWithInterval
 
 
 def _place_on_setting(
-    summary: ComparisonSummary, plot: PlotSpec, words: Localizer
+    summary: ComparisonSummary, plot: PlotSpec, varied_paths: Iterable[str], words: Localizer
 ) -> tuple[ScatterAxis, dict[str, ValueWithInterval]]:
     """Build the axis of a setting, and each cell's position on it. Values that are no numbers are evenly spaced."""
     variants = VariantNamer(summary, words)
@@ -221,7 +222,7 @@ def _place_on_setting(
         categories = list(dict.fromkeys(labels.values()))
         positions = {cell: categories.index(label) for cell, label in labels.items()}
     ticks = {positions[cell]: labels[cell] for cell in plot.order}
-    name = name_setting(plot.x, summary.written_settings)
+    name = label_setting(plot.x, summary.written_settings, [plot.x, *varied_paths])
     axis = ScatterAxis(name, "", setting_values=ticks, is_categorical=is_categorical)
     return axis, {cell: ValueWithInterval(position) for cell, position in positions.items()}
 

@@ -55,7 +55,7 @@ from ipchain.simulator.facts.lost_load import find_refused_load, measure_held_ba
 from ipchain.simulator.facts.missed_faults import list_missed_faults
 from ipchain.simulator.facts.overload import Overload, find_overload
 from ipchain.simulator.facts.run_facts import RunFacts
-from ipchain.simulator.facts.stalls import has_kept_committing, has_stalled
+from ipchain.simulator.facts.stalls import has_ignored_office, has_kept_committing, has_stalled
 from ipchain.simulator.runner import Progress, Result, Signatures, run
 from ipchain.simulator.transports import Speed, Transport
 from ipchain.version import code_sha256
@@ -161,6 +161,7 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         too_short_to_settle=any(state.is_too_short for state in unsteady),
         stalled=any(map(_has_stalled, ledgers)),
         kept_committing=not was_late and all(map(has_kept_committing, ledgers)),
+        ignored_office=not was_late and any(map(has_ignored_office, ledgers)),
         overload=next(filter(None, map(_find_overload, ledgers)), None),
         bottleneck=next(iter(list_bottlenecks(facts)), None),
         refused_load=find_refused_load(facts),

@@ -110,6 +110,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `too_short_to_settle` is True if `settled` is False because the run was too short for the test.
     - `stalled` is True if a ledger no longer decided at the end.
     - `kept_committing` is True if every ledger committed after its last fault began, and was not down at the end.
+      It is None before release 0.7.0. `ignored_office` is True if a ledger had stalled for a healthy office.
     - `overload` is that of the first overloaded ledger.
     - `replies` answer the questions of the file. A record of a release before 0.3.0 has none.
     - `bottleneck` is the resource that was saturated longest, and `missed_faults` are those that hit nothing.
@@ -151,7 +152,8 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     held_back_share: float = 0.0
     curves: RunCurves | None = None
     after_opening_election: RunReadings | None = None
-    kept_committing: bool = False
+    kept_committing: bool | None = None
+    ignored_office: bool = False
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

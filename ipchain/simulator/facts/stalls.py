@@ -6,7 +6,7 @@ No guarantee catches this without a quorum, because a protocol can then only sta
 from collections.abc import Sequence
 
 from ipchain.analysis.metrics.requests import RequestTracker
-from ipchain.analysis.metrics.service import STALL_US
+from ipchain.analysis.metrics.service import STALL_US, Downtime
 from ipchain.foundation.names import Micros
 from ipchain.simulator.facts.records import Request
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -16,21 +16,42 @@ def has_stalled(run: RunFacts) -> bool:
     """Return whether requests are left undecided, and the ledger has been down for the last `STALL_US`."""
     if not list_undecided_requests(run):
         return False
-    periods = run.faults.ledger_downtime.periods
-    return any(until == run.end_us and run.clock.measure(since, until) >= STALL_US for since, until in periods)
+    return _ends_in_long_outage(run, run.faults.ledger_downtime)
+
+
+def has_ignored_office(run: RunFacts) -> bool:
+    """Return whether the ledger has stalled for a healthy office, such as a censor's victim."""
+    service = run.faults.service
+    offices = {request.office for request in list_undecided_requests(run)} & service.healthy_at_end
+    return any(_ends_in_long_outage(run, service.find_downtime(office)) for office in offices)
+
+
+def _ends_in_long_outage(run: RunFacts, downtime: Downtime) -> bool:
+    return any(until == run.end_us and run.clock.measure(since, until) >= STALL_US for since, until in downtime.periods)
 
 
 def has_kept_committing(run: RunFacts) -> bool:
-    """Return whether an honest office committed an entry after the last fault began, and no outage is left open."""
-    if run.faults.ledger_downtime.open_since is not None:
-        return False
+    """Return whether an honest office committed an entry after the last fault began, and no healthy one is stuck."""
     last_fault_us = max((span.from_us for span in run.faults.spans), default=0)
+    service = run.faults.service
+    accounts = map(service.find_downtime, (None, *service.healthy_at_end))
+    if any(_may_be_stuck(downtime, last_fault_us, run.end_us) for downtime in accounts):
+        return False
+
     requests = run.result.folds.get_filled(RequestTracker, run.trace.compact)
     return any(
         request.first_executed_at is not None and request.decided_at is not None
         for request in requests
         if request.submitted_at >= last_fault_us and request.office in run.honest_offices
     )
+
+
+def _may_be_stuck(downtime: Downtime, last_fault_us: Micros, end_us: Micros) -> bool:
+    """Return whether an outage is open that outlasts all others since the last fault. A slow ledger has many alike."""
+    if downtime.open_since is None:
+        return False
+    lengths_us = (until - since for since, until in downtime.periods if since >= last_fault_us and until < end_us)
+    return end_us - downtime.open_since > max(lengths_us, default=0)
 
 
 def list_undecided_requests(run: RunFacts) -> Sequence[Request]:

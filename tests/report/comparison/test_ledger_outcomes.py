@@ -8,14 +8,16 @@ from msgspec.structs import replace
 from ipchain.cli.app import main
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.ledger_outcomes import count_ledger_outcomes, describe_ledger_outcomes
+from ipchain.report.comparison.page_answer_grids import build_outcome_grid
 from ipchain.report.page.words import Localizer
-from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.checking.estimate import estimate_comparison_cost, estimate_run_cost
+from ipchain.scenario.loader import examine, load, load_all_cells
 from ipchain.simulator.comparisons.comparison import compare
 from ipchain.simulator.comparisons.swept import label_setting, resolve_cell_filter
 from ipchain.simulator.comparisons.workers import WorkerPool
 from tests.support.paths import ROOT
 from tests.support.scenario.applied_edits import load_valid
-from tests.support.wording.sentences import wording
+from tests.support.wording.sentences import pattern, wording
 
 BASE = "ipchain: 1\ntitle: Faults\noffices: 4\nload: {rate: 1/s, until: 3 s}\n"
 # Of seven offices with the quorum q, n - q + 1 silent ones stall the ledger, and 2q - n fork it.
@@ -26,10 +28,10 @@ TEXTBOOK = [
 ]
 
 
-def compare_faults(faults, duration, protocol="pbft", seeds="1"):
+def compare_faults(faults, duration, protocol="pbft", seeds="1", base=BASE):
     variants = "".join(f"    {name}: [{text}]\n" for name, text in faults.items())
     text = (
-        f"{BASE}duration: {duration}\nconsensus: {{protocol: {protocol}, first_leader: QM}}\n"
+        f"{base}duration: {duration}\nconsensus: {{protocol: {protocol}, first_leader: QM}}\n"
         f"variants:\n  faults:\n{variants}compare: {{axes: {{faults: [{', '.join(faults)}]}}, seeds: {seeds}}}\n"
     )
     return compare(load_valid(text), where=WorkerPool(jobs=1))
@@ -57,8 +59,11 @@ def test_what_breaks_each_protocol_follows_from_its_quorum(scenario, seeds, tmp_
     assert main(["run", scenario, "--seeds", seeds, "--jobs", "1"]) == 0
 
     words = {wording(f"ledger-outcome.{outcome}"): outcome for outcome in ("works", "stalls", "forks")}
-    rows = [line.split()[-5:] for line in capsys.readouterr().out.splitlines()]
+    output = capsys.readouterr().out
+    rows = [line.split()[-5:] for line in output.splitlines()]
     assert [[words[word] for word in row] for row in rows if row and set(row) <= words.keys()] == TEXTBOOK
+    # The closing line counts only the options that work, so it must not call them those without a fork.
+    assert pattern("compared.here-sound-there").search(" ".join(output[-500:].split()))
 
     report = tmp_path / "runs/what-breaks-it/report.html"
     table = re.search(r'<table[^>]* id="ledger-outcomes".*?</table>', report.read_text("utf-8"), re.DOTALL)[0]
@@ -85,6 +90,7 @@ def test_a_ledger_works_only_if_it_was_seen_to_commit_under_its_faults():
     faults = {
         "tried": "{at: 1 s, crash: QN}",
         "no-quorum-at-first": "{at: 1 s, for: 2 s, pause: [QN, QO]}",
+        "late-overlap": "{at: 0 s, for: 4 s, pause: QN}, {at: 2100 ms, crash: QO}",
         "after-the-load": "{at: 5 s, crash: QN}",
         "brief-outage": "{at: 2 s, crash: [QN, QO]}",
     }
@@ -92,6 +98,7 @@ def test_a_ledger_works_only_if_it_was_seen_to_commit_under_its_faults():
     assert list_outcomes(comparison) == {
         "tried": {"works": 2},
         "no-quorum-at-first": {"recovers": 2},
+        "late-overlap": {"recovers": 2},
         "after-the-load": {"unknown": 2},
         "brief-outage": {"unknown": 2},
     }
@@ -105,12 +112,46 @@ def test_a_ledger_works_only_if_it_was_seen_to_commit_under_its_faults():
 
     assert plant("same-ledger", "not-tested") == {"unknown": 1, "works": 1}
     assert plant("one-owner", "does-not-hold") == {"breaks": 1, "works": 1}
+    assert count_ledger_outcomes([replace(first, kept_committing=None)], summary.checks) == {}  # an older release's
     assert plant("faults-strike", "does-not-hold") == {"works": 2}
     mixed = replace(summary.cells[0], ledger_outcomes=plant("same-ledger", "does-not-hold"))
     assert list(describe_ledger_outcomes(mixed, Localizer("en")).values()) == [
         wording("ledger-outcome.some", word=wording(f"ledger-outcome.{outcome}"), count=1, total=2)
         for outcome in ("forks", "works")
     ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("duration", "censored"), [("15 s", "unknown"), ("40 s", "stalls")])
+def test_a_ledger_that_ignores_one_office_does_not_work_but_a_slow_one_does(duration, censored):
+    faults = {
+        "censor": "{at: 0 s, byzantine: {office: QM, behaviour: censor, victim: QN}}",
+        "slow": "{at: 0 s, byzantine: {office: QM, behaviour: just-in-time}}",
+    }
+    comparison = compare_faults(faults, duration, base=BASE.replace(", until: 3 s", ""))
+    assert list_outcomes(comparison) == {"censor": {censored: 1}, "slow": {"works": 1}}
+
+
+@pytest.mark.slow
+def test_the_report_gives_no_tick_to_a_working_ledger_whose_expectation_failed():
+    base = f"{BASE}expect: [{{limit: {{metric: committed_entries, above: 99}}, where: {{faults: crash}}}}]\n"
+    summary = summarize_comparison(compare_faults({"none": "", "crash": "{at: 1 s, crash: QN}"}, "6 s", base=base))
+    (fine,), (failed,) = (row.results for row in build_outcome_grid(summary, Localizer("en")).rows)
+
+    assert (fine.text, fine.is_ok) == (wording("ledger-outcome.works"), True)
+    assert failed.is_ok is False
+    assert failed.text.startswith(fine.text)
+    assert failed.text != fine.text
+
+
+def test_a_comparison_warns_once_for_each_protocol_that_tolerates_no_byzantine_office():
+    _, problems = examine("what-breaks-it")
+    assert [problem.message.split()[0] for problem in problems if problem.code == "W601"] == ["raft", "authority"]
+
+
+def test_the_estimate_of_a_comparison_counts_the_start_of_the_program_once():
+    cell = load_valid(f"{BASE}duration: 5 s\n")
+    assert estimate_comparison_cost([cell], 5).time_us < 2 * estimate_run_cost(cell).time_us
 
 
 @pytest.mark.parametrize(
@@ -129,7 +170,7 @@ def test_the_setting_of_a_fault_has_a_short_label(path, other, label):
 
 
 @pytest.mark.slow
-def test_a_short_label_selects_its_option(tmp_path):
+def test_a_short_label_selects_its_option(tmp_path, monkeypatch):
     path = tmp_path / "slow.ipchain.yaml"
     path.write_text(
         f"{BASE}consensus: pbft\n"
@@ -140,3 +181,9 @@ def test_a_short_label_selects_its_option(tmp_path):
     variant = dict(load_all_cells(scenario)[1].cell)["faults"]
     for key in ("delay", "faults.attack.byzantine.delay"):
         assert resolve_cell_filter(scenario, f"{key} = 2 s") == f"faults={variant}"
+
+    monkeypatch.chdir(tmp_path)
+    assert main(["run", str(path), "--seeds", "1", "--jobs", "1", "--set", "duration=10 s"]) == 0
+    plots = "".join(re.findall(r"<svg.*?</svg>", (tmp_path / "runs/slow/report.html").read_text("utf-8"), re.DOTALL))
+    assert ">delay<" in plots
+    assert "byzantine.delay" not in plots
