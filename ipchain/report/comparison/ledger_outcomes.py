@@ -42,7 +42,7 @@ def _classify_run(run: FinishedRun, checks: Sequence[CheckTold]) -> LedgerOutcom
         return "breaks"
     if "stalled" in states or run.stalled or run.ignored_office:
         return "stalls"
-    if not (has_agreed and run.is_whole and run.kept_committing and run.curves):
+    if run.missed_faults or not (has_agreed and run.is_whole and run.kept_committing and run.curves):
         return "unknown"
     return "recovers" if _has_waited_out_fault(run.curves, run.ended_at_us) else "works"
 
