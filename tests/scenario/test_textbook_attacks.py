@@ -160,3 +160,17 @@ def test_the_partition_follows_its_attack_in_a_counterfactual(change, lengths):
     changed = apply_change(scenario, parse_change(change, scenario, scenario.ask[0], reread))
 
     assert [fault.for_us for fault in expand_random_faults(changed).faults] == [length * SECOND for length in lengths]
+
+
+def test_a_split_brain_that_leaves_one_honest_validator_is_warned_of():
+    (problem,) = list_problems(write_attack("offices: 3, behaviour: split-brain", offices="4"))
+    assert "two honest validators" in problem.text()
+
+
+@pytest.mark.slow
+def test_an_office_that_turns_byzantine_later_does_not_prevent_the_fork():
+    """QP and QQ are one side, which needs both of them for a quorum."""
+    text = write_attack("offices: 3, behaviour: split-brain", offices="7", consensus="pbft")
+    text += "  - {at: 5.5 s, byzantine: {office: QP, behaviour: silent}}\n"
+    ledgers = run(load_valid(text)).ledgers
+    assert ledgers["QP"][0].header == ledgers["QQ"][0].header != ledgers["QR"][0].header

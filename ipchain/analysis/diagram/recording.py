@@ -84,6 +84,7 @@ class DiagramEvent:
     office: OfficeId | None
     content: Event | str
     step: HandledInput
+    is_from_twin: bool = False
 
 
 _NO_STEP: Final = HandledInput(0, 0)
@@ -196,8 +197,9 @@ class MessageRecording:
                 is_about_cause = (event.sender, event.kind) == (cause.send.office, type(cause.send.message).__name__)
                 if is_about_cause:
                     cause.refusal_reason = event.reason
+        is_from_twin = isinstance(event, QuorumReached) and self._is_counted_by_twin(now, event)
         self._position += 1
-        self._add(DiagramEvent(self._position, now, office, event, step))
+        self._add(DiagramEvent(self._position, now, office, event, step, is_from_twin))
 
     def record_error(self, error: str) -> DiagramEvent:
         """Record that the latest input raised an error."""
@@ -210,6 +212,11 @@ class MessageRecording:
     def _send(self, now: Micros, sender: OfficeId, message: Message, lie: ByzantineDeviation | None) -> SentMessage:
         self._position += 1
         return SentMessage(self._position, now, sender, message, self._steps.get(sender, _NO_STEP), lie)
+
+    def _is_counted_by_twin(self, now: Micros, quorum: QuorumReached) -> bool:
+        self._record_lies(now)
+        lie = self._pending_lies.pop((quorum.office, quorum.office, id(quorum)), None)
+        return lie is not None and lie.behaviour in TWIN_KINDS
 
     def _record_lies(self, now: Micros) -> None:
         for lie in self._lies:

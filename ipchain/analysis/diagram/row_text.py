@@ -166,7 +166,8 @@ class RowWriter:
                 yield self._write_event_row(chosen.entry, chosen.rank, violation_key)
 
     def _write_event_row(self, event: DiagramEvent, rank: RowRank, violation_key: str) -> DraftRow:
-        text = event.content if isinstance(event.content, str) else self._describe_event(event.content)
+        content = event.content
+        text = content if isinstance(content, str) else self._describe_event(content, is_from_twin=event.is_from_twin)
         marks = {event.office: ACTS} if event.office else {}
         row = DraftRow(event.position, event.at_us, rank, marks, text)
         if rank is RowRank.VIOLATION:
@@ -288,11 +289,13 @@ class RowWriter:
             "changed", field=path or "kind", old=truncate(before, _LINE_WIDTH), new=truncate(after, _LINE_WIDTH)
         )
 
-    def _describe_event(self, event: Event) -> str:
+    def _describe_event(self, event: Event, *, is_from_twin: bool) -> str:
         format_rounds = self._formatter.format_rounds
         facts = {name: self._format_event_field(format_rounds(name, value)) for name, value in iter_fields(event)}
         if isinstance(event, VoteCast) and event.phase == _TIMEOUT_PHASE and event.choice.isdecimal():
             facts["choice"] = str(format_rounds("view", int(event.choice)))
+        if is_from_twin:
+            facts["office"] = diagram_sentence("second-copy-of", office=facts["office"])
         facts["round_word"] = self._choose_round_word(event)
         match event:
             case BlockCommitted():

@@ -19,6 +19,7 @@ class ByzantineDeviation(NamedTuple):
 
     `sent_message` is the very object that the network carries, or None if the message was withheld. `honest_message` is
     what the honest office would have sent, or None if the attack added a message of its own.
+    A quorum that a double counts is recorded as its message to its own office.
     """
 
     at_us: Micros
