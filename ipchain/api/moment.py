@@ -262,7 +262,7 @@ class Moment:
         result, office = locate_office(self._result, code)
         records = [(now, event) for now, event in result.trace.compact if now <= self.at_us]
         running, height = _find_process_state(office, records)
-        blocks = result.ledgers[office][:height]
+        blocks = _find_blocks(result, office, height, records)
         legal_date = build_legal_calendar(result.scenario.calendar, records).date_at(self.at_us)
         return OfficeThen(
             office=office,
@@ -356,6 +356,20 @@ def _find_process_state(office: OfficeId, records: Sequence[tuple[Micros, Event]
     if is_paused and process_state == "up":
         return "paused", height
     return process_state, height
+
+
+def _find_blocks(
+    result: Result, office: OfficeId, height: int, records: Sequence[tuple[Micros, Event]]
+) -> Sequence[BlockRecord]:
+    """Find the office's blocks up to this height, on any disk, since an office in quarantine stores none."""
+    head = ""
+    for _, event in records:
+        if isinstance(event, BlockCommitted) and (event.office, event.height) == (office, height):
+            head = event.block
+    for chain in (result.ledgers[office], *result.ledgers.values()):
+        if 0 < height <= len(chain) and chain[height - 1].header.digest.hex() == head:
+            return chain[:height]
+    return result.ledgers[office][:height]
 
 
 def _is_leader(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> bool:

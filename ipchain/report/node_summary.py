@@ -8,12 +8,13 @@ from msgspec import Meta, Struct
 
 from ipchain.analysis.metrics.forks import LedgerFork
 from ipchain.foundation.names import OfficeId
-from ipchain.foundation.trace import BlockCommitted, FaultBegan, KeyChanged, OfficeStarted, Sent, Trace
+from ipchain.foundation.trace import BlockCommitted, FaultBegan, KeyChanged, LedgerShown, OfficeStarted, Sent, Trace
 from ipchain.foundation.trace.packed_messages import PackedMessages
 from ipchain.identity.keys import fingerprint
 from ipchain.identity.purposes import KeyRole
 from ipchain.office.messages import BlockRecord
 from ipchain.report.live.offices import LedgerStatus
+from ipchain.report.timeline.ledger_state import ChainHead
 from ipchain.sentences.localized import LocalizedText
 from ipchain.simulator.facts.run_facts import RunFacts
 
@@ -37,6 +38,7 @@ class NodeResult(Struct, frozen=True, kw_only=True):
     differs: Annotated[bool, Meta(description="an honest copy has another block at one of its heights")]
     is_byzantine: bool
     branch: Annotated[int, Meta(description="of an honest copy after a fork, from 1; else 0; since version 0.7.0")] = 0
+    unstored_blocks: Annotated[int, Meta(description="of its height, those only in memory; since version 0.7.0")] = 0
 
 
 def summarise_nodes(run: RunFacts) -> tuple[NodeResult, ...]:
@@ -47,7 +49,8 @@ def summarise_nodes(run: RunFacts) -> tuple[NodeResult, ...]:
 def _summarise_ledger_nodes(ledger: RunFacts) -> Iterator[NodeResult]:
     chains = {office: ledger.result.ledgers.get(office, ()) for office in ledger.profiles}
     honest_chains_by_head = {_get_head(chains[office]): chains[office] for office in ledger.honest_offices}
-    longest_height = max(map(len, honest_chains_by_head.values()), default=0)
+    heads = _find_final_heads(chains, ledger.trace)
+    longest_height = max((heads[office].height for office in ledger.honest_offices), default=0)
     message_counts = _count_messages_by_sender(ledger.trace)
     statuses = _follow_keys(ledger).offices
     branch_numbers = _number_branches(ledger.history.fork)
@@ -61,13 +64,23 @@ def _summarise_ledger_nodes(ledger: RunFacts) -> Iterator[NodeResult]:
             key_status="ed25519" if isinstance(key, bytes) else key,
             key_fingerprint=fingerprint(key) if isinstance(key, bytes) else "",
             messages_sent=message_counts.get(office, 0),
-            height=len(chain),
-            head=_get_head(chain),
-            blocks_behind=max(0, longest_height - len(chain)),
+            height=heads[office].height,
+            head=heads[office].block_hash,
+            blocks_behind=max(0, longest_height - heads[office].height),
             differs=any(_are_in_conflict(chain, other) for other in honest_chains_by_head.values()),
             is_byzantine=office in ledger.byzantine_offices,
             branch=branch_numbers.get(office, 0),
+            unstored_blocks=heads[office].height - len(chain),
         )
+
+
+def _find_final_heads(chains: Mapping[OfficeId, Chain], trace: Trace) -> dict[OfficeId, ChainHead]:
+    """Find each office's newest block. Its disk may lack some: in quarantine, it follows the ledger only in memory."""
+    heads = {office: ChainHead(len(chain), _get_head(chain)) for office, chain in chains.items()}
+    for _, event in trace.only(LedgerShown):
+        if event.height > heads[event.office].height:
+            heads[event.office] = ChainHead(event.height, event.head)
+    return heads
 
 
 def _number_branches(fork: LedgerFork | None) -> dict[OfficeId, int]:

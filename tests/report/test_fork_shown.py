@@ -84,3 +84,36 @@ def test_the_terminal_draws_an_expected_fork_and_no_page_says_that_nothing_was_l
         text = page.read_text(encoding="utf-8")
         assert "committed block" in text
         assert not re.search("committed entry was lost|Aside|are dishonest", text)
+
+
+def summarise_run(text):
+    result = run(ipchain.load(text).value)
+    return summarise(result, collect_run_inputs(result, b""), None, RunFacts(result))
+
+
+@pytest.mark.slow
+def test_the_sides_of_a_split_brain_have_only_offices_of_its_ledger():
+    summary = summarise_run(
+        "ipchain: 1\ntitle: Two ledgers\nduration: 2 s\nload: {rate: 1/s}\n"
+        "offices: {QM: {name: M, near: EM}, QN: {name: N, near: GB}, EM: {}, GB: {}, JP: {}}\n"
+        "ledgers: {west: {offices: [QM, QN, EM, GB], consensus: pbft}, east: {offices: [JP], consensus: raft}}\n"
+        "faults: [{at: 0 s, ledger: west, byzantine: {offices: 2, behaviour: split-brain}}]\n"
+    )
+    expected = wording("timeline.partition-with-bridge", first="EUIPO", second="UKIPO", bridge="M and N")
+    assert any(expected.lower() in row.text.en.lower() for row in summary.timeline.rows)
+
+
+@pytest.mark.slow
+def test_the_diagram_says_which_copy_counts_a_quorum():
+    diagram = explain_violation(run(ipchain.load(write_attack("raft")).value))
+    counts = [row.text.en for row in diagram.rows if " as a quorum " in row.text.en]
+    assert {text.split(" counts ")[0]: "QO" in text for text in counts} == {"QM": False, "QM (copy 2)": True}
+
+
+@pytest.mark.slow
+def test_a_run_with_only_optional_invariants_says_why_it_is_not_tested(tmp_path):
+    path = tmp_path / "censors.ipchain.yaml"
+    path.write_text(write_attack("pbft").replace("split-brain", "censor"))
+    output = run_command("run", path.name, cwd=tmp_path)
+    assert output.code == 3
+    assert "no check is required" in " ".join(output.out.split()).lower()

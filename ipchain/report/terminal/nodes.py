@@ -73,7 +73,8 @@ def _select_nodes(nodes: Sequence[NodeResult], states: Sequence[str]) -> Sequenc
     def rank(index: int) -> tuple[bool, ...]:
         node = nodes[index]
         is_first_of_branch = first_indices[node.ledger, node.branch] == index
-        return is_first_of_branch, node.is_byzantine, bool(states[index]), node.differs, node.blocks_behind > 0
+        lacks_blocks = node.blocks_behind > 0 or node.unstored_blocks > 0
+        return is_first_of_branch, node.is_byzantine, bool(states[index]), node.differs, lacks_blocks
 
     return sorted(sorted(range(len(nodes)), key=rank, reverse=True)[: _MAX_ROWS - 1])
 
@@ -104,6 +105,8 @@ def _format_copy(node: NodeResult, state: str, language: Language) -> Content:
     elif node.blocks_behind:
         marks.append((_say("behind", count=Count(node.blocks_behind)).text(language), "doubt"))
     head_tone = marks[0][1] if marks else "good"
+    if node.unstored_blocks:
+        marks.append((_say("unstored", count=Count(node.unstored_blocks)).text(language), "doubt"))
     troubles = dict.fromkeys(filter(None, (state, "byzantine" if node.is_byzantine else "")))
     marks += ((_timeline_word(f"state-{trouble}").text(language), "doubt") for trouble in troubles)
 
@@ -118,7 +121,7 @@ def _format_copy(node: NodeResult, state: str, language: Language) -> Content:
 
 def _format_other_copies(nodes: Sequence[NodeResult], language: Language) -> Content:
     """Give the one copy that these nodes have, or else count how their copies compare with the longest."""
-    if len({(node.ledger, node.head, node.is_byzantine) for node in nodes}) == 1:
+    if len({(node.ledger, node.head, node.is_byzantine, node.unstored_blocks) for node in nodes}) == 1:
         return _format_copy(nodes[0], "", language)
 
     counts = Counter(map(_classify_copy, nodes))

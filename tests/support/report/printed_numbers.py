@@ -506,7 +506,8 @@ class Reader:
 
 
 def list_heights(node):
-    return [number for number in (node["height"], 0 if node["differs"] else node["blocks_behind"]) if number]
+    numbers = (node["height"], 0 if node["differs"] else node["blocks_behind"], node["unstored_blocks"])
+    return [number for number in numbers if number]
 
 
 def name_event(row):
