@@ -116,4 +116,4 @@ def test_a_run_with_only_optional_invariants_says_why_it_is_not_tested(tmp_path)
     path.write_text(write_attack("pbft").replace("split-brain", "censor"))
     output = run_command("run", path.name, cwd=tmp_path)
     assert output.code == 3
-    assert "no check is required" in " ".join(output.out.split()).lower()
+    assert wording("run-view.none-required") in " ".join(output.out.split())
