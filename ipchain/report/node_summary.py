@@ -78,7 +78,7 @@ def _find_final_heads(chains: Mapping[OfficeId, Chain], trace: Trace) -> dict[Of
     """Find each office's newest block. Its disk may lack some: in quarantine, it follows the ledger only in memory."""
     heads = {office: ChainHead(len(chain), _get_head(chain)) for office, chain in chains.items()}
     for _, event in trace.only(LedgerShown):
-        if event.height > heads[event.office].height:
+        if type(event) is LedgerShown and event.height > heads[event.office].height:
             heads[event.office] = ChainHead(event.height, event.head)
     return heads
 
