@@ -45,7 +45,7 @@ title: An attack
 offices: {size}
 consensus: {{protocol: {protocol}, first_leader: QM}}
 duration: 40 s
-load: {{rate: 0.5/s, until: 6 s}}
+load: {{rate: 1/s, until: 8 s}}  # a fork needs a request on each side, and a side may be one office
 faults: [{{at: 0 s, {length}byzantine: {{offices: {count}, behaviour: {behaviour}}}}}]
 expect: [{{id: one-ledger, always: agreement}}]
 """
