@@ -121,12 +121,20 @@ def follow_basic_mark(basic_right: Right, right: Right) -> Right:
 
 
 def find_basic_right(right: Right, find_right: Callable[[RightId], Right | None]) -> Right | None:
-    """Find the right that now holds this right's basic mark, which may have been assigned more than once."""
+    """Find the right that now holds this right's basic mark, which may have been assigned more than once.
+
+    None while an entry moves the basic mark, and has written only the right that it leaves. Writing the other one
+    updates all dependants again.
+    """
     if right.international is None:
         return None
     office = right.international.basic_mark_office
     holder: Right | None = right
+    visited = set()
     while holder is not None and all(part.office != office for part in holder.parts):
+        if holder.id in visited:
+            return None
+        visited.add(holder.id)
         holder = find_right(holder.international.basic_right_id) if holder.international else None
     return holder
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from ipchain.rights.split_by_offices import find_basic_right
 from tests.support.rights.divided_stories import HEAD, Story, name, step
 
 pytestmark = pytest.mark.slow
@@ -52,3 +53,21 @@ def test_wipo_passes_over_a_sale_of_a_lost_scope_after_the_seller_renounces_its_
         mode="separate",
         head=HEAD.replace("to: [JP, EM], route: direct", "to: [IB, JP, EM], route: madrid"),
     )
+
+
+def test_a_basic_mark_joins_a_division_that_has_a_division_of_its_own():
+    """While the three are written, the first two name each other as the holder of the basic mark."""
+    half = "share: 1/2, territory: [GB, JP]"
+    story = Story(
+        step("assign", "JP", f"from: ann, to: bob, {half}, contract: first"),
+        step("assign", "JP", f"from: bob, to: ann, {half}"),
+        step("assign", "JP", f"from: ann, to: bob, {half}, part_of: [25]"),
+        step("surrender", "GB", "by: ann, part_of: [25]"),
+        step("assign", "GB", f"from: ann, to: bob, {half}, contract: first"),
+        mode="separate",
+        head=HEAD.replace("route: direct", "route: madrid").replace("IB: {{}}, ", ""),
+    )
+    rights = {name: story.registers.right(name) for name in ("nova", "nova/2", "nova/2/2")}
+    assert {find_basic_right(right, story.registers.right).id for right in rights.values()} == {"nova/2"}
+    assert rights["nova/2/2"].international.lost_classes == (25,)
+    assert rights["nova/2/2"].international.cessation.state == "cancelled"
