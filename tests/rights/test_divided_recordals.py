@@ -2,6 +2,7 @@
 
 import pytest
 
+from ipchain.rights.lifecycle import State
 from ipchain.rights.split_by_offices import find_basic_right
 from tests.support.rights.divided_stories import HEAD, Story, name, step
 
@@ -70,4 +71,4 @@ def test_a_basic_mark_joins_a_division_that_has_a_division_of_its_own():
     rights = {name: story.registers.right(name) for name in ("nova", "nova/2", "nova/2/2")}
     assert {find_basic_right(right, story.registers.right).id for right in rights.values()} == {"nova/2"}
     assert rights["nova/2/2"].international.lost_classes == (25,)
-    assert rights["nova/2/2"].international.cessation.state == "cancelled"
+    assert rights["nova/2/2"].international.cessation.state is State.CANCELLED
