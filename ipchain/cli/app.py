@@ -428,7 +428,7 @@ def _run_reporting_errors(command: Callable[[], Exit], arguments: tuple[str, ...
         exit_code = command()
         sys.stdout.flush()
     except Exception as error:  # noqa: BLE001 - every error gets its message and exit code here
-        return _report_error(error, arguments)
+        return report_error(error, arguments)
     except KeyboardInterrupt:
         _print_error("interrupted")
         return Exit.INTERRUPTED
@@ -459,7 +459,8 @@ def _add_redirect(error: Exception, arguments: tuple[str, ...]) -> Exception:
     return redirected_error
 
 
-def _report_error(error: Exception, arguments: tuple[str, ...]) -> Exit:
+def report_error(error: Exception, arguments: tuple[str, ...]) -> Exit:
+    """Print the error of the command with these arguments, and return its exit code."""
     match error:
         case InvariantViolation():
             return _report_bug()

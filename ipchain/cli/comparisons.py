@@ -101,7 +101,7 @@ def run_comparison(
     markdown = format_comparison_markdown(summary, rerun_command, language)
     if saved.conclusion is not None:
         exit_code = print_tool_conclusion(saved.conclusion, saved.folder, settings.language, printer)
-        return FinishedComparison(saved.folder, exit_code, summary, junit, markdown)
+        return FinishedComparison(saved.folder, saved.outcome, exit_code, summary, junit, markdown)
 
     assert saved.page_data is not None
     scenario_file = locate_scenario_file(planned.name_or_path, planned.scenario)
@@ -126,7 +126,7 @@ def run_comparison(
         if ASSUMED_LAW_NOTE in summary.note:
             draw([HangingLine("  ", summary.note)])
     closing_lines = format_register_warning(summary, language)
-    return FinishedComparison(saved.folder, exit_code, summary, junit, markdown, closing_lines, alerts)
+    return FinishedComparison(saved.folder, saved.outcome, exit_code, summary, junit, markdown, closing_lines, alerts)
 
 
 def _choose_conclude(planned: PlannedComparison, stored_conclusion: StoredConclusion | None) -> Conclude | None:

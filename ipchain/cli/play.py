@@ -15,6 +15,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.foundation.names import Micros
 from ipchain.report.answers.causes import find_all_causes
 from ipchain.report.document.blocks import Block
+from ipchain.report.folder import WriteOutcome
 from ipchain.report.progress import RunDisplay
 from ipchain.report.provenance import Stopwatch, format_command_for_summary
 from ipchain.report.run_files import write_run_folder
@@ -66,6 +67,7 @@ class FinishedComparison(Struct, frozen=True):
     """
 
     folder: Path
+    outcome: WriteOutcome
     exit_code: Exit
     summary: "ComparisonSummary"
     junit: bytes

@@ -1,7 +1,7 @@
 """`ipchain run`: run scenarios, save the results, and exit with the verdict."""
 
 import sys
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, redirect_stdout
 from dataclasses import replace
 from fractions import Fraction
@@ -63,13 +63,23 @@ def _parse_speed(text: str) -> Speed:
 
 
 def run_scenarios(
-    scenarios: Sequence[str], *, choice: SelectionFlags, flags: RunFlags, output: OutputOptions, files: FileFlags
+    scenarios: Sequence[str],
+    *,
+    choice: SelectionFlags,
+    flags: RunFlags,
+    output: OutputOptions,
+    files: FileFlags,
+    reports: CiReports | None = None,
+    before_runs: Callable[[], None] = lambda: None,
 ) -> Exit:
-    """Run scenarios, check their expectations and save the results."""
-    reports = CiReports(files.junit, files.summary_md)
+    """Run scenarios, check their expectations and save the results.
+
+    `reports` collects the results. `before_runs` is called once the scenarios and flags have passed all checks.
+    """
+    reports = reports or CiReports(files.junit, files.summary_md)
     try:
         with ExitStack() as unpacked:
-            return _run(scenarios, choice, flags, files, output, unpacked, reports)
+            return _run(scenarios, choice, flags, files, output, unpacked, reports, before_runs)
     except BaseException as error:
         if not flags.dry_run:
             reports.write_after_error(error)
@@ -84,6 +94,7 @@ def _run(
     output: OutputOptions,
     exit_stack: ExitStack,
     reports: CiReports,
+    before_runs: Callable[[], None],
 ) -> Exit:
     transport, speed = parse_transport_and_speed(flags.transport, flags.speed)
     check_jobs(flags.jobs, flags.scheduler)
@@ -117,6 +128,7 @@ def _run(
         return print_plan(batches, as_json=output.json)
 
     reports.check_files(force=files.force)
+    before_runs()
     prepare_runs_folder(files.runs_folder)
     is_batch = len(planned) + len(comparisons) > 1
     if is_batch or (output.quiet and planned):

@@ -29,6 +29,12 @@ def run(
     files: FileFlags = _FILE_FLAGS,
 ) -> Exit:
     """Run scenarios, check their expectations and save the results."""
+    if flags.watch:
+        with gc_paused():
+            from ipchain.cli.watch import watch_scenarios  # noqa: PLC0415 - not for --help
+
+        return watch_scenarios(scenarios, choice=choice, flags=flags, output=output, files=files)
+
     with gc_paused():
         from ipchain.cli.run import run_scenarios  # noqa: PLC0415 - not for --help
 

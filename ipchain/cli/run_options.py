@@ -72,6 +72,9 @@ class RunFlags:
         bool,
         flag("--why", group=SCENARIO, help="Find what decided the answer, by rerunning with one change at a time."),
     ] = False
+    watch: Annotated[
+        bool, flag("--watch", group=SCENARIO, help="Run again whenever the scenario or a file that it names is saved.")
+    ] = False
     dry_run: Annotated[bool, flag("--dry-run", group=SCENARIO, help="Print the plan and run nothing.")] = False
 
     transport: Annotated[

@@ -45,6 +45,7 @@ _STAMP_ATTRIBUTE: Final = "user.ipchain.output"
 _ACL_ATTRIBUTE: Final = "system.posix_acl_access"
 
 _inputs: Final[ContextVar[list[Path] | None]] = ContextVar("inputs", default=None)
+_input_observer: Final[ContextVar[Callable[[Path], None] | None]] = ContextVar("input_observer", default=None)
 
 
 class Output(Struct, frozen=True):
@@ -92,8 +93,25 @@ def protect_inputs() -> Iterator[None]:
         _inputs.reset(token)
 
 
+@contextmanager
+def observe_inputs(observer: Callable[[Path], None]) -> Iterator[None]:
+    """Within this context, pass the paths of `note_input` and `note_lookup` to the observer, before they are read."""
+    token = _input_observer.set(observer)
+    try:
+        yield
+    finally:
+        _input_observer.reset(token)
+
+
+def note_lookup(path: Path) -> None:
+    """Record that the current command depends on this file or folder, which may be missing."""
+    if observer := _input_observer.get():
+        observer(path)
+
+
 def note_input(path: Path) -> None:
     """Record that the current command reads this file."""
+    note_lookup(path)
     inputs = _inputs.get()
     if inputs is not None:
         inputs.append(path)

@@ -26,7 +26,7 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.foundation.folder_search import find_files, list_resources
 from ipchain.foundation.structs import replaceable
 from ipchain.foundation.suggestions import find_nearest_word, format_short_list
-from ipchain.foundation.user_files import note_input
+from ipchain.foundation.user_files import note_input, note_lookup
 from ipchain.problems import truncate
 from ipchain.rights.register_files.records import MAX_REGISTER_BYTES, is_data_file, select_data_files
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS
@@ -173,6 +173,7 @@ def find_scenario(name_or_path: str | Path) -> ScenarioSource:
         raise UsageError("the name of this file is not UTF-8; rename it")
 
     path = Path(query)
+    note_lookup(path)
     if _is_file(path):
         folder = path.parent
         raw = _read_limited(path)
@@ -191,6 +192,7 @@ def find_scenario(name_or_path: str | Path) -> ScenarioSource:
     if path.name:
         for suffix in (SUFFIX, NEEDS_SUFFIX):
             path_with_suffix = path.with_name(path.name + suffix)
+            note_lookup(path_with_suffix)
             if _is_file(path_with_suffix):
                 return find_scenario(path_with_suffix)
 
@@ -214,6 +216,7 @@ def _strip_group(full_name: str) -> str:
 
 
 def _open_shipped(full_name: str, file: Traversable) -> ScenarioSource:
+    note_lookup(Path(str(file)))
     return ScenarioSource(_strip_group(full_name), full_name, file.read_bytes(), _make_shipped_reader(full_name))
 
 
@@ -368,6 +371,7 @@ def _make_file_reader(folder: Path) -> FileReader:
     def read(name: str) -> bytes:
         root = folder.resolve()
         path = root.joinpath(*split_safe_path(name)).resolve()
+        note_lookup(folder / name)
         if not path.is_relative_to(root):
             raise UnreadableFile(f"'{truncate(name)}' leads out of this scenario's folder")
         if not _is_file(path):
@@ -387,6 +391,7 @@ def _make_folder_lister(folder: Path) -> Callable[[str], tuple[str, ...]]:
         path = folder.joinpath(*split_safe_path(name)).resolve()
         if not path.is_relative_to(folder.resolve()) or not _is_folder(path):
             return ()
+        note_lookup(folder / name)
         return tuple(f"{name}/{file_name}" for file_name in list_data_files(path))
 
     return list_folder

@@ -13,6 +13,7 @@ from msgspec import Struct
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.foundation.folder_search import find_files, is_foreign_folder, is_skipped_folder, is_stored_run
 from ipchain.foundation.suggestions import did_you_mean
+from ipchain.foundation.user_files import note_lookup
 from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, has_errors
 from ipchain.scenario.checking.ignored import build_ignored_override_warning, split_override_path
 from ipchain.scenario.checking.single_seed import drop_single_seed_warning, warn_of_single_seed
@@ -226,6 +227,7 @@ def find_skipped_scenarios(named: Sequence[str], suffixes: Sequence[str] = (SUFF
 def _list_scenarios_in(
     folder: Path, suffixes: Sequence[str], is_skipped: Callable[[Path], bool] = is_skipped_folder
 ) -> list[str]:
+    note_lookup(folder)
     all_paths = find_files(folder, tuple(suffixes), is_skipped)
     candidates = (path for path in all_paths if path.parent == folder or not _is_exclusion(path))
     return [str(path) for path in candidates if path.is_file() and not is_stored_input(path)]

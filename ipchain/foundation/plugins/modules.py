@@ -14,10 +14,13 @@ from functools import partial
 from importlib import import_module
 from importlib.util import decode_source
 from types import ModuleType
+from typing import Final
 
 from ipchain.foundation.plugins import Files
 from ipchain.foundation.plugins.imports import ImportResolver, join_module_path
 from ipchain.foundation.plugins.mistakes import PLUGIN_FILE_PREFIX
+
+_MODULE_PREFIX: Final = "ipchain_plugin_"
 
 
 def load_plugin_module(files: Files, digest: str, beside: tuple[Files, str] | None = None) -> ModuleType:
@@ -37,6 +40,12 @@ def load_plugin_module(files: Files, digest: str, beside: tuple[Files, str] | No
     return _Loader(files, short_digest, other_loader).load(main_file.removesuffix(".py"))
 
 
+def unload_plugin_modules() -> None:
+    """Forget all loaded files, so that the next run finds their variables as a new process would."""
+    for name in [name for name in sys.modules if name.startswith(_MODULE_PREFIX)]:
+        del sys.modules[name]
+
+
 class _Loader:
     """Loads the modules and packages among the files of one plugin, by their paths without `.py`."""
 
@@ -48,7 +57,7 @@ class _Loader:
         self._imports: ImportResolver | None = None
 
     def load(self, path: str) -> ModuleType:
-        name = f"ipchain_plugin_{self._digest}_{path.replace('.', '_')}"
+        name = f"{_MODULE_PREFIX}{self._digest}_{path.replace('.', '_')}"
         if name in sys.modules:
             return sys.modules[name]
         self._imports = imports = self._imports or ImportResolver(*self._main_file)

@@ -1,0 +1,164 @@
+"""`ipchain run --watch`: run again whenever a file that the last run read, or looked for, changes.
+
+All runs share one process, so that modules, law and templates are loaded once. Files are polled, which also works on
+network drives and with editors that save by replacing the file.
+"""
+
+import os
+import shutil
+import sys
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Final, NoReturn
+
+from ipchain.cli.app import report_error
+from ipchain.cli.ci_reports import CiReports
+from ipchain.cli.exit_codes import Exit
+from ipchain.cli.messages import print_message
+from ipchain.cli.options import OutputOptions
+from ipchain.cli.run import run_scenarios
+from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
+from ipchain.errors import UsageError
+from ipchain.foundation.folder_search import find_files, is_archive, is_skipped_folder, is_stored_run
+from ipchain.foundation.plugins.modules import unload_plugin_modules
+from ipchain.foundation.suggestions import format_short_list
+from ipchain.foundation.user_files import PROVENANCE, hash_file, observe_inputs, protect_inputs, read_checksums
+from ipchain.report.folder import LATEST
+from ipchain.report.run_lookup import resolve_run_name
+from ipchain.rights.register_files.records import is_data_file
+from ipchain.scenario.files import find_shipped_folder
+
+_POLL_INTERVAL_S: Final = 0.15
+
+_Stamp = tuple[int | str, ...] | None
+"""A value that changes when a file is saved, or when a folder gains or loses an input. None if the path is missing."""
+
+
+def watch_scenarios(
+    scenarios: Sequence[str], *, choice: SelectionFlags, flags: RunFlags, output: OutputOptions, files: FileFlags
+) -> Exit:
+    """Run the scenarios now and after every change, until the user interrupts."""
+    for name in scenarios:
+        path = Path(resolve_run_name(name, files.runs_folder))
+        if is_stored_run(path) or is_archive(path):
+            raise UsageError(f"{name} is repeated as it was; with --watch, name its scenario file")
+
+    law_folder = Path(str(find_shipped_folder("nodes")))
+    law_stamps = {path: _read_stamp(path) for path in (law_folder, *find_files(law_folder, (".yaml", ".csv")))}
+    own_folders = _OwnFolders(files.runs_folder)
+    stamps: dict[Path, _Stamp] = {}
+
+    def add_input(path: Path) -> None:
+        # The stamp from before the first read shows a save during the run.
+        if path not in stamps:
+            stamps[path] = _read_stamp(path)
+
+    while True:
+        reports = CiReports(files.junit, files.summary_md)
+        try:
+            with protect_inputs(), observe_inputs(add_input):
+                code = run_scenarios(
+                    scenarios,
+                    choice=choice,
+                    flags=replace(flags, exit_zero=False),  # it would hide an interruption
+                    output=output,
+                    files=files,
+                    reports=reports,
+                    before_runs=own_folders.remove_unedited,
+                )
+        except BrokenPipeError:
+            raise
+        except Exception as error:
+            if not stamps:  # the command is wrong, and no edit can correct it
+                raise
+            code = report_error(error, tuple(sys.argv[1:]))
+        sys.stdout.flush()
+        if code is Exit.INTERRUPTED:
+            return code
+
+        own_folders.add_new(reports)
+        if reports.runs or reports.comparisons:
+            files = replace(files, open_page=False)  # the browser's tab can be reloaded
+        names = [str(path) for path, stamp in stamps.items() if stamp is not None] or scenarios
+        print_message(f"\nWatching {format_short_list(names)}. Press Ctrl-C to stop.")
+        changed_paths = _wait_for_changes(law_stamps | stamps)
+        print_message(f"\nChanged: {format_short_list(map(str, changed_paths))}\n")
+
+        if not law_stamps.keys().isdisjoint(changed_paths):
+            own_folders.remove_unedited()
+            _restart()
+        stamps.clear()
+        unload_plugin_modules()
+
+
+def _read_stamp(path: Path) -> _Stamp:
+    with suppress(OSError, ValueError):
+        if not path.is_dir():
+            status = path.stat()
+            return status.st_mtime_ns, status.st_ctime_ns, status.st_size, status.st_ino
+        # A folder's own time also changes with results, and with an editor's temporary files.
+        paths = find_files(path, is_skipped=lambda folder: is_skipped_folder(folder) or is_stored_run(folder))
+        names = (file.relative_to(path).as_posix() for file in paths)
+        return tuple(name for name in names if is_data_file(name) or name.endswith(".yaml"))
+    return None
+
+
+def _wait_for_changes(stamps: Mapping[Path, _Stamp]) -> list[Path]:
+    """Wait until files have changed and then stayed the same for one interval, since a save takes several steps."""
+    previous_stamps = stamps
+    while True:
+        time.sleep(_POLL_INTERVAL_S)
+        current_stamps = {path: _read_stamp(path) for path in stamps}
+        if current_stamps == previous_stamps != stamps:
+            return [path for path in stamps if current_stamps[path] != stamps[path]]
+        previous_stamps = current_stamps
+
+
+def _restart() -> NoReturn:
+    """Start this command anew, because a process loads the law only once."""
+    command = [sys.executable, *sys.orig_argv[1:]]
+    if os.name == "nt":  # there, `exec` would return to the shell while the new process runs
+        import subprocess  # noqa: PLC0415 - only Windows needs it
+
+        sys.exit(subprocess.call(command))  # noqa: S603 - ourselves
+    os.execv(sys.executable, command)  # noqa: S606 - ourselves
+
+
+class _OwnFolders:
+    """The folders that this watch has created. Removing them lets the next run take the same name."""
+
+    def __init__(self, runs: Path) -> None:
+        self._latest_link = runs / LATEST
+        self._checksums: dict[Path, dict[str, str]] = {}
+
+    def add_new(self, reports: CiReports) -> None:
+        """Remember the files of each folder that did not exist before these runs."""
+        results = (*(run.printable for run in reports.runs), *reports.comparisons)
+        for result in results:
+            if result.outcome in {"new", "beside"}:
+                with suppress(OSError):
+                    provenance = {PROVENANCE: hash_file(result.folder / PROVENANCE)}
+                    self._checksums[result.folder] = (read_checksums(result.folder) or {}) | provenance
+
+    def remove_unedited(self) -> None:
+        """Remove the folders that are as they were written. The others are the user's from now on."""
+        for folder, checksums in self._checksums.items():
+            with suppress(OSError):
+                if _has_only(folder, checksums):
+                    shutil.rmtree(folder)
+        self._checksums.clear()
+        if self._latest_link.is_symlink() and not self._latest_link.exists():
+            self._latest_link.unlink()
+
+
+def _has_only(folder: Path, checksums: Mapping[str, str]) -> bool:
+    """Return whether the folder holds exactly these files, and no link or other folder."""
+    files = {folder / name: checksum for name, checksum in checksums.items()}
+    subfolders = {folder / parent for name in checksums for parent in Path(name).parents}
+    paths = {folder, *folder.rglob("*")}
+    if paths != {*files, *subfolders} or any(path.is_symlink() for path in paths):
+        return False
+    return all(hash_file(path) == checksum for path, checksum in files.items())
