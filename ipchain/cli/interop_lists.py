@@ -8,12 +8,12 @@ A status code is mapped to a common status word on two bases: published sources,
 """
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from functools import cache
 from typing import Final
 
+from ipchain.cli.list_entry import JsonValue, ListEntry
 from ipchain.interop.office_pairs import CodeAgreement, OfficePair, measure_all_pairs
 from ipchain.interop.round_trip import RoundTrip
 from ipchain.interop.status import (
@@ -31,22 +31,11 @@ from ipchain.rights.legal_profile import Fact, Kind
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.data.standards import load_standards
 
-JsonValue = str | int | None | list[str] | dict[str, "JsonValue"]
-
 _MAX_SENDERS_NAMED: Final = 4
 _NO_KAPPA_REASONS: Final = {
     NO_COMMON_CODE: "no code in common whose word is known at both",
     ONE_STATUS_ONLY: "both give one and the same word to everything",
 }
-
-
-@dataclass(frozen=True, slots=True)
-class ListEntry:
-    """One entry of a list: its name, a sentence for people, and the values for JSON."""
-
-    name: str
-    sentence: str
-    values: Mapping[str, JsonValue]
 
 
 def list_status_mappings() -> Iterator[ListEntry]:

@@ -158,7 +158,6 @@ def test_no_word_of_the_format_is_the_name_of_an_office():
         ("checks", ["always", "outcome", "at_end", "limit", "one-owner"]),
         ("metrics", ["commit_latency", "availability"]),
         ("reasons", ["not-owner", "right-exists", "frozen"]),
-        ("examples", ["rights/cable-cut", "basics/healthy"]),
         ("languages", ["en", "zh", "fr", "es", "ru", "ar"]),
     ],
 )

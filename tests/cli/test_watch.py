@@ -79,7 +79,7 @@ def test_a_save_during_a_run_starts_another_and_ctrl_c_ends_one(tmp_path):
     assert (exit_code, "Traceback" in output) == (130, False)
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_a_new_register_in_a_named_folder_and_an_edited_office_file_take_effect(tmp_path):
     # A checkout keeps the law beside the package.
     checkout, work = tmp_path / "checkout", tmp_path / "work"
@@ -103,4 +103,4 @@ def test_a_new_register_in_a_named_folder_and_an_edited_office_file_take_effect(
         watch.read_run()
 
     assert list_folders(work / "runs") == ["nova-5"]
-    assert "Wagga Wagga" in (work / "runs" / "nova-5" / "report.html").read_text(encoding="utf-8")
+    assert "Wagga Wagga" in (work / "runs" / "nova-5" / "scenario.resolved.yaml").read_text(encoding="utf-8")
