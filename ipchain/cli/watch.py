@@ -136,12 +136,13 @@ class _OwnFolders:
 
     def add_new(self, reports: CiReports) -> None:
         """Remember the files of each folder that did not exist before these runs."""
-        results = (*(run.printable for run in reports.runs), *reports.comparisons)
-        for result in results:
-            if result.outcome in {"new", "beside"}:
+        writes = [(run.printable.folder, run.printable.outcome) for run in reports.runs]
+        writes += [(comparison.folder, comparison.outcome) for comparison in reports.comparisons]
+        for folder, outcome in writes:
+            if outcome in {"new", "beside"}:
                 with suppress(OSError):
-                    provenance = {PROVENANCE: hash_file(result.folder / PROVENANCE)}
-                    self._checksums[result.folder] = (read_checksums(result.folder) or {}) | provenance
+                    provenance = {PROVENANCE: hash_file(folder / PROVENANCE)}
+                    self._checksums[folder] = (read_checksums(folder) or {}) | provenance
 
     def remove_unedited(self) -> None:
         """Remove the folders that are as they were written. The others are the user's from now on."""
